@@ -102,12 +102,12 @@ final class DescribeQuorumHandler implements ApiHandler<DescribeQuorumRequestDat
         Stream.concat(quorum.voters().stream(), quorum.observers().stream())
                 .map(replica -> node.metadata().brokers().get(replica.broker()))
                 .filter(broker -> broker != null)
-                .forEach(broker -> response.nodes().add(endpoint(context, broker)));
+                .forEach(broker -> advertised.find(broker, context).ifPresent(address -> response.nodes()
+                        .add(endpoint(broker, address))));
         return response;
     }
 
-    private DescribeQuorumResponseData.Node endpoint(RequestContext context, BrokerInfo broker) {
-        HostPort address = advertised.of(broker, context);
+    private static DescribeQuorumResponseData.Node endpoint(BrokerInfo broker, HostPort address) {
         DescribeQuorumResponseData.Node endpoint = new DescribeQuorumResponseData.Node().setNodeId(broker.id());
         endpoint.listeners()
                 .add(new Listener().setName(LISTENER).setHost(address.host()).setPort(address.port()));

@@ -57,6 +57,7 @@ public final class AdvertisedAddress {
         return reachable ? Optional.of(of(broker, context)) : Optional.empty();
     }
 
+    /** Falls back to the broker's main address, which the client may be unable to reach: responses use {@link #find}. */
     public HostPort of(BrokerInfo broker, RequestContext context) {
         if (broker.id() == selfId) {
             return self(context);

@@ -59,6 +59,9 @@ final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequestD
         }
         CoordinatorTopic kind = request.keyType() == GROUP ? groups : transactions;
         return kind.get().thenCompose(topic -> leadersKnown(kind, keys(context, request), topic)
+                .thenCompose(known -> anyLacksListener(context, kind, keys(context, request), topic)
+                        ? pause()
+                        : CompletableFuture.<Void>completedFuture(null))
                 .thenApply(known -> respond(context, request, key -> coordinator(context, kind, topic, key))));
     }
 
@@ -78,10 +81,31 @@ final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequestD
      */
     private CompletionStage<Void> leadersKnown(CoordinatorTopic kind, List<String> keys, Optional<TopicInfo> topic) {
         if (topic.isEmpty()) {
-            return new CompletableFuture<Void>()
-                    .completeOnTimeout(null, node.settings().leaderWaitMaxMs(), TimeUnit.MILLISECONDS);
+            return pause();
         }
         return node.leadersKnown(topic.get().id(), keys.stream().mapToInt(key -> kind.partitionOf(key, topic.get())));
+    }
+
+    /** Such a coordinator is not available to this client, which must be slowed down as if there were none. */
+    private boolean anyLacksListener(
+            RequestContext context, CoordinatorTopic kind, List<String> keys, Optional<TopicInfo> topic) {
+        return topic.isPresent()
+                && keys.stream()
+                        .map(key -> leader(topic.get(), kind.partitionOf(key, topic.get())))
+                        .anyMatch(broker -> broker != null
+                                && advertised.find(broker, context).isEmpty());
+    }
+
+    private CompletionStage<Void> pause() {
+        return new CompletableFuture<Void>()
+                .completeOnTimeout(null, node.settings().leaderWaitMaxMs(), TimeUnit.MILLISECONDS);
+    }
+
+    /** Null if there is none. */
+    private BrokerInfo leader(TopicInfo topic, int partition) {
+        return node.metadata()
+                .brokers()
+                .get(node.leadership(topic.id(), partition).brokerId());
     }
 
     private static FindCoordinatorResponseData respond(
@@ -105,15 +129,18 @@ final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequestD
             return unavailable(key, kind.name() + " does not exist yet");
         }
         int partition = kind.partitionOf(key, topic.get());
-        int leader = node.leadership(topic.get().id(), partition).brokerId();
-        BrokerInfo broker = node.metadata().brokers().get(leader);
+        BrokerInfo broker = leader(topic.get(), partition);
         if (broker == null) {
             return unavailable(key, kind.name() + "-" + partition + " has no leader");
         }
-        AdvertisedAddress.HostPort address = advertised.of(broker, context);
+        AdvertisedAddress.HostPort address = advertised.find(broker, context).orElse(null);
+        if (address == null) {
+            return unavailable(
+                    key, "the coordinator, broker " + broker.id() + ", has no listener " + context.listener());
+        }
         return new Coordinator()
                 .setKey(key)
-                .setNodeId(leader)
+                .setNodeId(broker.id())
                 .setHost(address.host())
                 .setPort(address.port())
                 .setErrorCode(ErrorCode.NONE.code())
