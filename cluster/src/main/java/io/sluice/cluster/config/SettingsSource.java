@@ -4,6 +4,7 @@ package io.sluice.cluster.config;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
@@ -29,6 +30,11 @@ public record SettingsSource(String where, Map<String, String> values) {
      * @throws InvalidConfigException if a reference has no value
      */
     public SettingsSource withVariables() {
+        return withVariables(Variables::warn);
+    }
+
+    /** The same for a caller that has no log yet. */
+    public SettingsSource withVariables(Consumer<String> warnings) {
         Map<String, String> resolved = new HashMap<>(values);
         for (String key : secretKeys()) {
             resolved.put(
@@ -36,7 +42,8 @@ public record SettingsSource(String where, Map<String, String> values) {
                     Variables.resolve(
                             where + ": " + key,
                             values.get(key),
-                            key.endsWith(ListenerSettings.JAAS) ? JaasText::escape : UnaryOperator.identity()));
+                            key.endsWith(ListenerSettings.JAAS) ? JaasText::escape : UnaryOperator.identity(),
+                            warnings));
         }
         return new SettingsSource(where, resolved);
     }

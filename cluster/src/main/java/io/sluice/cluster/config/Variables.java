@@ -2,13 +2,13 @@
 package io.sluice.cluster.config;
 
 import java.io.IOException;
-import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Properties;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.slf4j.LoggerFactory;
 
 /**
  * Replaces references to secrets that are kept outside a configuration file. Use it only for the operator's own files:
@@ -32,13 +32,20 @@ public final class Variables {
      * @throws InvalidConfigException if a reference has no value
      */
     public static String resolve(String place, String text) {
-        return resolve(place, text, UnaryOperator.identity());
+        return resolve(place, text, UnaryOperator.identity(), Variables::warn);
     }
 
-    static String resolve(String place, String text, UnaryOperator<String> escape) {
+    /** The logger is looked up late, because the command line reads its settings before it sets up logging. */
+    static void warn(String warning) {
+        LoggerFactory.getLogger(Variables.class).warn("{}", warning);
+    }
+
+    static String resolve(String place, String text, UnaryOperator<String> escape, Consumer<String> warnings) {
         return REFERENCE.matcher(text).replaceAll(found -> {
             String where = place + ": " + found.group();
-            String value = found.group(1).equals("env") ? System.getenv(found.group(2)) : read(where, found.group(2));
+            String value = found.group(1).equals("env")
+                    ? System.getenv(found.group(2))
+                    : read(where, found.group(2), warnings);
             if (value == null) {
                 throw new InvalidConfigException(where + " is not set");
             }
@@ -46,18 +53,23 @@ public final class Variables {
         });
     }
 
-    private static String read(String where, String reference) {
+    private static String read(String where, String reference, Consumer<String> warnings) {
         int colon = reference.lastIndexOf(':');
+        String file = colon < 0 ? reference : reference.substring(0, colon);
+        String key = reference.substring(colon + 1);
         try {
-            if (colon < 0) {
-                return Files.readString(Path.of(reference)).replaceFirst("\\R\\z", "");
+            SavedText saved = SavedText.of(Files.readAllBytes(Path.of(file)));
+            if (colon < 0 ? saved.isGuessed() : saved.guessedKeys().contains(key)) {
+                warnings.accept(SavedText.guessed(where, "the value"));
             }
-            Properties properties = new Properties();
-            properties.load(new StringReader(Files.readString(Path.of(reference.substring(0, colon)))));
-            return properties.getProperty(reference.substring(colon + 1));
-        } catch (IOException | IllegalArgumentException unreadable) {
+            return colon < 0
+                    ? saved.text().replaceFirst("\\R\\z", "")
+                    : saved.properties().get(key);
+        } catch (IOException unreadable) {
             throw new InvalidConfigException(
                     where + " can't be read: check that the file exists and that the broker may read it");
+        } catch (IllegalArgumentException malformed) {
+            throw new InvalidConfigException(where + " can't be read: " + malformed.getMessage());
         }
     }
 }

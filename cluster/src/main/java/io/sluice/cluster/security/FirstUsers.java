@@ -2,6 +2,7 @@
 package io.sluice.cluster.security;
 
 import io.sluice.cluster.config.InvalidConfigException;
+import io.sluice.cluster.config.SavedText;
 import io.sluice.cluster.config.SecuritySettings;
 import io.sluice.cluster.config.Variables;
 import java.io.IOException;
@@ -15,6 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reads {@code sluice.security.bootstrap.file}, the users of a new cluster. Each line is an argument of Kafka's
@@ -27,6 +30,7 @@ import java.util.regex.Pattern;
  * </pre>
  */
 public final class FirstUsers {
+    private static final Logger LOG = LoggerFactory.getLogger(FirstUsers.class);
     private static final Pattern LINE = Pattern.compile("(SCRAM-SHA-(?:256|512))=\\[(.*)]");
     private static final Pattern FIELD =
             Pattern.compile("\\G\\s*(name|password|iterations|salt|saltedpassword)=(?:\"([^\"]*)\"|([^,]*))(?:,|$)");
@@ -43,11 +47,22 @@ public final class FirstUsers {
     }
 
     private static Users read(Path file) {
+        SavedText saved = text(file);
+        if (saved.guessedLines().stream().anyMatch(line -> !line.strip().startsWith("#"))) {
+            LOG.warn("{}", SavedText.guessed(file, "a name or a password"));
+        }
+        return parse(file.toString(), saved.text().lines().toList());
+    }
+
+    private static SavedText text(Path file) {
+        String place = "sluice.security.bootstrap.file=" + file;
         try {
-            return parse(file.toString(), Files.readAllLines(file));
+            return SavedText.of(Files.readAllBytes(file));
         } catch (IOException unreadable) {
-            throw new InvalidConfigException("sluice.security.bootstrap.file=" + file
-                    + ": can't be read; check that the file exists and that the broker may read it");
+            throw new InvalidConfigException(
+                    place + ": can't be read; check that the file exists and that the broker may read it");
+        } catch (IllegalArgumentException malformed) {
+            throw new InvalidConfigException(place + ": " + malformed.getMessage());
         }
     }
 

@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.security;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.sluice.cluster.config.SavedText;
 import io.sluice.cluster.config.TokenSettings;
 import java.io.IOException;
 import java.io.InputStream;
@@ -125,7 +124,7 @@ final class Jwks {
             if (content.length > BYTES_MAX) {
                 throw new IOException("the content is larger than " + BYTES_MAX + " bytes");
             }
-            return new String(content, UTF_8);
+            return SavedText.of(content).text();
         }
     }
 }

@@ -3,6 +3,7 @@ package io.sluice.cluster.tls;
 
 import io.sluice.cluster.config.InvalidConfigException;
 import io.sluice.cluster.config.ListenerSettings;
+import io.sluice.cluster.config.SavedText;
 import io.sluice.cluster.security.Secret;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -66,14 +67,23 @@ record StoreContent(String origin, String type, Secret content, Optional<Secret>
         String type = settings.string(store + ".type").toUpperCase(Locale.ROOT);
         return Optional.of(
                 type.equals(PEM)
-                        ? pem(origin, settings.list(locationKey).stream().map(file -> readFile(origin, file)
-                                .text()))
+                        ? pem(origin, settings.list(locationKey).stream().map(file -> readText(origin, file)))
                         : new StoreContent(
                                 origin, type, readFile(origin, location), settings.secret(store + ".password")));
     }
 
     private static StoreContent pem(String origin, Stream<String> texts) {
         return new StoreContent(origin, PEM, Secret.of(texts.collect(Collectors.joining("\n"))), Optional.empty());
+    }
+
+    private static String readText(String origin, String file) {
+        byte[] bytes = readFile(origin, file).bytes();
+        try {
+            return SavedText.of(bytes).text();
+        } catch (IllegalArgumentException binary) {
+            throw new InvalidConfigException(origin + ": " + file
+                    + " is not text in PEM format: check the type of the store, or save the file as UTF-8");
+        }
     }
 
     private static Secret readFile(String origin, String file) {

@@ -4,15 +4,19 @@ package io.sluice.cluster.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.config.InvalidConfigException;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class FirstUsersTest {
@@ -59,5 +63,17 @@ class FirstUsersTest {
                 .isInstanceOf(InvalidConfigException.class)
                 .hasMessageStartingWith("f, line 2: ")
                 .hasMessageNotContaining("MARK");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"UTF-8, true", "UTF-16LE, true", "ISO-8859-1, false"})
+    void theFileIsReadAsEditorsSaveIt(Charset charset, boolean marked, @TempDir Path folder) throws IOException {
+        String text = (marked ? "\uFEFF" : "") + "SCRAM-SHA-256=[name=a,password=Köln]\r\n# für alle\r\n";
+        Path file = Files.writeString(folder.resolve("users"), text, charset);
+
+        Users users = FirstUsers.read(BrokerSettings.parse(Map.of("sluice.security.bootstrap.file", file.toString()))
+                .security());
+
+        assertThat(users.credentials("a")).singleElement().matches(one -> one.accepts(Secret.of("Köln")));
     }
 }

@@ -93,6 +93,13 @@ class TokensIT {
     }
 
     @Test
+    void theKeysMayBeginWithAByteOrderMark() throws IOException {
+        content = "\uFEFF" + issuer.jwks();
+        start(Map.of());
+        assertThat(check(token(issuer))).isInstanceOf(Login.Accepted.class);
+    }
+
+    @Test
     void aTokenCannotActAsAnotherUser() throws IOException {
         start(Map.of());
         assertThat(send(node.exchange("OAUTHBEARER"), message("a=admin", token(issuer))))

@@ -12,6 +12,7 @@ import io.sluice.testing.TestCertificate;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
@@ -116,6 +117,15 @@ class TlsSourceTest {
     void readsPemFromTheSettings() {
         settings.remove("ssl.keystore.location");
         settings.putAll(FIRST.settings());
+
+        assertThat(open().material().chain()).containsExactly(FIRST.certificate());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE"})
+    void readsPemWithAByteOrderMark(Charset charset) throws IOException {
+        Files.writeString(key, "\uFEFF" + FIRST.keyPem(), charset);
+        Files.writeString(chain, "\uFEFF" + FIRST.certificatePem(), charset);
 
         assertThat(open().material().chain()).containsExactly(FIRST.certificate());
     }

@@ -5,6 +5,7 @@ import io.sluice.deploy.security.ClusterPlan;
 import io.sluice.deploy.security.HostName;
 import io.sluice.deploy.security.SecurityFolder;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintWriter;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileSystemException;
@@ -119,11 +120,13 @@ final class SecurityCommand {
     }
 
     private static String firstLine(Path file) throws IOException {
-        return Files.readString(file)
-                .lines()
-                .findFirst()
-                .filter(line -> !line.isEmpty())
-                .orElseThrow(() -> CommandFailure.usage(file + " is empty"));
+        try (InputStream in = Files.newInputStream(file)) {
+            String line = FirstLine.read(file.toString(), in);
+            if (line.isEmpty()) {
+                throw CommandFailure.usage(file + " is empty");
+            }
+            return line;
+        }
     }
 
     private void printNextSteps(Path folder, ClusterPlan plan) {

@@ -229,7 +229,8 @@ final class StartCommand implements Callable<Integer> {
 
     private SettingsSource fileSettings() {
         try {
-            return new SettingsSource(config.toString(), PropertiesFile.read("--config", config)).withVariables();
+            return new SettingsSource(config.toString(), PropertiesFile.read("--config", config))
+                    .withVariables(warning -> System.err.println("sluice: " + warning));
         } catch (InvalidConfigException e) {
             throw CommandFailure.usage(e.getMessage());
         }

@@ -1,11 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.deploy.command;
 
-import java.io.BufferedReader;
 import java.io.Console;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -91,9 +88,7 @@ final class UserCommand {
     }
 
     private static String password(String name) throws IOException {
-        String password = ProgressLine.isTerminal("in")
-                ? ask(name)
-                : new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).readLine();
+        String password = ProgressLine.isTerminal("in") ? ask(name) : FirstLine.read("standard input", System.in);
         if (password == null || password.isEmpty()) {
             throw CommandFailure.usage("the password is empty: type it, or pass it on standard input");
         }

@@ -2,8 +2,10 @@
 package io.sluice.deploy.security;
 
 import io.sluice.cluster.OwnerOnly;
+import io.sluice.cluster.config.SavedText;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -174,13 +176,20 @@ public record SecurityFolder(Path path) {
     }
 
     private X509Certificate certificate(String name) throws IOException, GeneralSecurityException {
-        try (InputStream in = Files.newInputStream(path.resolve(name + ".pem"))) {
-            return (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(in);
+        var in = new ByteArrayInputStream(read(name + ".pem").getBytes(StandardCharsets.UTF_8));
+        return (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(in);
+    }
+
+    private String read(String name) throws IOException {
+        try {
+            return SavedText.of(Files.readAllBytes(path.resolve(name))).text();
+        } catch (IllegalArgumentException e) {
+            throw new IOException(name + " is not text in PEM format: " + e.getMessage(), e);
         }
     }
 
     private PrivateKey key(String name) throws IOException, GeneralSecurityException {
-        String body = Files.readString(path.resolve(name + ".key")).replaceAll("-----.*-----", "");
+        String body = read(name + ".key").replaceAll("-----.*-----", "");
         return KeyFactory.getInstance("EC")
                 .generatePrivate(new PKCS8EncodedKeySpec(Base64.getMimeDecoder().decode(body)));
     }

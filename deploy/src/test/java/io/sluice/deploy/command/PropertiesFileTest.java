@@ -8,6 +8,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.ByteArrayOutputStream;
 import java.nio.charset.Charset;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +49,19 @@ class PropertiesFileTest {
         PropertiesFile read = PropertiesFile.of("# 日志\nnum.partitions=6\n".getBytes(Charset.forName("GBK")));
 
         assertThat(read).isEqualTo(new PropertiesFile(Map.of("num.partitions", "6"), List.of()));
+    }
+
+    @Test
+    void aLatin1LineInAFileWithAMarkConcernsThisLineOnly() {
+        ByteArrayOutputStream file = new ByteArrayOutputStream();
+        file.writeBytes("\uFEFFbroker.rack=Köln\n".getBytes(UTF_8));
+        file.writeBytes("# für die Daten\nlog.dirs=/größe\n".getBytes(ISO_8859_1));
+
+        PropertiesFile read = PropertiesFile.of(file.toByteArray());
+
+        assertThat(read)
+                .isEqualTo(
+                        new PropertiesFile(Map.of("broker.rack", "Köln", "log.dirs", "/größe"), List.of("log.dirs")));
     }
 
     @Test

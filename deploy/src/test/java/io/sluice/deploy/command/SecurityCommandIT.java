@@ -114,6 +114,37 @@ class SecurityCommandIT {
     }
 
     @Test
+    void aByteOrderMarkIsNoPartOfANameOrAPassword() throws IOException {
+        // Given
+        Path marked = login("marked", "\uFEFFcarol", "\uFEFF" + PASSWORD);
+
+        // When
+        admin("\uFEFF" + PASSWORD + "\r\n", "security user set carol");
+
+        // Then
+        assertThat(Files.readString(marked.resolve("client.properties")))
+                .contains("username=\"carol\"")
+                .doesNotContain("feff");
+        Cli.succeeded(run(marked, "", "cluster status"));
+        admin("", "security user delete carol");
+    }
+
+    @Test
+    void certificatesThatAnEditorHasSavedAreRenewed() throws IOException {
+        // Given
+        Path edited = Files.createDirectory(temp.resolve("edited"));
+        for (String name : List.of("ca.pem", "ca.key", "node.pem")) {
+            Files.writeString(edited.resolve(name), "\uFEFF" + Files.readString(folder.resolve(name)));
+        }
+
+        // When
+        Cli.succeeded(Cli.offline("", "security", "renew", edited.toString()));
+
+        // Then
+        assertThat(edited.resolve("node.key")).exists();
+    }
+
+    @Test
     void aFirstUserMayHaveAnyPasswordAndNeedsNoRightForTheClusterStatus() {
         Cli.Said said = run(temp.resolve("first"), "", "cluster status");
 
@@ -188,7 +219,11 @@ class SecurityCommandIT {
     }
 
     private static Path login(String user, String password) throws IOException {
-        Path own = Files.createDirectory(temp.resolve(user));
+        return login(user, user, password);
+    }
+
+    private static Path login(String name, String user, String password) throws IOException {
+        Path own = Files.createDirectory(temp.resolve(name));
         Files.writeString(own.resolve("username"), user);
         Files.writeString(own.resolve("password"), password + "\n");
         Cli.succeeded(Cli.offline(
