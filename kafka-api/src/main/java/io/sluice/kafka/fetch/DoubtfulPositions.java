@@ -33,7 +33,7 @@ final class DoubtfulPositions {
             states.put(partition, State.ASKED);
             handle.confirmLeads(leads -> onAnswer.accept(partition, leads));
         }
-        return state == State.CERTAIN ? wrong : PartitionRead.notYetKnown(partition, state == State.LEADS_NO_MORE);
+        return state == State.CERTAIN ? wrong : PartitionRead.notYetKnown(partition);
     }
 
     void answered(FetchPartition partition, boolean leads) {

@@ -171,8 +171,7 @@ final class FetchEncoder {
 
     /** Old clients fail on errors that came after them. This one makes them look for the leader, and ask again. */
     private ErrorCode known(ErrorCode told) {
-        boolean unknown = (told == ErrorCode.KAFKA_STORAGE_ERROR && version < STORAGE_ERRORS)
-                || (told == ErrorCode.OFFSET_NOT_AVAILABLE && version < PREFERRED_REPLICA);
+        boolean unknown = told == ErrorCode.KAFKA_STORAGE_ERROR && version < STORAGE_ERRORS;
         return unknown ? ErrorCode.NOT_LEADER_OR_FOLLOWER : told;
     }
 

@@ -38,8 +38,8 @@ record PartitionRead(
     }
 
     /** Nothing that the client would have to act on: it asks again, the new leader if there is one. */
-    static PartitionRead notYetKnown(FetchPartition partition, boolean leadsNoMore) {
-        return failed(partition, leadsNoMore ? ErrorCode.NOT_LEADER_OR_FOLLOWER : ErrorCode.OFFSET_NOT_AVAILABLE, null);
+    static PartitionRead notYetKnown(FetchPartition partition) {
+        return failed(partition, ErrorCode.NOT_LEADER_OR_FOLLOWER, null);
     }
 
     static PartitionRead of(FetchPartition partition, LogView view, LogSlice slice, List<AbortedTransaction> aborted) {

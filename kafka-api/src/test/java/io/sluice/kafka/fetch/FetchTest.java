@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FetchTest extends FetchRig {
     @ParameterizedTest
@@ -123,7 +124,7 @@ class FetchTest extends FetchRig {
         List<PartitionData> answers = all(fetch(doubtful(offset, epoch), BY_NAME));
 
         // Then
-        assertThat(answers.get(1).errorCode()).isEqualTo(ErrorCode.OFFSET_NOT_AVAILABLE.code());
+        assertThat(answers.get(1).errorCode()).isEqualTo(ErrorCode.NOT_LEADER_OR_FOLLOWER.code());
         assertThat(answers.get(1).divergingEpoch().endOffset()).isEqualTo(-1);
         assertThat(values(answers.get(0))).as("the other partition").containsExactly("b");
     }
@@ -144,9 +145,9 @@ class FetchTest extends FetchRig {
         partitions.get(0).standing = null;
         FetchResponseData first = fetch(request(BY_ID, 0, 0, new long[] {0, 2}), BY_ID);
         int session = first.sessionId();
-        assertThat(all(first).get(0).errorCode()).isEqualTo(ErrorCode.OFFSET_NOT_AVAILABLE.code());
+        assertThat(all(first).get(0).errorCode()).isEqualTo(ErrorCode.NOT_LEADER_OR_FOLLOWER.code());
         assertThat(all(fetch(request(BY_ID, session, 1), BY_ID)).get(0).errorCode())
-                .isEqualTo(ErrorCode.OFFSET_NOT_AVAILABLE.code());
+                .isEqualTo(ErrorCode.NOT_LEADER_OR_FOLLOWER.code());
 
         // When
         partitions.get(0).standing = true;
@@ -224,11 +225,22 @@ class FetchTest extends FetchRig {
     }
 
     @ParameterizedTest
-    @CsvSource({"4, NOT_LEADER_OR_FOLLOWER", "10, NOT_LEADER_OR_FOLLOWER", "11, OFFSET_NOT_AVAILABLE"})
-    void oldClientsAreToldAnErrorThatTheyKnow(short version, ErrorCode told) throws Exception {
+    @ValueSource(shorts = {4, 11})
+    void aLeaderInDoubtSendsAnErrorThatAllClientsKnow(short version) throws Exception {
         append(partitions.get(0), Batches.of("a"));
         partitions.get(0).standing = null;
         assertThat(all(fetch(request(version, 0, -1, new long[] {0, 2}), version))
+                        .get(0)
+                        .errorCode())
+                .isEqualTo(ErrorCode.NOT_LEADER_OR_FOLLOWER.code());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4, NOT_LEADER_OR_FOLLOWER", "5, NOT_LEADER_OR_FOLLOWER", "6, KAFKA_STORAGE_ERROR"})
+    void aLogThatCanNotBeReadIsReportedWithAnErrorThatTheClientKnows(short version, ErrorCode told) throws Exception {
+        append(partitions.get(0), Batches.of("a"));
+        partitions.get(0).unreadable = true;
+        assertThat(all(fetch(request(version, 0, -1, new long[] {0, 0}), version))
                         .get(0)
                         .errorCode())
                 .isEqualTo(told.code());

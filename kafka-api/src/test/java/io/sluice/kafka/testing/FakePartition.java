@@ -67,6 +67,9 @@ public final class FakePartition implements PartitionHandle, AutoCloseable {
     /** Answers every append if not null. */
     public volatile AppendResult answer;
 
+    /** Reads fail while true, as on a broken disk. */
+    public volatile boolean unreadable;
+
     /** Keeps appends from being answered while true. */
     public volatile boolean stalled;
 
@@ -299,8 +302,10 @@ public final class FakePartition implements PartitionHandle, AutoCloseable {
         }
 
         @Override
-        public LogSlice read(long offset, int maxBytes, boolean atLeastOneBatch, Bound bound)
-                throws OffsetOutOfRangeException {
+        public LogSlice read(long offset, int maxBytes, boolean atLeastOneBatch, Bound bound) throws IOException {
+            if (unreadable) {
+                throw new IOException("the disk is broken");
+            }
             if (offset < logStartOffset || offset > end) {
                 throw new OffsetOutOfRangeException("offset " + offset);
             }
