@@ -18,9 +18,18 @@ final class CatalogConfigRules implements ConfigRules {
     private final TopicConfigs topicConfigs;
 
     CatalogConfigRules(BrokerSettings settings) {
+        this(settings, new ConfigChanges(settings), new TopicConfigs(settings));
+    }
+
+    private CatalogConfigRules(BrokerSettings settings, ConfigChanges changes, TopicConfigs topicConfigs) {
         this.settings = settings;
-        this.changes = new ConfigChanges(settings);
-        this.topicConfigs = new TopicConfigs(settings);
+        this.changes = changes;
+        this.topicConfigs = topicConfigs;
+    }
+
+    @Override
+    public ConfigRules in(MetadataImage image) {
+        return new CatalogConfigRules(settings, changes.in(image), topicConfigs);
     }
 
     @Override

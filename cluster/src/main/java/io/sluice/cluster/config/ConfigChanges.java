@@ -3,6 +3,7 @@ package io.sluice.cluster.config;
 
 import io.sluice.cluster.metadata.Controller.ConfigOp;
 import io.sluice.cluster.metadata.Controller.Operation;
+import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.log.ErrorCode;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -23,8 +24,22 @@ public final class ConfigChanges {
 
     private final BrokerSettings settings;
 
+    /** The layers of broker configuration, the nearest first. */
+    private final List<ConfigLayer> broker;
+
+    /** Knows only what the broker was started with; see {@link #in}. */
     public ConfigChanges(BrokerSettings settings) {
+        this(settings, List.of(new ConfigLayer(ConfigSource.STATIC_BROKER, settings.values())));
+    }
+
+    private ConfigChanges(BrokerSettings settings, List<ConfigLayer> broker) {
         this.settings = settings;
+        this.broker = broker;
+    }
+
+    /** The same rules with the broker settings that are in force in an image, including those that were changed at runtime. */
+    public ConfigChanges in(MetadataImage image) {
+        return new ConfigChanges(settings, new ConfigResolver(settings).brokerLayers(image));
     }
 
     /**
@@ -61,7 +76,11 @@ public final class ConfigChanges {
 
     /** A broker's, or with {@code allBrokers} the cluster's, dynamic configuration after changes. */
     public Outcome broker(Map<String, String> current, boolean replaceAll, List<ConfigOp> ops) {
-        return apply(ConfigCatalog.BROKER, current, replaceAll, ops);
+        // What is set for the broker that decides is no default for other brokers.
+        List<ConfigLayer> defaults = broker.stream()
+                .filter(layer -> layer.source() != ConfigSource.DYNAMIC_BROKER)
+                .toList();
+        return new ConfigChanges(settings, defaults).apply(ConfigCatalog.BROKER, current, replaceAll, ops);
     }
 
     /** A group's configuration after changes. */
@@ -150,9 +169,7 @@ public final class ConfigChanges {
     private String changedList(ConfigKey key, Map<String, String> current, ConfigOp op) {
         String inForce = current.get(key.name());
         if (inForce == null) {
-            inForce = ResolvedConfig.of(
-                            key, null, List.of(new ConfigLayer(ConfigSource.STATIC_BROKER, settings.values())))
-                    .value();
+            inForce = ResolvedConfig.of(key, null, broker).value();
         }
         List<String> elements = new ArrayList<>(ConfigKey.elements(inForce));
         for (String element : ConfigKey.elements(op.value())) {
@@ -181,9 +198,7 @@ public final class ConfigChanges {
 
     private long inForce(String topicKey, Map<String, String> configs) {
         return ResolvedConfig.of(
-                        ConfigCatalog.TOPIC.get(topicKey),
-                        new ConfigLayer(ConfigSource.TOPIC, configs),
-                        List.of(new ConfigLayer(ConfigSource.STATIC_BROKER, settings.values())))
+                        ConfigCatalog.TOPIC.get(topicKey), new ConfigLayer(ConfigSource.TOPIC, configs), broker)
                 .longValue();
     }
 }

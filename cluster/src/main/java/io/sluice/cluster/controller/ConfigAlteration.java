@@ -67,7 +67,7 @@ final class ConfigAlteration {
         } else {
             current = image.groupConfig(name);
         }
-        ConfigRules.Outcome outcome = rules.change(current, change);
+        ConfigRules.Outcome outcome = rules.in(image).change(current, change);
         if (outcome.error() != ErrorCode.NONE) {
             throw new Refusal(outcome.error(), outcome.message());
         }

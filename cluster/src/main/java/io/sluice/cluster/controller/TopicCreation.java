@@ -51,7 +51,7 @@ final class TopicCreation {
                     throw new Refusal(ErrorCode.INVALID_REQUEST, "Found multiple entries for this topic.");
                 }
                 checkName(image, takenKeys, topic.name());
-                Map<String, String> configs = configs(topic);
+                Map<String, String> configs = configs(image, topic);
                 int partitions = partitions(topic);
                 room.check(partitions, partitions);
                 MetadataRecord.TopicCreated created = create(image, groups, topic, configs, partitions, live);
@@ -86,7 +86,7 @@ final class TopicCreation {
             checkName(image, collisionKeys(image), wanted.name());
             Groups groups = new Groups(image);
             MetadataRecord.TopicCreated created =
-                    create(image, groups, wanted, configs(wanted), partitions(wanted), live);
+                    create(image, groups, wanted, configs(image, wanted), partitions(wanted), live);
             List<MetadataRecord> records = new ArrayList<>();
             groups.change().ifPresent(records::add);
             records.add(created);
@@ -100,11 +100,11 @@ final class TopicCreation {
     }
 
     /** A topic of the broker's own has the broker's settings where the caller sets none: offsets must be compacted, and not age. */
-    private Map<String, String> configs(NewTopic topic) throws Refusal {
+    private Map<String, String> configs(ClusterImage image, NewTopic topic) throws Refusal {
         Map<String, String> wanted = new HashMap<>(
                 InternalTopic.named(topic.name()).map(rules::configs).orElse(Map.of()));
         wanted.putAll(topic.configs());
-        ConfigRules.Outcome configs = rules.newTopic(wanted);
+        ConfigRules.Outcome configs = rules.in(image).newTopic(wanted);
         if (configs.error() != ErrorCode.NONE) {
             throw new Refusal(configs.error(), configs.message());
         }

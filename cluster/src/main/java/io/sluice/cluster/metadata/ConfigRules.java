@@ -15,6 +15,11 @@ public interface ConfigRules {
      */
     record Outcome(ErrorCode error, String message, Map<String, String> configs) {}
 
+    /** The same rules, which compare changes with the broker settings that are in force in an image. */
+    default ConfigRules in(MetadataImage image) {
+        return this;
+    }
+
     /** The configuration of a new topic. */
     Outcome newTopic(Map<String, String> configs);
 

@@ -97,6 +97,18 @@ class ConfigChangesTest {
     }
 
     @Test
+    void whatIsSetForThisBrokerCountsForTopicsButNotForOtherBrokers() {
+        ConfigChanges running = changes.in(new FakeImage(Map.of("log.cleanup.policy", "compact"), Map.of()));
+
+        var topic = running.topic(Map.of(), false, List.of(new ConfigOp("cleanup.policy", Operation.APPEND, "delete")));
+        var other = running.broker(
+                Map.of(), false, List.of(new ConfigOp("log.cleanup.policy", Operation.APPEND, "delete")));
+
+        assertThat(topic.configs()).isEqualTo(Map.of("cleanup.policy", "compact,delete"));
+        assertThat(other.configs()).isEqualTo(Map.of("log.cleanup.policy", "delete"));
+    }
+
+    @Test
     void brokersTakeDynamicKeysOnly() {
         assertThat(changes.broker(Map.of(), false, List.of(set("log.retention.ms", "5")))
                         .configs())

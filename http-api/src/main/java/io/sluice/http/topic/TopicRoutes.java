@@ -148,7 +148,7 @@ public final class TopicRoutes implements Routes {
         Caller caller = exchange.caller();
         caller.requireOrCluster(Operation.CREATE, Resource.topic(body.text("name")));
         caller.requireQuota(QuotaType.MUTATION);
-        NewTopic wanted = rules.newTopic(body);
+        NewTopic wanted = rules.newTopic(node.metadata(), body);
         return node.controller()
                 .createTopics(List.of(wanted), validate, timeoutMs)
                 .thenCompose(results -> {
@@ -200,7 +200,7 @@ public final class TopicRoutes implements Routes {
             caller.require(Operation.ALTER_CONFIGS, resource);
         }
         TopicInfo topic = TopicRules.known(node.metadata(), resource.name());
-        List<ConfigOp> ops = rules.changes(topic, body);
+        List<ConfigOp> ops = rules.changes(node.metadata(), topic, body);
         int partitions = rules.partitions(topic, body);
         if (ops.isEmpty() && partitions < 0) {
             throw JsonBody.bad("The body must change something: partitions, configs or both.");

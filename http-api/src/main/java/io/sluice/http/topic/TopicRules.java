@@ -39,7 +39,7 @@ final class TopicRules {
     }
 
     /** The topic that a body wants. */
-    NewTopic newTopic(JsonBody body) {
+    NewTopic newTopic(MetadataImage image, JsonBody body) {
         String name = body.text("name");
         TopicNames.violation(name).ifPresent(violation -> {
             throw Problem.of(ProblemKind.BAD_TOPIC, violation + ".").asException();
@@ -58,17 +58,17 @@ final class TopicRules {
                 throw JsonBody.bad("The value of " + Problem.quoted(key) + " must not be null.");
             }
         });
-        check(configs.newTopic(wanted));
+        check(configs.in(image).newTopic(wanted));
         return new NewTopic(name, partitions, (short) replicas, List.of(), wanted);
     }
 
     /** The changes of a topic's configuration that a body wants: null takes back what was set. */
-    List<ConfigOp> changes(TopicInfo topic, JsonBody body) {
+    List<ConfigOp> changes(MetadataImage image, TopicInfo topic, JsonBody body) {
         List<ConfigOp> ops = body.texts("configs").entrySet().stream()
                 .map(entry -> new ConfigOp(
                         entry.getKey(), entry.getValue() == null ? Operation.DELETE : Operation.SET, entry.getValue()))
                 .toList();
-        check(configs.topic(topic.configs(), false, ops));
+        check(configs.in(image).topic(topic.configs(), false, ops));
         return ops;
     }
 

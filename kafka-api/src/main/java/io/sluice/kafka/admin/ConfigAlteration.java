@@ -117,7 +117,7 @@ final class ConfigAlteration {
             return new Answer(
                     resource, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "Topic " + resource.name() + " does not exist");
         }
-        return answer(resource, rules.topic(topic.get().configs(), wanted.replaceAll(), wanted.ops()));
+        return answer(resource, rules.in(image).topic(topic.get().configs(), wanted.replaceAll(), wanted.ops()));
     }
 
     private Answer group(MetadataImage image, Wanted wanted) {
@@ -125,7 +125,8 @@ final class ConfigAlteration {
         if (resource.name().isEmpty()) {
             return new Answer(resource, ErrorCode.INVALID_REQUEST, "A group's name must not be empty");
         }
-        return answer(resource, rules.group(image.groupConfig(resource.name()), wanted.replaceAll(), wanted.ops()));
+        return answer(
+                resource, rules.in(image).group(image.groupConfig(resource.name()), wanted.replaceAll(), wanted.ops()));
     }
 
     private Answer broker(MetadataImage image, Wanted wanted) {
@@ -144,7 +145,7 @@ final class ConfigAlteration {
                 return new Answer(resource, ErrorCode.INVALID_REQUEST, "Broker " + id + " does not exist");
             }
         }
-        return answer(resource, rules.broker(image.brokerConfig(id), wanted.replaceAll(), wanted.ops()));
+        return answer(resource, rules.in(image).broker(image.brokerConfig(id), wanted.replaceAll(), wanted.ops()));
     }
 
     private static Answer answer(Resource resource, ConfigChanges.Outcome outcome) {

@@ -108,7 +108,7 @@ final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequestData, C
         if (node.metadata().topic(name).isPresent()) {
             return refused(name, ErrorCode.TOPIC_ALREADY_EXISTS, "Topic '" + name + "' already exists.");
         }
-        ConfigChanges.Outcome outcome = rules.newTopic(configs(topic));
+        ConfigChanges.Outcome outcome = rules.in(node.metadata()).newTopic(configs(topic));
         if (outcome.error() != ErrorCode.NONE) {
             return refused(name, outcome.error(), outcome.message());
         }

@@ -1,0 +1,130 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.kafka.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.sluice.kafka.testing.Cluster;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.ProducerState;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Broker settings that are changed on a running node count at once. Each test changes other settings. */
+@Timeout(180)
+class ChangedBrokerSettingsIT {
+    private static final ConfigResource ALL_BROKERS = new ConfigResource(ConfigResource.Type.BROKER, "");
+    private static final ConfigResource BROKER = new ConfigResource(ConfigResource.Type.BROKER, "1");
+
+    @TempDir
+    private static Path folder;
+
+    private static Cluster cluster;
+    private static Admin admin;
+
+    @BeforeAll
+    static void start() throws Exception {
+        cluster = Cluster.start(
+                folder,
+                1,
+                id -> Map.of("log.retention.check.interval.ms", "50", "log.cleaner.max.compaction.lag.ms", "1000000"));
+        admin = cluster.admin();
+    }
+
+    @AfterAll
+    static void stop() {
+        admin.close();
+        cluster.close();
+    }
+
+    private static void alter(ConfigResource resource, OpType operation, String key, String value) throws Exception {
+        admin.incrementalAlterConfigs(
+                        Map.of(resource, List.of(new AlterConfigOp(new ConfigEntry(key, value), operation))))
+                .all()
+                .get();
+    }
+
+    private static String value(ConfigResource resource, String key) throws Exception {
+        return admin.describeConfigs(List.of(resource))
+                .all()
+                .get()
+                .get(resource)
+                .get(key)
+                .value();
+    }
+
+    private static ConfigResource create(String name, Map<String, String> configs) throws Exception {
+        admin.createTopics(List.of(new NewTopic(name, 1, (short) 1).configs(configs)))
+                .all()
+                .get();
+        return new ConfigResource(ConfigResource.Type.TOPIC, name);
+    }
+
+    private static List<ProducerState> producers(TopicPartition partition) throws Exception {
+        return admin.describeProducers(List.of(partition))
+                .partitionResult(partition)
+                .get()
+                .activeProducers();
+    }
+
+    @Test
+    void aShorterExpirationMakesPartitionsForgetSilentProducers() throws Exception {
+        // Given
+        create("silent", Map.of());
+        TopicPartition partition = new TopicPartition("silent", 0);
+        try (KafkaProducer<String, String> producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", cluster.bootstrap()), new StringSerializer(), new StringSerializer())) {
+            producer.send(new ProducerRecord<>("silent", "key", "value")).get();
+        }
+        assertThat(producers(partition)).hasSize(1);
+
+        // When
+        alter(ALL_BROKERS, OpType.SET, "producer.id.expiration.ms", "1");
+
+        // Then
+        await().untilAsserted(() -> assertThat(producers(partition)).isEmpty());
+    }
+
+    @Test
+    void theCompactionLagsOfATopicAreComparedWithTheChangedDefault() throws Exception {
+        // When
+        alter(ALL_BROKERS, OpType.SET, "log.cleaner.max.compaction.lag.ms", "3000000");
+
+        // Then
+        ConfigResource topic = create("lagging", Map.of("min.compaction.lag.ms", "2000000"));
+        alter(topic, OpType.SET, "min.compaction.lag.ms", "2500000");
+        assertThatThrownBy(() -> alter(topic, OpType.SET, "min.compaction.lag.ms", "4000000"))
+                .hasMessageContaining("must not be larger than max.compaction.lag.ms=3000000");
+    }
+
+    @Test
+    void listsAreChangedFromTheChangedDefault() throws Exception {
+        // Given
+        ConfigResource topic = create("listed", Map.of());
+        alter(ALL_BROKERS, OpType.SET, "log.cleanup.policy", "compact");
+
+        // When
+        alter(topic, OpType.SUBTRACT, "cleanup.policy", "delete");
+        alter(BROKER, OpType.APPEND, "log.cleanup.policy", "delete");
+
+        // Then
+        assertThat(value(topic, "cleanup.policy")).isEqualTo("compact");
+        assertThat(value(BROKER, "log.cleanup.policy")).isEqualTo("compact,delete");
+    }
+}
