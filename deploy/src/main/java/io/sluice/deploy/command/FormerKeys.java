@@ -25,6 +25,8 @@ final class FormerKeys {
             "log.message.downconversion.enable",
             "log.message.format.version",
             "log.message.timestamp.difference.max.ms",
+            "metrics.jmx.blacklist",
+            "metrics.jmx.whitelist",
             "offsets.commit.required.acks",
             "password.encoder.cipher.algorithm",
             "password.encoder.iterations",
