@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.route;
 
-import akka.http.javadsl.model.HttpHeader;
 import akka.http.javadsl.model.HttpRequest;
 import akka.japi.pf.PFBuilder;
 import akka.stream.javadsl.Compression;
@@ -26,8 +25,7 @@ enum ContentCoding {
 
     /** @throws ProblemException if it is none that is known, or several */
     static ContentCoding of(HttpRequest request) {
-        String name = request.getHeader("Content-Encoding")
-                .map(HttpHeader::value)
+        String name = HeaderLines.joined(request, "Content-Encoding")
                 .orElse("identity")
                 .trim();
         return switch (name.toLowerCase(Locale.ROOT)) {

@@ -8,6 +8,7 @@ import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.headers.RawHeader;
 import io.sluice.http.auth.OriginRule;
 import io.sluice.http.route.Answers;
+import io.sluice.http.route.HeaderLines;
 import io.sluice.http.route.JsonBody;
 import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemException;
@@ -74,7 +75,7 @@ final class ForeignPages {
         HttpResponse answer = Answers.nothing(NO_CONTENT)
                 .addHeader(RawHeader.create("Access-Control-Allow-Methods", METHODS))
                 .addHeader(RawHeader.create("Access-Control-Max-Age", MAX_AGE_SECONDS));
-        String headers = header(request, REQUEST_HEADERS);
+        String headers = HeaderLines.joined(request, REQUEST_HEADERS).orElse(null);
         return headers == null ? answer : answer.addHeader(RawHeader.create("Access-Control-Allow-Headers", headers));
     }
 

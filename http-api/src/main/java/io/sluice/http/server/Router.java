@@ -14,6 +14,7 @@ import io.sluice.http.auth.Authenticator;
 import io.sluice.http.route.Answers;
 import io.sluice.http.route.Endpoint;
 import io.sluice.http.route.Exchange;
+import io.sluice.http.route.HeaderLines;
 import io.sluice.http.route.Peer;
 import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemException;
@@ -99,6 +100,7 @@ final class Router {
         List<String> path = new ArrayList<>();
         request.getUri().pathSegments().forEach(path::add);
         checkHost(path, request);
+        HeaderLines.requireNoContradiction(request);
         if (ForeignPages.isPreflight(request)) {
             return CompletableFuture.completedFuture(pages.preflight(request));
         }

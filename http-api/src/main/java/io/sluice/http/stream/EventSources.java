@@ -6,6 +6,7 @@ import akka.http.javadsl.model.HttpHeader;
 import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.headers.RawHeader;
+import io.sluice.http.route.HeaderLines;
 import java.util.Arrays;
 import java.util.Set;
 
@@ -48,7 +49,7 @@ public final class EventSources {
 
     private static boolean isEventSource(HttpRequest request) {
         return request.getUri().path().endsWith(PATH_END)
-                && header(request, "Accept").contains(StreamFormat.EVENTS.mediaType());
+                && HeaderLines.joined(request, "Accept").orElse("").contains(StreamFormat.EVENTS.mediaType());
     }
 
     private static String header(HttpRequest request, String name) {

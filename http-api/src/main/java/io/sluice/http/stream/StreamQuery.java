@@ -13,6 +13,7 @@ import io.sluice.http.filter.Filter;
 import io.sluice.http.filter.FilterSyntaxException;
 import io.sluice.http.record.Encoding;
 import io.sluice.http.route.Exchange;
+import io.sluice.http.route.HeaderLines;
 import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemException;
 import io.sluice.http.route.ProblemKind;
@@ -82,9 +83,7 @@ record StreamQuery(
 
     /** Lines to those who ask for them, and events to all others. */
     private static StreamFormat format(Exchange exchange) {
-        return exchange.request()
-                .getHeader("Accept")
-                .map(HttpHeader::value)
+        return HeaderLines.joined(exchange.request(), "Accept")
                 .filter(accepted -> accepted.contains(StreamFormat.LINES.mediaType()))
                 .map(accepted -> StreamFormat.LINES)
                 .orElse(StreamFormat.EVENTS);

@@ -9,6 +9,7 @@ import akka.http.javadsl.model.headers.RawHeader;
 import io.sluice.http.route.Answers;
 import io.sluice.http.route.Endpoint;
 import io.sluice.http.route.Exchange;
+import io.sluice.http.route.HeaderLines;
 import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemKind;
 import io.sluice.http.route.Right;
@@ -111,9 +112,8 @@ public final class ConsoleRoutes implements Routes {
     }
 
     private static CompletionStage<HttpResponse> answer(Exchange exchange, Asset asset) {
-        boolean known = exchange.request()
-                .getHeader("If-None-Match")
-                .filter(header -> asset.isNamedBy(header.value()))
+        boolean known = HeaderLines.joined(exchange.request(), "If-None-Match")
+                .filter(asset::isNamedBy)
                 .isPresent();
         return CompletableFuture.completedFuture(known ? asset.notModified() : asset.response());
     }

@@ -111,6 +111,21 @@ class EncodedBodiesIT {
     }
 
     @Test
+    void aSecondLineOfCodingsIsNotIgnored() throws Exception {
+        var request = NODE.web()
+                .request("/v1/topics/encoded/records")
+                .header("Content-Type", JSON)
+                .header("Content-Encoding", "gzip")
+                .header("Content-Encoding", "br")
+                .POST(BodyPublishers.ofByteArray(encoded("gzip", "[{\"value\":\"v\"}]".getBytes(UTF_8))));
+
+        HttpResponse<String> answer = NODE.web().send(request);
+
+        assertThat(Web.problem(answer, 415, "wrong-encoding").path("detail").asText())
+                .contains("gzip, br");
+    }
+
+    @Test
     void anUnknownCodingIsRefusedAndTheKnownOnesAreNamed() throws Exception {
         HttpResponse<String> answer = send(JSON, "br", new byte[] {1, 2, 3}, false);
 

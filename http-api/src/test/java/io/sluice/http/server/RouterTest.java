@@ -24,6 +24,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Requests come to their endpoint, and whatever is wrong becomes a problem document. */
 class RouterTest {
@@ -124,6 +126,32 @@ class RouterTest {
                         .path("detail")
                         .asText())
                 .isEqualTo("The parameter how is given more than once.");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Authorization", "Origin", "Last-Event-ID", "Sluice-Client-Id"})
+    void aHeaderWithTwoValuesWhereOneIsPossibleIsRefusedByName(String name) throws Exception {
+        HttpRequest once = HttpRequest.GET("/things/pen").addHeader(RawHeader.create(name, "a"));
+
+        assertThat(json(handle(once.addHeader(RawHeader.create(name, "b"))), 400)
+                        .path("detail")
+                        .asText())
+                .isEqualTo("The header " + name + " is given more than once, with different values.");
+        json(handle(once.addHeader(RawHeader.create(name, "a"))), 200);
+    }
+
+    @Test
+    void aListMayComeInSeveralLines() {
+        HttpResponse answer = handle(HttpRequest.OPTIONS("/things/pen")
+                .addHeader(RawHeader.create("Origin", "https://app.example"))
+                .addHeader(RawHeader.create("Access-Control-Request-Method", "DELETE"))
+                .addHeader(RawHeader.create("Access-Control-Request-Headers", "content-type"))
+                .addHeader(RawHeader.create("Access-Control-Request-Headers", "authorization")));
+
+        assertThat(answer.getHeader("Access-Control-Allow-Headers")
+                        .orElseThrow()
+                        .value())
+                .contains("content-type", "authorization");
     }
 
     @Test

@@ -81,6 +81,10 @@ class ConsoleIT {
         assertThat(web.send(web.request("/console/main.js").header("If-None-Match", "\"other\""))
                         .statusCode())
                 .isEqualTo(200);
+        var twoLines = web.request("/console/main.js")
+                .header("If-None-Match", "\"other\"")
+                .header("If-None-Match", tag);
+        assertThat(web.send(twoLines).statusCode()).isEqualTo(304);
         assertThat(header(web.get("/console/dom.js"), "ETag")).isNotEqualTo(tag);
     }
 
