@@ -52,6 +52,7 @@ final class PartitionRig implements PartitionObserver, AutoCloseable {
     volatile CountDownLatch storing = new CountDownLatch(0);
 
     volatile LeaderService services = LeaderService.NONE;
+    volatile ReplicaLink link = ReplicaLink.NONE;
     volatile Enroller enroller = Enroller.NONE;
     volatile InstantSource clock = InstantSource.system();
 
@@ -79,7 +80,7 @@ final class PartitionRig implements PartitionObserver, AutoCloseable {
                         1,
                         this::open,
                         states,
-                        ReplicaLink.NONE,
+                        link,
                         this,
                         handle -> services.at(handle),
                         limits,

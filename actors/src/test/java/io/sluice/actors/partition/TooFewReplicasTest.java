@@ -2,9 +2,15 @@
 package io.sluice.actors.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import akka.actor.typed.ActorRef;
 import io.sluice.actors.Limits;
+import io.sluice.actors.replication.ReplicaKey;
+import io.sluice.actors.replication.ReplicaLink;
+import io.sluice.actors.replication.ReplicaMessage;
 import io.sluice.actors.replication.ReplicaSet;
+import io.sluice.actors.replication.ReplicaState;
 import io.sluice.log.AppendOrigin;
 import io.sluice.log.AppendResult;
 import io.sluice.log.ErrorCode;
@@ -12,6 +18,7 @@ import io.sluice.log.LogConfig;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -19,6 +26,7 @@ import org.junit.jupiter.api.Test;
 class TooFewReplicasTest {
     private static final short ALL = -1;
     private static final short LEADER = 1;
+    private static final long SESSION = 7;
 
     private final PartitionRig rig = new PartitionRig();
 
@@ -29,7 +37,7 @@ class TooFewReplicasTest {
 
     private static CompletableFuture<AppendResult> append(PartitionHandle handle, short acks) {
         CompletableFuture<AppendResult> result = new CompletableFuture<>();
-        handle.append(ByteBuffer.allocate(7), AppendOrigin.CLIENT, acks, 1_000, result::complete);
+        handle.append(ByteBuffer.allocate(7), AppendOrigin.CLIENT, acks, 90_000, result::complete);
         return result;
     }
 
@@ -57,6 +65,59 @@ class TooFewReplicasTest {
     @Test
     void withFewerRequiredTheOneThatIsLeftIsEnough() throws Exception {
         assertThat(append(leader(1), ALL).get()).isInstanceOf(AppendResult.Appended.class);
+    }
+
+    @Test
+    void aFollowerThatFallsOutOfSyncFailsWhatWaitsForItAndWhatFollows() throws Exception {
+        // Given an append that is written, and that the follower never fetches
+        ActorRef<PartitionCommand> replica = leaderOfTwo();
+        PartitionHandle handle = rig.awaitLead();
+        CompletableFuture<AppendResult> waiting = append(handle, ALL);
+        await().until(() -> handle.view().logEndOffset() > 0);
+        long end = handle.view().logEndOffset();
+        assertThat(waiting).isNotDone();
+
+        // When
+        replica.tell(new PartitionCommand.ChangeSet(new ReplicaSet(1, List.of(1), 2)));
+
+        // Then
+        assertThat(error(waiting)).isEqualTo(ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND);
+        assertThat(error(append(handle, ALL))).isEqualTo(ErrorCode.NOT_ENOUGH_REPLICAS);
+        assertThat(handle.view().logEndOffset()).isEqualTo(end);
+    }
+
+    private static ErrorCode error(CompletableFuture<AppendResult> append) throws Exception {
+        return append.get(90, TimeUnit.SECONDS) instanceof AppendResult.Rejected rejected
+                ? rejected.error()
+                : ErrorCode.NONE;
+    }
+
+    /** The test is replica 2: it elects replica 1 and acknowledges the empty log. */
+    private ActorRef<PartitionCommand> leaderOfTwo() {
+        CompletableFuture<ActorRef<PartitionCommand>> leader = new CompletableFuture<>();
+        rig.link = new ReplicaLink() {
+            @Override
+            public void send(int broker, ReplicaKey key, ReplicaMessage message) {
+                if (message instanceof ReplicaMessage.Prepare prepare) {
+                    var promise = new ReplicaMessage.Promise(
+                            prepare.epoch(), prepare.number(), SESSION, ReplicaState.BLANK.synced(), 0, false);
+                    leader.join().tell(new PartitionCommand.FromReplica(2, promise));
+                } else if (message instanceof ReplicaMessage.Leading leading) {
+                    var fetch = new ReplicaMessage.Fetch(
+                            leading.epoch(), SESSION, 1, ReplicaMessage.Fetch.LEADER, 0, -1, true, false, 0);
+                    leader.join().tell(new PartitionCommand.FetchFromReplica(2, fetch, (answer, view) -> {}));
+                }
+            }
+
+            @Override
+            public void fetch(int broker, ReplicaKey key, ReplicaMessage.Fetch fetch) {}
+
+            @Override
+            public void cancel(ReplicaKey key) {}
+        };
+        leader.complete(rig.spawn(0, Limits.DEFAULTS, minInsync(2), ReplicaSet.first(List.of(1, 2))));
+        leader.join().tell(PartitionCommand.Campaign.INSTANCE);
+        return leader.join();
     }
 
     private static LogConfig minInsync(int replicas) {
