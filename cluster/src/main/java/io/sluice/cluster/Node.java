@@ -24,10 +24,12 @@ import io.sluice.cluster.security.Security;
 import io.sluice.cluster.tls.TlsSource;
 import io.sluice.cluster.transaction.MarkerWriter;
 import io.sluice.log.ErrorCode;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -54,6 +56,14 @@ public interface Node {
     /** The follower on this node, to be read up to its high watermark, or null if the partition is not followed here. */
     default PartitionHandle follower(UUID topicId, int partition) {
         return null;
+    }
+
+    /**
+     * The size of the partition's segment files on this node, for a replica that neither leads nor follows. Empty if it has no folder here. Blocks on the
+     * file system.
+     */
+    default OptionalLong storedBytes(String topic, UUID topicId, int partition) throws IOException {
+        return OptionalLong.empty();
     }
 
     /** Who leads the partition, as far as this node knows; a leader is named only once it serves. */

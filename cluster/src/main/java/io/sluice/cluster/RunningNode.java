@@ -34,6 +34,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -164,6 +165,11 @@ final class RunningNode implements SluiceNode {
     @Override
     public PartitionHandle follower(UUID topicId, int partition) {
         return parts.partitions.follower(topicId, partition);
+    }
+
+    @Override
+    public OptionalLong storedBytes(String topic, UUID topicId, int partition) throws IOException {
+        return parts.folders.segmentBytes(topic, topicId, partition);
     }
 
     @Override

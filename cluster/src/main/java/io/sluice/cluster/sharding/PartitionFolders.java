@@ -3,14 +3,18 @@ package io.sluice.cluster.sharding;
 
 import io.sluice.actors.partition.FolderRemoval;
 import io.sluice.cluster.metadata.MetadataImage;
+import io.sluice.log.segment.SegmentFiles;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.stream.Stream;
 
@@ -32,6 +36,19 @@ public final class PartitionFolders {
     /** The folder of one partition. */
     public Path folder(String topic, UUID topicId, int partition) {
         return topics.resolve(topic).resolve(partition + "-" + text(topicId));
+    }
+
+    /** The size of a partition's segments; empty if it has no folder. A file that is deleted meanwhile counts as 0. */
+    public OptionalLong segmentBytes(String topic, UUID topicId, int partition) throws IOException {
+        try (Stream<Path> files = Files.list(folder(topic, topicId, partition))) {
+            return OptionalLong.of(files.filter(file -> file.toString().endsWith(SegmentFiles.LOG_ENDING))
+                    .mapToLong(file -> file.toFile().length())
+                    .sum());
+        } catch (NoSuchFileException none) {
+            return OptionalLong.empty();
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
     }
 
     /** The id as the protocol's tools print it. */

@@ -14,6 +14,7 @@ import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -26,7 +27,7 @@ import org.apache.kafka.common.message.DescribeLogDirsResponseData.DescribeLogDi
 import org.apache.kafka.common.message.DescribeLogDirsResponseData.DescribeLogDirsResult;
 import org.apache.kafka.common.message.DescribeLogDirsResponseData.DescribeLogDirsTopic;
 
-/** The data directory: how large the replicas in it are, whether they lead or follow, and how much room there is. The file system is asked off the event loop. */
+/** The data directory: how large the replicas in it are, whether they lead, follow or wait for a leader, and how much room there is. The file system is asked off the event loop. */
 final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsRequestData, DescribeLogDirsResponseData> {
     private final Node node;
     private final Executor blocking;
@@ -56,10 +57,10 @@ final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsRequestD
 
     private DescribeLogDirsResponseData describe(DescribeLogDirsRequestData request) {
         DescribeLogDirsResult result = new DescribeLogDirsResult().setLogDir(directory.toString());
-        for (TopicInfo topic : node.metadata().topics().values()) {
-            addTopic(request, topic, result);
-        }
         try {
+            for (TopicInfo topic : node.metadata().topics().values()) {
+                addTopic(request, topic, result);
+            }
             FileStore store = Files.getFileStore(directory);
             result.setTotalBytes(store.getTotalSpace()).setUsableBytes(store.getUsableSpace());
         } catch (IOException e) {
@@ -70,7 +71,8 @@ final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsRequestD
         return response;
     }
 
-    private void addTopic(DescribeLogDirsRequestData request, TopicInfo topic, DescribeLogDirsResult result) {
+    private void addTopic(DescribeLogDirsRequestData request, TopicInfo topic, DescribeLogDirsResult result)
+            throws IOException {
         Set<Integer> wanted = null;
         if (request.topics() != null) {
             DescribableLogDirTopic asked = request.topics().find(topic.name());
@@ -84,18 +86,29 @@ final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsRequestD
             if (wanted != null && !wanted.contains(partition.partition())) {
                 continue;
             }
-            PartitionHandle leader = node.leader(topic.id(), partition.partition());
-            PartitionHandle handle = leader == null ? node.follower(topic.id(), partition.partition()) : leader;
-            if (handle != null) {
+            OptionalLong size = size(topic, partition);
+            if (size.isPresent()) {
                 described
                         .partitions()
                         .add(new DescribeLogDirsPartition()
                                 .setPartitionIndex(partition.partition())
-                                .setPartitionSize(handle.view().sizeBytes()));
+                                .setPartitionSize(size.getAsLong()));
             }
         }
         if (!described.partitions().isEmpty()) {
             result.topics().add(described);
         }
+    }
+
+    /** Empty if the partition has no replica here. */
+    private OptionalLong size(TopicInfo topic, PartitionInfo partition) throws IOException {
+        PartitionHandle leader = node.leader(topic.id(), partition.partition());
+        PartitionHandle handle = leader == null ? node.follower(topic.id(), partition.partition()) : leader;
+        if (handle != null) {
+            return OptionalLong.of(handle.view().sizeBytes());
+        }
+        return partition.isOn(node.settings().nodeId())
+                ? node.storedBytes(topic.name(), topic.id(), partition.partition())
+                : OptionalLong.empty();
     }
 }

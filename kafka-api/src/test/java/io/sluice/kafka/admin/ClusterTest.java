@@ -141,6 +141,22 @@ class ClusterTest {
         }
     }
 
+    @Test
+    void aReplicaThatWaitsForALeaderHasTheSizeOfItsFiles() throws Exception {
+        // Given
+        TopicInfo topic = fixture.node.topic("orders", 2);
+        fixture.node.stored.put(topic.id() + "-1", 700L);
+
+        // When
+        DescribeLogDirsResponseData response =
+                fixture.call(new DescribeLogDirsRequestData().setTopics(null), new DescribeLogDirsResponseData(), 4);
+
+        // Then
+        assertThat(response.results().get(0).topics().get(0).partitions())
+                .containsExactly(
+                        new DescribeLogDirsPartition().setPartitionIndex(1).setPartitionSize(700));
+    }
+
     /** Tools ask for these before they do their own work; there is nothing to tell, and that is what they are told. */
     @Test
     void thereAreNoQuotasCredentialsOrAcls() throws Exception {

@@ -10,8 +10,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.DescribeProducersOptions;
+import org.apache.kafka.clients.admin.ProducerState;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -51,6 +54,15 @@ class ThreeNodesIT {
             admin.alterConsumerGroupOffsets("g", Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(0)))
                     .all()
                     .get();
+        }
+    }
+
+    private void produce(int bytes) throws Exception {
+        try (KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", cluster.bootstrap(), "acks", "all"),
+                new ByteArraySerializer(),
+                new ByteArraySerializer())) {
+            producer.send(new ProducerRecord<>("orders", new byte[bytes])).get();
         }
     }
 
@@ -116,16 +128,11 @@ class ThreeNodesIT {
     }
 
     @Test
-    void everyBrokerTellsTheSizeOfItsReplicas() throws Exception {
+    void everyBrokerTellsTheSizeAndTheProducersOfItsReplicas() throws Exception {
         // Given
         cluster = Cluster.start(folder, 3, id -> Map.of());
         cluster.topic("orders", 1, 3);
-        try (KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(
-                Map.of("bootstrap.servers", cluster.bootstrap(), "acks", "all"),
-                new ByteArraySerializer(),
-                new ByteArraySerializer())) {
-            producer.send(new ProducerRecord<>("orders", new byte[500_000])).get();
-        }
+        produce(500_000);
 
         // When, then
         TopicPartition partition = new TopicPartition("orders", 0);
@@ -142,6 +149,22 @@ class ThreeNodesIT {
                                     .isNotNull()
                                     .satisfies(replica ->
                                             assertThat(replica.size()).isBetween(500_000L, 501_000L)))));
+            for (Member member : cluster.members()) {
+                UUID id = member.node().metadata().topic("orders").orElseThrow().id();
+                assertThat(member.node().storedBytes("orders", id, 0).orElseThrow())
+                        .as("what is told while there is no leader")
+                        .isBetween(500_000L, 501_000L);
+                assertThat(member.node().storedBytes("orders", id, 1)).isEmpty();
+                var options = new DescribeProducersOptions().brokerId(member.id());
+                Awaitility.await("producers of broker " + member.id())
+                        .ignoreExceptions()
+                        .untilAsserted(() -> assertThat(admin.describeProducers(List.of(partition), options)
+                                        .partitionResult(partition)
+                                        .get()
+                                        .activeProducers())
+                                .extracting(ProducerState::lastSequence)
+                                .containsExactly(0));
+            }
         }
     }
 

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -39,6 +40,9 @@ public class FakeNode implements Node {
 
     /** What waits for a leader waits for it. */
     public volatile CompletableFuture<Void> leaderKnown = CompletableFuture.completedFuture(null);
+
+    /** Sizes of the partitions' files, by {@code topicId-partition}. */
+    public final Map<String, Long> stored = new ConcurrentHashMap<>();
 
     /** Change it before the listener starts. */
     public BrokerSettings settings = BrokerSettings.defaults();
@@ -136,6 +140,12 @@ public class FakeNode implements Node {
     @Override
     public PartitionHandle follower(UUID topicId, int partition) {
         return followers.get(topicId + "-" + partition);
+    }
+
+    @Override
+    public OptionalLong storedBytes(String topic, UUID topicId, int partition) {
+        Long bytes = stored.get(topicId + "-" + partition);
+        return bytes == null ? OptionalLong.empty() : OptionalLong.of(bytes);
     }
 
     @Override
