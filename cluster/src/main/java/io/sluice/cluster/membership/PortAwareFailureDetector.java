@@ -17,7 +17,8 @@ import scala.concurrent.duration.FiniteDuration;
  * <ul>
  *   <li>A node whose port refuses connections is gone at once, without waiting for the heartbeats to be missed.
  *   <li>Silence counts only while this node is awake itself ({@link WakingTime}).
- *   <li>A node that has come only just is not gone for its silence: starting is hard work.
+ *   <li>A node that has come only just is not gone for its silence: starting is hard work. It counts as such for the start pause at most, and not once it is
+ *       known to be older ({@link Newcomers}).
  * </ul>
  *
  * <p>Akka makes one for each run of a peer, when it begins to listen to it.
@@ -26,6 +27,7 @@ public final class PortAwareFailureDetector extends PhiAccrualFailureDetector {
     private final FailureDetector.Clock waking;
     private final long startPauseMs;
     private volatile boolean refused;
+    private volatile boolean settled;
 
     /** As Akka makes it. */
     public PortAwareFailureDetector(Config config, EventStream events) {
@@ -58,9 +60,14 @@ public final class PortAwareFailureDetector extends PhiAccrualFailureDetector {
         refused = now;
     }
 
+    /** Whether the peer is known to be past its start pause. */
+    void settled(boolean now) {
+        settled = now;
+    }
+
     @Override
     public boolean isAvailable() {
-        return !refused && (super.isAvailable() || waking.apply$mcJ$sp() < startPauseMs);
+        return !refused && (super.isAvailable() || (!settled && waking.apply$mcJ$sp() < startPauseMs));
     }
 
     private static final class WakingClock extends FailureDetector.Clock {

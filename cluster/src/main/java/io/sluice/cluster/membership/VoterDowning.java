@@ -29,12 +29,13 @@ import scala.Option;
 /**
  * Watches the other nodes, tells the other voters whom it sees no more, and does what the {@link DowningRule} says. A node is not seen
  * when its port refuses connections, or when its heartbeats have been missing for the failure detector's pause while this node was awake itself.
+ * It also tells nodes that join which members are no {@link Newcomers}.
  */
 final class VoterDowning extends AbstractActorWithTimers {
     private static final Logger LOG = LoggerFactory.getLogger(VoterDowning.class);
     private static final Duration TICK = Duration.ofMillis(100);
 
-    /** Ticks after which votes are repeated, for one may get lost. */
+    /** Ticks after which messages are repeated, for one may get lost. */
     private static final int REPEAT_TICKS = 10;
 
     private enum Tick {
@@ -44,6 +45,8 @@ final class VoterDowning extends AbstractActorWithTimers {
     private final DowningRule rule;
     private final Cluster cluster = Cluster.get(getContext().getSystem());
     private final int self;
+    private final Process ownRun;
+    private final Newcomers newcomers;
     private final Map<Process, Address> members = new HashMap<>();
     private final Map<Address, ActorRef> sentinels = new HashMap<>();
     private final Set<Address> refused = new HashSet<>();
@@ -51,15 +54,18 @@ final class VoterDowning extends AbstractActorWithTimers {
     private Set<Process> gone = Set.of();
     private final WakingTime waking = new WakingTime(realMs());
     private int ticksToRepeat;
+    private int ticksToTellSettled;
     private boolean over;
 
-    private VoterDowning(DowningRule rule) {
+    private VoterDowning(DowningRule rule, Duration startPause) {
         this.rule = rule;
         this.self = rule.self();
+        this.ownRun = new Process(self, cluster.selfUniqueAddress().longUid());
+        this.newcomers = new Newcomers(ownRun, startPause.toMillis());
     }
 
-    static Props props(DowningRule rule) {
-        return Props.create(VoterDowning.class, () -> new VoterDowning(rule));
+    static Props props(DowningRule rule, Duration startPause) {
+        return Props.create(VoterDowning.class, () -> new VoterDowning(rule, startPause));
     }
 
     @Override
@@ -80,12 +86,16 @@ final class VoterDowning extends AbstractActorWithTimers {
                 .match(MemberEvent.class, this::onMember)
                 .match(PortSentinel.PortState.class, this::onPort)
                 .match(GoneVotes.class, this::onVotes)
+                .match(SettledNodes.class, nodes -> newcomers.told(nodes.settled()))
                 .matchEquals(Tick.INSTANCE, tick -> onTick())
                 .build();
     }
 
     private void onMember(MemberEvent event) {
         Member member = event.member();
+        if (member.uniqueAddress().equals(cluster.selfUniqueAddress())) {
+            newcomers.joined(ownRun, wakingMs());
+        }
         OptionalInt broker = Peers.brokerOf(member);
         if (broker.isEmpty() || broker.getAsInt() == self) {
             return;
@@ -93,12 +103,16 @@ final class VoterDowning extends AbstractActorWithTimers {
         Process process = new Process(broker.getAsInt(), member.uniqueAddress().longUid());
         if (event instanceof MemberDowned) {
             members.remove(process);
+            newcomers.left(process);
         } else if (event instanceof MemberRemoved) {
             declared.remove(process);
             members.remove(process);
+            newcomers.left(process);
             forget(member.address());
         } else if (members.put(process, member.address()) == null) {
             sentinels.computeIfAbsent(member.address(), address -> getContext().actorOf(PortSentinel.props(address)));
+            newcomers.joined(process, wakingMs());
+            tellSettled(member.address());
         }
         look();
     }
@@ -140,12 +154,38 @@ final class VoterDowning extends AbstractActorWithTimers {
         if (--ticksToRepeat <= 0 && !gone.isEmpty()) {
             tellVotes();
         }
+        if (--ticksToTellSettled <= 0) {
+            ticksToTellSettled = REPEAT_TICKS;
+            members.forEach((process, address) -> {
+                if (newcomers.isNew(process, wakingMs())) {
+                    tellSettled(address);
+                }
+            });
+        }
+    }
+
+    private void tellSettled(Address newcomer) {
+        Set<Process> settled = newcomers.settled(wakingMs());
+        if (!settled.isEmpty()) {
+            tell(newcomer, new SettledNodes(self, settled));
+        }
+    }
+
+    private void tell(Address node, Object message) {
+        getContext()
+                .actorSelection(node + getSelf().path().toStringWithoutAddress())
+                .tell(message, getSelf());
     }
 
     /** Looks whom this node sees, tells the others if that has changed, and acts. */
     private void look() {
         Set<Process> now = new HashSet<>();
+        long nowMs = wakingMs();
         members.forEach((process, address) -> {
+            Option<FailureDetector> detector = detectors().failureDetector(address);
+            if (detector.isDefined()) {
+                ((PortAwareFailureDetector) detector.get()).settled(!newcomers.isNew(process, nowMs));
+            }
             boolean silent = cluster.failureDetector().isMonitoring(address)
                     && !cluster.failureDetector().isAvailable(address);
             if (silent || refused.contains(address)) {
@@ -164,10 +204,7 @@ final class VoterDowning extends AbstractActorWithTimers {
         ticksToRepeat = REPEAT_TICKS;
         if (rule.isVoter()) {
             GoneVotes votes = new GoneVotes(self, gone);
-            String path = getSelf().path().toStringWithoutAddress();
-            members.values()
-                    .forEach(address ->
-                            getContext().actorSelection(address + path).tell(votes, getSelf()));
+            members.values().forEach(address -> tell(address, votes));
         }
     }
 
@@ -182,7 +219,10 @@ final class VoterDowning extends AbstractActorWithTimers {
                 cluster.down(members.get(dead));
             }
         }
-        if (rule.isCutOff(all, gone, waking.at(realMs()))) {
+        Set<Process> refusing = new HashSet<>(gone);
+        refusing.removeIf(process -> !refused.contains(members.get(process)));
+        long nowMs = wakingMs();
+        if (rule.isCutOff(all, newcomers.surelyGone(gone, refusing, nowMs), nowMs)) {
             over = true;
             LOG.error(
                     "stopping: this node can reach only {} of the voters, {} are needed; unreachable brokers: {}",
@@ -191,6 +231,10 @@ final class VoterDowning extends AbstractActorWithTimers {
                     brokers(gone));
             cluster.down(cluster.selfAddress());
         }
+    }
+
+    private long wakingMs() {
+        return waking.at(realMs());
     }
 
     private static long realMs() {
@@ -203,10 +247,13 @@ final class VoterDowning extends AbstractActorWithTimers {
         return brokers;
     }
 
+    private DefaultFailureDetectorRegistry<Address> detectors() {
+        return (DefaultFailureDetectorRegistry<Address>) cluster.failureDetector();
+    }
+
     private PortAwareFailureDetector detector(Address address) {
         // Heartbeats make the detector; one that is not there yet is made as if there had been one.
-        DefaultFailureDetectorRegistry<Address> registry =
-                (DefaultFailureDetectorRegistry<Address>) cluster.failureDetector();
+        DefaultFailureDetectorRegistry<Address> registry = detectors();
         Option<FailureDetector> detector = registry.failureDetector(address);
         if (detector.isEmpty()) {
             registry.heartbeat(address);

@@ -27,9 +27,11 @@ public final class VoterDowningProvider extends DowningProvider {
     @Override
     public Option<Props> downingActorProps() {
         Config config = system.settings().config().getConfig("sluice.downing");
-        return Option.apply(VoterDowning.props(new DowningRule(
+        DowningRule rule = new DowningRule(
                 config.getInt("broker"),
                 config.getIntList("voters"),
-                config.getDuration("minority-grace").toMillis())));
+                config.getDuration("minority-grace").toMillis());
+        return Option.apply(VoterDowning.props(
+                rule, system.settings().config().getDuration("akka.cluster.failure-detector.start-pause")));
     }
 }

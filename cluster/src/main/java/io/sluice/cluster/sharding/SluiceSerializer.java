@@ -8,6 +8,7 @@ import io.sluice.cluster.membership.GoneVotes;
 import io.sluice.cluster.membership.RouterCodec;
 import io.sluice.cluster.membership.RouterMessage;
 import io.sluice.cluster.membership.SaidOnce;
+import io.sluice.cluster.membership.SettledNodes;
 import io.sluice.cluster.membership.SnapshotMessage;
 import io.sluice.cluster.relay.Envelope;
 import java.io.NotSerializableException;
@@ -24,6 +25,7 @@ import org.slf4j.LoggerFactory;
  *   R1 to P1   RouterMessage             see RouterCodec
  *   K1 to K4   DoorMessage               see there
  *   V1         GoneVotes                 see there
+ *   N1         SettledNodes              see there
  *   Q1, A1     RelayMessage              see RelayMessage
  *   F1, F2     SnapshotMessage           see SnapshotMessage
  *   G1 to G4   Envelope                  see Envelope
@@ -56,6 +58,8 @@ public final class SluiceSerializer extends SerializerWithStringManifest {
             return DoorMessage.manifest(door);
         } else if (message instanceof GoneVotes) {
             return GoneVotes.MANIFEST;
+        } else if (message instanceof SettledNodes) {
+            return SettledNodes.MANIFEST;
         } else if (message instanceof SnapshotMessage snapshot) {
             return SnapshotMessage.manifest(snapshot);
         } else if (message instanceof Envelope envelope) {
@@ -78,6 +82,8 @@ public final class SluiceSerializer extends SerializerWithStringManifest {
             return DoorMessage.encode(door);
         } else if (message instanceof GoneVotes votes) {
             return GoneVotes.encode(votes);
+        } else if (message instanceof SettledNodes nodes) {
+            return SettledNodes.encode(nodes);
         } else if (message instanceof SnapshotMessage snapshot) {
             return SnapshotMessage.encode(snapshot);
         } else if (message instanceof Envelope envelope) {
@@ -101,6 +107,8 @@ public final class SluiceSerializer extends SerializerWithStringManifest {
                 return DoorMessage.decode(manifest, bytes);
             } else if (manifest.equals(GoneVotes.MANIFEST)) {
                 return GoneVotes.decode(bytes);
+            } else if (manifest.equals(SettledNodes.MANIFEST)) {
+                return SettledNodes.decode(bytes);
             } else if (SnapshotMessage.MANIFESTS.contains(manifest)) {
                 return SnapshotMessage.decode(manifest, bytes);
             } else if (Envelope.MANIFESTS.contains(manifest)) {

@@ -121,6 +121,78 @@ class SilenceTest {
     }
 
     @Test
+    void aVoterThatWasRestartedGivesAnOldNodeNoMoreTime() {
+        // Given
+        SilentNodes nodes = new SilentNodes(1);
+        nodes.run(MINUTE_MS);
+        nodes.restart(2);
+
+        // When
+        nodes.silence(3);
+        nodes.run(SilentNodes.PAUSE_MS + 2_000);
+
+        // Then
+        assertThat(nodes.dead()).containsExactly(3);
+    }
+
+    @Test
+    void neitherDoTwoThatWereRestartedOneAfterTheOther() {
+        // Given
+        SilentNodes nodes = new SilentNodes(1);
+        nodes.run(MINUTE_MS);
+        nodes.restart(1);
+        nodes.run(5_000);
+        nodes.restart(2);
+        nodes.run(5_000);
+
+        // When
+        nodes.silence(3);
+        nodes.run(SilentNodes.PAUSE_MS + 1_000);
+
+        // Then
+        assertThat(nodes.dead()).containsExactly(3);
+    }
+
+    @Test
+    void whoWasRestartedIsGivenMoreTimeByOldAndNewNodes() {
+        // Given
+        SilentNodes nodes = new SilentNodes(1);
+        nodes.run(MINUTE_MS);
+        nodes.restart(3);
+        nodes.run(1_000);
+        nodes.restart(2);
+
+        // When
+        nodes.silence(3);
+
+        // Then
+        nodes.run(SilentNodes.START_PAUSE_MS - 3_000);
+        assertThat(nodes.missedBy(1)).isEmpty();
+        assertThat(nodes.missedBy(2)).isEmpty();
+        nodes.run(4_000);
+        assertThat(nodes.dead()).containsExactly(3);
+    }
+
+    @Test
+    void whoHasJustComeDoesNotStopItselfForTheSilenceOfOldNodes() {
+        // Given
+        SilentNodes nodes = new SilentNodes(1);
+        nodes.run(MINUTE_MS);
+        nodes.restart(1);
+        nodes.run(1_000);
+
+        // When
+        nodes.silence(2);
+        nodes.silence(3);
+
+        // Then
+        nodes.run(SilentNodes.START_PAUSE_MS - 3_000);
+        assertThat(nodes.isCutOff(1)).isFalse();
+        nodes.run(6_000);
+        assertThat(nodes.isCutOff(1)).isTrue();
+    }
+
+    @Test
     void aPortThatRefusesIsSeenAtOnce() {
         // Given
         SilentNodes nodes = new SilentNodes(1);

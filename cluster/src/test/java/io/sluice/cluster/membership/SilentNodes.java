@@ -49,7 +49,10 @@ final class SilentNodes {
     private final class Node {
         private final int id;
         private final Map<Integer, PortAwareFailureDetector> detectors = new HashMap<>();
+        private final Process run;
         private final DowningRule rule;
+        private final Newcomers newcomers;
+        private final Set<Process> refusing = new HashSet<>();
         private final WakingTime waking = new WakingTime(nowMs);
         private final Queue<Runnable> inbox = new ArrayDeque<>();
         private final Set<Integer> missed = new TreeSet<>();
@@ -64,12 +67,18 @@ final class SilentNodes {
         Node(int id) {
             this.id = id;
             this.rule = new DowningRule(id, List.of(1, 2, 3), GRACE_MS);
-            for (int peer = 1; peer <= NODES; peer++) {
-                if (peer != id) {
-                    PortAwareFailureDetector detector = new PortAwareFailureDetector(CONFIG, null, () -> nowMs);
-                    detector.heartbeat();
-                    detectors.put(peer, detector);
-                }
+            this.run = new Process(id, nextUid++);
+            this.newcomers = new Newcomers(run, START_PAUSE_MS);
+            newcomers.joined(run, waking.at(nowMs));
+        }
+
+        /** It has a detector of its own for each run of a peer. */
+        void meet(Node peer) {
+            if (peer.id != id) {
+                PortAwareFailureDetector detector = new PortAwareFailureDetector(CONFIG, null, () -> nowMs);
+                detector.heartbeat();
+                detectors.put(peer.id, detector);
+                newcomers.joined(peer.run, waking.at(nowMs));
             }
         }
 
@@ -93,6 +102,16 @@ final class SilentNodes {
             if (nowMs >= beatsAtMs) {
                 beatsAtMs = nowMs + HEARTBEAT_MS;
                 detectors.keySet().forEach(peer -> send(peer, () -> node(peer).send(id, () -> heard(peer))));
+                tellSettled();
+            }
+        }
+
+        private void tellSettled() {
+            for (int peer : detectors.keySet()) {
+                if (newcomers.isNew(process(peer), waking.at(nowMs))) {
+                    Set<Process> settled = newcomers.settled(waking.at(nowMs));
+                    send(peer, () -> node(peer).newcomers.told(settled));
+                }
             }
         }
 
@@ -101,8 +120,10 @@ final class SilentNodes {
         }
 
         private void look() {
+            long wakingMs = waking.at(nowMs);
             Set<Process> gone = new HashSet<>();
             detectors.forEach((peer, detector) -> {
+                detector.settled(!newcomers.isNew(process(peer), wakingMs));
                 if (!detector.isAvailable()) {
                     gone.add(process(peer));
                     missed.add(peer);
@@ -114,7 +135,7 @@ final class SilentNodes {
                     .filter(peer -> !dead.contains(peer))
                     .forEach(peer -> members.add(process(peer)));
             rule.dead(members, gone).forEach(process -> dead.add(process.broker()));
-            cutOff = rule.isCutOff(members, gone, waking.at(nowMs));
+            cutOff = rule.isCutOff(members, newcomers.surelyGone(gone, refusing, wakingMs), wakingMs);
         }
 
         private void send(int to, Runnable message) {
@@ -128,20 +149,22 @@ final class SilentNodes {
     private final List<Node> nodes = new ArrayList<>();
     private final Set<Integer> dead = new TreeSet<>();
     private long nowMs;
+    private long nextUid;
 
     SilentNodes(long seed) {
         random = new Random(seed);
         for (int id = 1; id <= NODES; id++) {
             nodes.add(new Node(id));
         }
+        nodes.forEach(node -> nodes.forEach(node::meet));
     }
 
     private Node node(int id) {
         return nodes.get(id - 1);
     }
 
-    private static Process process(int node) {
-        return new Process(node, 100 + node);
+    private Process process(int id) {
+        return node(id).run;
     }
 
     void run(long ms) {
@@ -157,6 +180,18 @@ final class SilentNodes {
             node.still = true;
             node.changesAtMs = nowMs + random.nextLong(1_000);
         });
+    }
+
+    /** It leaves, and a new process joins in its place. */
+    void restart(int id) {
+        Process former = process(id);
+        Node fresh = new Node(id);
+        nodes.set(id - 1, fresh);
+        for (Node node : nodes) {
+            node.newcomers.left(former);
+            node.meet(fresh);
+            fresh.meet(node);
+        }
     }
 
     /** From now on it stands still again and again. */
@@ -175,6 +210,7 @@ final class SilentNodes {
         nodes.forEach(node -> {
             if (node.id != id) {
                 node.detectors.get(id).refused(true);
+                node.refusing.add(process(id));
             }
         });
     }

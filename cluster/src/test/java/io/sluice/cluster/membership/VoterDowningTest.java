@@ -8,6 +8,7 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Adapter;
 import akka.cluster.Cluster;
 import akka.cluster.Member;
+import akka.remote.DefaultFailureDetectorRegistry;
 import akka.remote.RARP;
 import akka.remote.testkit.Blackhole$;
 import akka.remote.testkit.Direction;
@@ -28,10 +29,15 @@ class VoterDowningTest {
     private static final Config CRASHES =
             ConfigFactory.parseMap(Map.of("akka.coordinated-shutdown.run-by-actor-system-terminate", "off"));
 
-    /** Silence is noticed soon, also that of nodes which have just come. */
-    private static final Config LISTENS = ConfigFactory.parseMap(Map.of(
-            "akka.cluster.failure-detector.acceptable-heartbeat-pause", "2s",
+    /** Nobody counts as new, and nobody is missed before the test says so. {@link SilenceTest} has the times. */
+    private static final Config SETTLED = ConfigFactory.parseMap(Map.of(
+            "akka.cluster.failure-detector.acceptable-heartbeat-pause", "600s",
             "akka.cluster.failure-detector.start-pause", "0s"));
+
+    /** Misses others soon, on a busy machine without reason. That does no harm: it has one vote, and is too new to stop itself. */
+    private static final Config NEW_AND_IMPATIENT = ConfigFactory.parseMap(Map.of(
+            "akka.cluster.failure-detector.acceptable-heartbeat-pause", "1s",
+            "akka.cluster.failure-detector.start-pause", "1h"));
 
     private static final Duration WITHIN = Duration.ofSeconds(90);
 
@@ -62,11 +68,13 @@ class VoterDowningTest {
     @Test
     void aSilentNodeIsRemovedAndStopsItself() {
         // Given
-        cluster = TestCluster.start(3, List.of(1, 2, 3), LISTENS);
+        cluster = TestCluster.start(3, List.of(1, 2, 3), SETTLED);
 
         // When
         cut(3, 1);
         cut(3, 2);
+        giveUp(3, 1);
+        giveUp(3, 2);
 
         // Then
         awaitBrokers(1, 1, 2);
@@ -77,13 +85,27 @@ class VoterDowningTest {
     }
 
     @Test
+    void aNodeThatHasJustJoinedMissesAnOldOneWithoutTheStartPause() {
+        // Given
+        cluster = TestCluster.start(2, List.of(1, 2, 3), CRASHES.withFallback(SETTLED));
+        cluster.add(3, List.of(1, 2, 3), CRASHES.withFallback(NEW_AND_IMPATIENT));
+        cluster.awaitMembers(3);
+
+        // When
+        cut(3, 2);
+
+        // Then
+        Awaitility.await("3 misses 2").atMost(WITHIN).until(() -> misses(3, 2));
+    }
+
+    @Test
     void aLinkThatIsCutBetweenTwoNodesCostsNobody() {
         // Given
-        cluster = TestCluster.start(3, List.of(1, 2, 3), CRASHES.withFallback(LISTENS));
+        cluster = TestCluster.start(3, List.of(1, 2, 3), CRASHES.withFallback(SETTLED));
 
         // When
         cut(2, 3);
-        Awaitility.await("each misses the other").atMost(WITHIN).until(() -> misses(2, 3) && misses(3, 2));
+        giveUp(2, 3);
 
         // Then: one vote against each is no majority
         Awaitility.await().during(Duration.ofSeconds(2)).atMost(WITHIN).untilAsserted(() -> assertThat(brokers(1))
@@ -124,6 +146,20 @@ class VoterDowningTest {
         return !Cluster.get(cluster.system(one))
                 .failureDetector()
                 .isAvailable(Cluster.get(cluster.system(other)).selfAddress());
+    }
+
+    /** Their failure detectors stop waiting for each other. */
+    private void giveUp(int one, int other) {
+        detector(one, other).refused(true);
+        detector(other, one).refused(true);
+    }
+
+    private PortAwareFailureDetector detector(int of, int peer) {
+        DefaultFailureDetectorRegistry<Address> detectors = (DefaultFailureDetectorRegistry<Address>)
+                Cluster.get(cluster.system(of)).failureDetector();
+        Address address = Cluster.get(cluster.system(peer)).selfAddress();
+        detectors.heartbeat(address); // makes the detector if it is not there yet
+        return (PortAwareFailureDetector) detectors.failureDetector(address).get();
     }
 
     /** Nothing gets from one to the other any more, in either direction. */

@@ -9,6 +9,7 @@ import io.sluice.cluster.controller.RelayMessage;
 import io.sluice.cluster.membership.DoorMessage;
 import io.sluice.cluster.membership.GoneVotes;
 import io.sluice.cluster.membership.RouterCodec;
+import io.sluice.cluster.membership.SettledNodes;
 import io.sluice.cluster.membership.SnapshotMessage;
 import java.io.NotSerializableException;
 import java.nio.charset.StandardCharsets;
@@ -51,7 +52,7 @@ class SluiceSerializerTest {
     @Test
     void noManifestMeansTwoThings() {
         // Given
-        List<String> all = new ArrayList<>(List.of("S1", GoneVotes.MANIFEST));
+        List<String> all = new ArrayList<>(List.of("S1", GoneVotes.MANIFEST, SettledNodes.MANIFEST));
         all.addAll(RouterCodec.MANIFESTS);
         all.addAll(RelayMessage.MANIFESTS);
         all.addAll(DoorMessage.MANIFESTS);
