@@ -10,13 +10,15 @@ import io.sluice.cluster.metadata.ClusterImage;
 import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.cluster.metadata.MetadataLevels;
-import io.sluice.cluster.sharding.LocalPartitions;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
@@ -27,13 +29,25 @@ import java.util.function.Supplier;
  * <p>Any thread may say who is gone; {@link #look} is called now and then, by one thread at a time.
  */
 final class MissingReplicas {
-    /** Partitions in one report: the rest is told in the next. */
+    /** Partitions in one report: the rest has its turn in the next ones. */
     private static final int REPORT_MAX = 1_000;
 
     private static final int TIMEOUT_MS = 5_000;
 
+    /** The way to the replicas on this node. */
+    @FunctionalInterface
+    interface Replicas {
+        void tell(UUID topicId, int partition, PartitionCommand command);
+    }
+
+    private record Affected(TopicInfo topic, PartitionInfo partition) {}
+
+    private static final Comparator<Affected> IN_TURN = Comparator.comparing(
+                    (Affected one) -> one.topic().name())
+            .thenComparingInt(one -> one.partition().partition());
+
     private final Peers peers;
-    private final LocalPartitions partitions;
+    private final Replicas partitions;
     private final ControllerAccess controller;
     private final Supplier<ClusterImage> images;
     private final InstantSource clock;
@@ -42,10 +56,13 @@ final class MissingReplicas {
     private final Map<Integer, Long> goneMs = new ConcurrentHashMap<>();
     private List<ControllerRequest.StandingReport> gathered = new ArrayList<>();
 
+    /** Null before the first. */
+    private Affected askedLast;
+
     /** @param awayMaxMs {@code sluice.replica.away.max.ms} */
     MissingReplicas(
             Peers peers,
-            LocalPartitions partitions,
+            Replicas partitions,
             ControllerAccess controller,
             Supplier<ClusterImage> images,
             InstantSource clock,
@@ -73,18 +90,35 @@ final class MissingReplicas {
         ClusterImage image = images.get();
         Set<Integer> missing = missing(image);
         if (!missing.isEmpty() && MetadataLevels.of(image) >= MetadataLevels.MISSING_REPLICAS) {
-            int asked = 0;
-            for (TopicInfo topic : image.topics().values()) {
-                for (PartitionInfo partition : topic.partitions()) {
-                    if (asked < REPORT_MAX
-                            && partition.replicas().contains(peers.self())
-                            && partition.replicas().stream().anyMatch(missing::contains)) {
-                        asked++;
-                        ask(topic, partition, missing);
-                    }
+            for (Affected next : nextInTurn(affected(image, missing))) {
+                askedLast = next;
+                ask(next.topic(), next.partition(), missing);
+            }
+        }
+    }
+
+    private List<Affected> affected(ClusterImage image, Set<Integer> missing) {
+        List<Affected> affected = new ArrayList<>();
+        for (TopicInfo topic : image.topics().values()) {
+            for (PartitionInfo partition : topic.partitions()) {
+                if (partition.replicas().contains(peers.self())
+                        && partition.replicas().stream().anyMatch(missing::contains)) {
+                    affected.add(new Affected(topic, partition));
                 }
             }
         }
+        return affected;
+    }
+
+    /** Goes on behind the one that was asked last, so that partitions which can't be reduced keep no others waiting. */
+    private List<Affected> nextInTurn(List<Affected> affected) {
+        affected.sort(IN_TURN);
+        if (askedLast != null) {
+            int found = Collections.binarySearch(affected, askedLast, IN_TURN);
+            int hadTheirTurn = found >= 0 ? found + 1 : -found - 1;
+            Collections.rotate(affected, -hadTheirTurn);
+        }
+        return affected.subList(0, Math.min(affected.size(), REPORT_MAX));
     }
 
     /** A broker that this node has not seen since it started may have been away for long, but nobody knows. */

@@ -222,7 +222,7 @@ final class NodeParts {
     private MissingReplicas missingReplicas(ControllerAccess access) {
         return new MissingReplicas(
                 peers,
-                partitions,
+                partitions::tell,
                 access,
                 images::image,
                 options.clock(),

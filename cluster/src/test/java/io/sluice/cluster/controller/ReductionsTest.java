@@ -12,9 +12,11 @@ import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
 import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.metadata.MetadataRecord;
 import io.sluice.log.ErrorCode;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ReductionsTest {
@@ -68,6 +70,30 @@ class ReductionsTest {
         assertThat(orders().isOn(1)).isTrue();
         assertThat(orders().set().isEnough(2)).isFalse();
         assertThat(orders().set().isEnough(1)).isTrue();
+    }
+
+    @Test
+    void allPartitionsOfAReportAreReducedByOneDecision() {
+        // Given
+        UUID users = new UUID(8, 8);
+        List<PartitionInfo> partitions = IntStream.range(0, 999)
+                .mapToObj(partition -> new PartitionInfo(partition, 0, List.of(1, 2)))
+                .toList();
+        image = image.with(List.of(new MetadataRecord.TopicCreated(users, "users", false, partitions, Map.of())), 5);
+        List<StandingReport> reports = new ArrayList<>();
+        image.topics().values().forEach(topic -> topic.partitions()
+                .forEach(partition -> reports.add(
+                        new StandingReport(topic.id(), partition.partition(), 0, true, List.of(2), List.of(1)))));
+
+        // When
+        Decision<ErrorCode> decision = Reductions.decide(image, new ReduceSets(reports));
+        apply(decision);
+
+        // Then
+        assertThat(decision.records()).as("one record for each topic").hasSize(2);
+        assertThat(image.topics().values().stream().flatMap(topic -> topic.partitions().stream()))
+                .hasSize(1_000)
+                .allMatch(partition -> partition.replicas().equals(List.of(2)) && partition.version() == 1);
     }
 
     @Test
