@@ -19,7 +19,7 @@ final class Runs {
         correct(census).mustHold(seed);
     }
 
-    /** What goes wrong in a run; null if nothing does. */
+    /** What the simulation's own checks find in a run; null if they find nothing. */
     static Violation violation(long seed, Mistake mistake) {
         try {
             run(seed, mistake, new Census(), null);
@@ -27,8 +27,8 @@ final class Runs {
         } catch (Violation violation) {
             return violation;
         } catch (IllegalArgumentException refused) {
-            // A replica has seen for itself that it was told something impossible.
-            return new Violation(refused.getMessage());
+            // A replica has refused something impossible. That ends the run, and no harm has been shown.
+            return null;
         }
     }
 
