@@ -18,11 +18,9 @@ import io.sluice.log.batch.BatchBuilder;
 import io.sluice.log.file.FaultyLogFiles;
 import io.sluice.log.file.NioLogFiles;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -214,7 +212,7 @@ class RecoveryTest {
     }
 
     @Test
-    void aThousandPartitionsOpenWithFewSecondsOfCpu() throws IOException {
+    void aThousandPartitionsOpenWithoutTouchingASegmentOrForcingAFile() throws IOException {
         // Given
         for (int i = 0; i < 1000; i++) {
             PartitionLog log = open(temp.resolve("p" + i));
@@ -224,19 +222,15 @@ class RecoveryTest {
             }
         }
         // When
-        long begin = cpuNanos();
+        files.failOn(operation -> !operations.add(operation));
         for (int i = 0; i < 1000; i++) {
             assertThat(open(temp.resolve("p" + i)).view().logEndOffset()).isEqualTo(i % 2 == 0 ? 1 : 0);
         }
-        Duration took = Duration.ofNanos(cpuNanos() - begin);
         // Then
         assertThat(context.openSegments().count()).isZero();
-        assertThat(took).isLessThan(Duration.ofSeconds(6));
-    }
-
-    /** Of this thread: what the machine does besides does not count. */
-    private static long cpuNanos() {
-        return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+        assertThat(operations)
+                .noneMatch(operation -> operation.endsWith(".log") || operation.startsWith("force "))
+                .hasSizeLessThanOrEqualTo(2 * 1000);
     }
 
     private PartitionLog open(Path folder) throws IOException {
