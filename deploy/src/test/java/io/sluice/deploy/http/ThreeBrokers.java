@@ -21,7 +21,7 @@ public final class ThreeBrokers {
     private ThreeBrokers() {}
 
     /** @param configure gets the builder of each node, and its index */
-    static List<SluiceBroker> start(Path data, ObjIntConsumer<SluiceBroker.Builder> configure) throws Exception {
+    public static List<SluiceBroker> start(Path data, ObjIntConsumer<SluiceBroker.Builder> configure) throws Exception {
         List<Integer> ports = freePorts();
         String seeds = ports.stream().map(port -> "127.0.0.1:" + port).collect(Collectors.joining(","));
         List<CompletableFuture<SluiceBroker>> starts = new ArrayList<>();
@@ -65,7 +65,7 @@ public final class ThreeBrokers {
         return ports;
     }
 
-    static void stop(List<SluiceBroker> brokers) {
+    public static void stop(List<SluiceBroker> brokers) {
         List<CompletableFuture<Void>> stops = brokers.stream()
                 .map(broker -> CompletableFuture.runAsync(broker::close))
                 .toList();

@@ -1,0 +1,95 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.deploy.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.sluice.deploy.http.ThreeBrokers;
+import io.sluice.deploy.testing.SluiceBroker;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.PartitionInfo;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/** Nodes 1 and 2 are in rack a, node 3 is in rack b. */
+@Isolated("System.out is where commands write")
+class SharedRacksIT {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final List<SluiceBroker> BROKERS = new ArrayList<>();
+
+    @TempDir
+    private static Path data;
+
+    private final String bootstrap = BROKERS.get(0).bootstrap();
+
+    @BeforeAll
+    static void start() throws Exception {
+        BROKERS.addAll(ThreeBrokers.start(data, (builder, index) -> builder.config("broker.rack", index < 2 ? "a" : "b")
+                .config("auto.create.topics.enable", "true")
+                .config("num.partitions", "12")
+                .config("default.replication.factor", "2")));
+    }
+
+    @AfterAll
+    static void stop() {
+        ThreeBrokers.stop(BROKERS);
+    }
+
+    @Test
+    void partitionsThatWerePutIntoOneRackAreCounted() throws Exception {
+        // When two of three partitions are put into rack a
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrap))) {
+            admin.createTopics(List.of(
+                            new NewTopic("by-hand", Map.of(0, List.of(1, 2), 1, List.of(2, 1), 2, List.of(1, 3)))))
+                    .all()
+                    .get();
+        }
+
+        // Then
+        Cli cli = new Cli(bootstrap);
+        await("the command line counts them").untilAsserted(() -> assertThat(
+                        cli.run("", "cluster", "status").out())
+                .contains("racks       2 partitions with replicas in the same rack although another rack has none"));
+        await("so does its JSON").untilAsserted(() -> assertThat(sharing(
+                        JSON.readTree(cli.run("", "cluster", "status", "--json").out())))
+                .isEqualTo(2));
+        for (SluiceBroker broker : BROKERS) {
+            await("so does REST").untilAsserted(() -> assertThat(sharing(JSON.readTree(
+                            broker.http().orElseThrow().resolve("/v1/cluster").toURL())))
+                    .isEqualTo(2));
+        }
+    }
+
+    private static int sharing(JsonNode cluster) {
+        return cluster.path("partitionsSharingRacks").asInt(-1);
+    }
+
+    @Test
+    void aTopicThatIsCreatedAutomaticallyHasAReplicaInEachRack() {
+        try (KafkaProducer<String, String> producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", bootstrap, "max.block.ms", 90_000),
+                new StringSerializer(),
+                new StringSerializer())) {
+            // When
+            List<PartitionInfo> partitions = producer.partitionsFor("automatic");
+
+            // Then
+            assertThat(partitions).hasSize(12).allSatisfy(partition -> assertThat(partition.replicas())
+                    .extracting(Node::rack)
+                    .containsExactlyInAnyOrder("a", "b"));
+        }
+    }
+}
