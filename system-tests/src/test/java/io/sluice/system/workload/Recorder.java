@@ -10,6 +10,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -22,6 +23,10 @@ import org.apache.kafka.common.TopicPartition;
 
 /** Where all clients of a workload tell what they see: the history, how far things are, and errors that must not be. */
 final class Recorder {
+    /** An acknowledged record. */
+    record Written(long sentAt, long offset) {}
+
+    private final Map<TopicPartition, Written> sentLast = new ConcurrentHashMap<>();
     private final History history = new History(System::nanoTime);
     private final ConcurrentLinkedQueue<String> errors = new ConcurrentLinkedQueue<>();
     private final Map<TopicPartition, AtomicLong> acknowledged = new ConcurrentHashMap<>();
@@ -60,6 +65,15 @@ final class Recorder {
         if (before > 0) {
             counter(longestGap, partition).accumulateAndGet(now - before, Math::max);
         }
+    }
+
+    void written(TopicPartition partition, Written record) {
+        sentLast.merge(partition, record, (one, other) -> one.sentAt() > other.sentAt() ? one : other);
+    }
+
+    /** An acknowledged record that was sent after a moment, if there is one. */
+    Optional<Written> writtenAfter(TopicPartition partition, long moment) {
+        return Optional.ofNullable(sentLast.get(partition)).filter(record -> record.sentAt() > moment);
     }
 
     void committed(String group) {

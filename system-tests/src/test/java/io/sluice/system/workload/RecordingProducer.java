@@ -102,11 +102,15 @@ final class RecordingProducer extends Client {
     private void send(TopicPartition partition) {
         String self = name + "." + life;
         String value = self + "-" + number++;
-        recorder.add(new Event.Sent(recorder.now(), self, partition.toString(), value));
+        long sentAt = recorder.now();
+        recorder.add(new Event.Sent(sentAt, self, partition.toString(), value));
         try {
             var unused = producer.send(record(partition, value), (metadata, error) -> {
                 if (error == null) {
                     recorder.acknowledged(partition);
+                    if (metadata.hasOffset()) {
+                        recorder.written(partition, new Recorder.Written(sentAt, metadata.offset()));
+                    }
                     givenUp.acknowledged(partition);
                     recorder.add(new Event.Acknowledged(
                             recorder.now(),

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -165,6 +166,29 @@ public final class Workload implements AutoCloseable {
                             .as("acknowledged in %s", partition)
                             .isGreaterThan(count));
                 });
+    }
+
+    /** Waits until every partition has acknowledged a record that is sent from now on, and all readers have read it. Returns how long that took. */
+    public Duration awaitWrittenAndRead(Duration within) {
+        long began = recorder.now();
+        Map<TopicPartition, Recorder.Written> written = new ConcurrentHashMap<>();
+        await("every partition is written and read")
+                .atMost(within)
+                .pollInterval(Duration.ofMillis(20))
+                .failFast(this::assertNoErrors)
+                .untilAsserted(() -> {
+                    for (TopicPartition partition : options.partitions()) {
+                        recorder.writtenAfter(partition, began)
+                                .ifPresent(record -> written.putIfAbsent(partition, record));
+                    }
+                    assertThat(written.keySet()).as("written").containsAll(options.partitions());
+                    for (RecordingReader reader : readers) {
+                        written.forEach((partition, record) -> assertThat(reader.position(partition))
+                                .as("position of %s in %s", reader, partition)
+                                .isGreaterThan(record.offset()));
+                    }
+                });
+        return Duration.ofNanos(recorder.now() - began);
     }
 
     /** Waits until every group has committed something new. */
