@@ -512,6 +512,11 @@ class Link {
 /**
  * Appends records to a topic over HTTP: `await produce(url, 'orders', [{ key: 'a', value: 'b' }])`. Resolves to what the server answers, rejects with a
  * `SluiceError` if it refused.
+ *
+ * @param {string | URL} url
+ * @param {string} topic
+ * @param {object[]} records
+ * @param {{ query?: object, headers?: object, credentials?: object, fetch?: typeof globalThis.fetch, signal?: AbortSignal }} [options]
  */
 export async function produce(url, topic, records, { query = {}, headers = {}, credentials, fetch = globalThis.fetch, signal } = {}) {
   const target = new URL(address(url, 'http', `/v1/topics/${encodeURIComponent(topic)}/records`));
