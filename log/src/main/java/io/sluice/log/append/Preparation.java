@@ -96,6 +96,13 @@ public final class Preparation {
                 nowMs);
     }
 
+    /** See {@link io.sluice.log.PartitionLog#prepare}: a client's batches may not open a transaction. */
+    public AppendResult prepare(
+            ByteBuffer sent, AppendOrigin origin, int leaderEpoch, LogConfig config, long logStartOffset)
+            throws IOException {
+        return prepare(sent, origin, false, leaderEpoch, config, logStartOffset);
+    }
+
     /**
      * See {@link io.sluice.log.PartitionLog#prepare}.
      *

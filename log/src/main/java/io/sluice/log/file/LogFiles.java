@@ -3,7 +3,9 @@ package io.sluice.log.file;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 
 /**
@@ -24,11 +26,15 @@ public interface LogFiles {
     /** Names and sizes of the files of a folder, in no order; empty if there is no such folder. */
     List<Entry> list(Path folder) throws IOException;
 
-    /** When a file was last written to, milliseconds since the epoch. */
-    long lastWrittenMs(Path file) throws IOException;
+    /** When a file was last written to, milliseconds since the epoch. Override it if the files are not in the path's file system. */
+    default long lastWrittenMs(Path file) throws IOException {
+        return Files.getLastModifiedTime(file).toMillis();
+    }
 
-    /** Makes a file as old as the one that it takes the place of. */
-    void setLastWritten(Path file, long timeMs) throws IOException;
+    /** Makes a file as old as the one that it takes the place of. Override it together with {@link #lastWrittenMs}. */
+    default void setLastWritten(Path file, long timeMs) throws IOException {
+        Files.setLastModifiedTime(file, FileTime.fromMillis(timeMs));
+    }
 
     /** A small file's whole content; null if there is no such file. */
     ByteBuffer readWhole(Path file) throws IOException;

@@ -12,7 +12,6 @@ import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -44,16 +43,6 @@ public final class NioLogFiles implements LogFiles {
             throw e.getCause();
         }
         return entries;
-    }
-
-    @Override
-    public long lastWrittenMs(Path file) throws IOException {
-        return Files.getLastModifiedTime(file).toMillis();
-    }
-
-    @Override
-    public void setLastWritten(Path file, long timeMs) throws IOException {
-        Files.setLastModifiedTime(file, FileTime.fromMillis(timeMs));
     }
 
     @Override

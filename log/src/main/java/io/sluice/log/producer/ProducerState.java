@@ -36,6 +36,16 @@ public record ProducerState(
         batches = List.copyOf(batches);
     }
 
+    /** A state without the offset of the last marker. */
+    public ProducerState(
+            short epoch,
+            long lastSeenMs,
+            int coordinatorEpoch,
+            long transactionFirstOffset,
+            List<BatchMetadata> batches) {
+        this(epoch, lastSeenMs, coordinatorEpoch, -1, transactionFirstOffset, batches);
+    }
+
     /** Sequence of its last record in this epoch, or -1. */
     public int lastSequence() {
         return batches.isEmpty() ? -1 : batches.get(batches.size() - 1).lastSequence();

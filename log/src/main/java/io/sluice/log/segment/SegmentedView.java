@@ -51,6 +51,34 @@ public final class SegmentedView implements LogView {
         this.maxDecompressedBytes = maxDecompressedBytes;
     }
 
+    /** A view with a given last stable offset, which does not know when its oldest transaction started. */
+    public SegmentedView(
+            SegmentSet segments,
+            long logStartOffset,
+            long highWatermark,
+            long lastStableOffset,
+            long logEndOffset,
+            int lastEpoch,
+            LeaderEpochHistory epochs,
+            int maxDecompressedBytes) {
+        this(
+                segments,
+                logStartOffset,
+                highWatermark,
+                openFrom(lastStableOffset),
+                true,
+                logEndOffset,
+                lastEpoch,
+                epochs,
+                maxDecompressedBytes);
+    }
+
+    private static OpenTransactions openFrom(long offset) {
+        OpenTransactions transactions = new OpenTransactions();
+        transactions.begin(offset, -1);
+        return transactions;
+    }
+
     @Override
     public long logStartOffset() {
         return logStartOffset;
