@@ -78,6 +78,11 @@ public interface PartitionStore {
      */
     CompactionRun planCompaction(boolean allReplicasInSync) throws IOException;
 
+    /** The same for a caller that knows nothing of the other replicas, so markers are kept. */
+    default CompactionRun planCompaction() throws IOException {
+        return planCompaction(false);
+    }
+
     void close() throws IOException;
 
     void delete() throws IOException;
