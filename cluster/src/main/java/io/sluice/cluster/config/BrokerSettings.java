@@ -332,6 +332,11 @@ public final class BrokerSettings {
         return intValue("offsets.topic.segment.bytes");
     }
 
+    /** {@code producer.id.expiration.ms} as the broker was started with it. */
+    public long producerIdExpirationMs() {
+        return longValue("producer.id.expiration.ms");
+    }
+
     public int transactionMaxTimeoutMs() {
         return intValue("transaction.max.timeout.ms");
     }

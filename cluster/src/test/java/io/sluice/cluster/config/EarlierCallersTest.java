@@ -1,0 +1,38 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.cluster.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Signatures that programs outside this repository call. */
+class EarlierCallersTest {
+    @Test
+    void theExpirationOfProducersHasAnAccessor() {
+        BrokerSettings settings = BrokerSettings.parse(Map.of("producer.id.expiration.ms", "1234"));
+
+        assertThat(settings.producerIdExpirationMs()).isEqualTo(1234);
+    }
+
+    @Test
+    void clusterSettingsNeedNoStartPause() {
+        ClusterSettings.HostPort listen = new ClusterSettings.HostPort("localhost", 1);
+
+        assertThat(new ClusterSettings(listen, List.of(), Optional.empty(), List.of(1), 2, 3, 4))
+                .isEqualTo(new ClusterSettings(listen, List.of(), Optional.empty(), List.of(1), 2, 3, 0, 4));
+    }
+
+    @Test
+    void aGroupWithoutANameHasTheValuesOfTheBroker() {
+        ConfigResolver resolver =
+                new ConfigResolver(BrokerSettings.parse(Map.of("group.consumer.session.timeout.ms", "50000")));
+
+        assertThat(resolver.group(FakeImage.EMPTY))
+                .filteredOn(config -> config.key().name().equals("consumer.session.timeout.ms"))
+                .extracting(ResolvedConfig::value)
+                .containsExactly("50000");
+    }
+}
