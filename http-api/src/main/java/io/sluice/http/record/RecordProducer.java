@@ -82,6 +82,11 @@ public final class RecordProducer {
         return Production.of(finder, topic, records, producer, keyless, batchBytesMax(topic), clock.millis());
     }
 
+    /** The same for a producer that has named itself; null if the records have no numbers. */
+    public Production production(TopicInfo topic, List<NewRecord> records, NamedProducer producer) {
+        return production(topic, records, (ProducerIdentity) producer);
+    }
+
     /** Largest batch that a topic takes. */
     long batchBytesMax(TopicInfo topic) {
         MetadataImage image = node.metadata();

@@ -69,7 +69,10 @@ final class SocketQueues {
     private final Map<String, Subscription> subscriptions = new LinkedHashMap<>();
     private final Queue<PendingAck> acks = new ArrayDeque<>(0);
 
-    /** @param socket runs a task on the socket's thread */
+    /**
+     * @param queues null if the route has none
+     * @param socket runs a task on the socket's thread
+     */
     SocketQueues(Queues queues, Consumer<ServerFrame> out, Executor socket) {
         this.queues = queues;
         this.out = out;
@@ -86,6 +89,10 @@ final class SocketQueues {
 
     void subscribe(ClientFrame.Subscribe frame, From.Share from) {
         try {
+            if (queues == null) {
+                throw new SubscriptionException(
+                        SubscriptionException.Code.INVALID_REQUEST, "this server has no queues");
+            }
             // A record that a worker skipped would come back until its delivery count was used up.
             if (frame.filter() != null
                     || frame.policy() != SlowReaderPolicy.PAUSE

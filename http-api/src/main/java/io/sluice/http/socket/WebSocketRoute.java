@@ -41,6 +41,16 @@ public final class WebSocketRoute implements Routes {
         this.memory = memory;
     }
 
+    /** Routes without work queues: a subscription to one is answered with an error. */
+    public WebSocketRoute(
+            SocketHandshake handshake,
+            Sockets sockets,
+            Supplier<Subscriptions> subscriptions,
+            RecordProducer producer,
+            MemoryBudget memory) {
+        this(handshake, sockets, subscriptions, null, producer, memory);
+    }
+
     @Override
     public List<Endpoint> endpoints() {
         return List.of(
