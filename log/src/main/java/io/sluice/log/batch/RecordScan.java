@@ -161,12 +161,22 @@ public final class RecordScan {
         return array == null ? buffer.get(index) : array[arrayOffset + Objects.checkIndex(index, end)];
     }
 
+    /** Most numbers take one byte or two. Reading those without a loop keeps the compiled walk small. */
     private int readInt() throws CorruptBatchException {
-        byte first = byteAt(at);
-        if (first >= 0) {
+        int raw = byteAt(at);
+        if (raw < 0) {
+            int second = byteAt(at + 1);
+            if (second < 0) {
+                return readWideInt();
+            }
+            raw = (raw & 0x7f) | (second << 7);
             at++;
-            return (first >>> 1) ^ -(first & 1);
         }
+        at++;
+        return (raw >>> 1) ^ -(raw & 1);
+    }
+
+    private int readWideInt() throws CorruptBatchException {
         long value = readLong();
         if (value != (int) value) {
             throw new CorruptBatchException("a 32-bit variable-length integer is too large");

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
@@ -73,6 +74,22 @@ class KafkaInterplayTest {
                         .findFirst()
                         .map(records::indexOf)
                         .orElse(-1));
+    }
+
+    @Example
+    void lengthsOfEveryWidthAreScanned() throws CorruptBatchException {
+        // Given the values on both sides of one, two and three bytes of length
+        List<Record> records = new ArrayList<>();
+        for (int length : new int[] {0, 63, 64, 8191, 8192, (1 << 20) - 1, 1 << 20}) {
+            records.add(new Record(records.size(), length, null, ByteBuffer.allocate(length), List.of()));
+        }
+        ByteBuffer bytes = writtenByKafka(Compression.NONE, records);
+        RecordScan scan = new RecordScan();
+        // When
+        scan.scan(bytes.position(BatchHeader.SIZE), records.size(), 0);
+        // Then
+        assertThat(scan.maxTimestampIndex()).isEqualTo(records.size() - 1);
+        assertThat(scan.maxTimestampMs()).isEqualTo(1 << 20);
     }
 
     static ByteBuffer writtenByKafka(Compression codec, List<Record> records) {
