@@ -47,6 +47,8 @@ public interface ConfigRules {
     /** Partitions whose replicas the controller moves at one time of its own accord. */
     int rebalanceMovesMax();
 
-    /** The limit for each kind of {@link MetadataEntries}. */
-    int entriesMax();
+    /** The limit for each kind of {@link MetadataEntries}; by default there is none. */
+    default int entriesMax() {
+        return Integer.MAX_VALUE;
+    }
 }

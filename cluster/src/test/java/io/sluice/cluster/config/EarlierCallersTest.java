@@ -3,6 +3,8 @@ package io.sluice.cluster.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.cluster.metadata.Controller.ConfigOp;
+import io.sluice.cluster.metadata.Controller.Operation;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +25,15 @@ class EarlierCallersTest {
 
         assertThat(new ClusterSettings(listen, List.of(), Optional.empty(), List.of(1), 2, 3, 4))
                 .isEqualTo(new ClusterSettings(listen, List.of(), Optional.empty(), List.of(1), 2, 3, 0, 4));
+    }
+
+    @Test
+    void changesOfAGroupNeedNoCurrentSettings() {
+        ConfigOp change = new ConfigOp("consumer.session.timeout.ms", Operation.SET, "50000");
+
+        ConfigChanges.Outcome outcome = new ConfigChanges(BrokerSettings.defaults()).group(List.of(change));
+
+        assertThat(outcome.configs()).containsOnly(Map.entry("consumer.session.timeout.ms", "50000"));
     }
 
     @Test

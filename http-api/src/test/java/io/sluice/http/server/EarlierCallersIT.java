@@ -18,6 +18,7 @@ import io.sluice.http.route.Exchange;
 import io.sluice.http.route.Json;
 import io.sluice.http.testing.OpenCaller;
 import io.sluice.http.testing.Web;
+import io.sluice.http.topic.TopicRoutes;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
@@ -48,6 +49,25 @@ class EarlierCallersIT {
             assertThat(answer.path("nodes").path(0).has("uptimeSeconds"))
                     .as("%s", answer)
                     .isTrue();
+        }
+    }
+
+    @Test
+    void topicRoutesWithoutPartitionEndsListTheTopics() throws Exception {
+        try (Web web = Web.start(data, Map.of())) {
+            Web.json(web.send("POST", "/v1/topics", "{\"name\":\"orders\",\"partitions\":1}"), 201);
+            Endpoint list = new TopicRoutes(web.node, null, null, Runnable::run)
+                    .endpoints()
+                    .get(0);
+            Exchange exchange = new Exchange(HttpRequest.GET("/v1/topics"), action -> () -> {}, Map.of(), Map.of());
+
+            HttpResponse response = list.handler()
+                    .handle(exchange.from(new OpenCaller()))
+                    .toCompletableFuture()
+                    .join();
+
+            assertThat(((HttpEntity.Strict) response.entity()).getData().utf8String())
+                    .contains("\"orders\"");
         }
     }
 
