@@ -8,6 +8,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.sluice.deploy.http.ThreeBrokers;
 import io.sluice.deploy.testing.SluiceBroker;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,9 +70,15 @@ class SharedRacksIT {
                         JSON.readTree(cli.run("", "cluster", "status", "--json").out())))
                 .isEqualTo(2));
         for (SluiceBroker broker : BROKERS) {
-            await("so does REST").untilAsserted(() -> assertThat(sharing(JSON.readTree(
-                            broker.http().orElseThrow().resolve("/v1/cluster").toURL())))
-                    .isEqualTo(2));
+            await("so does REST")
+                    .untilAsserted(() -> assertThat(sharing(cluster(broker))).isEqualTo(2));
+        }
+    }
+
+    private static JsonNode cluster(SluiceBroker broker) throws IOException {
+        URI address = broker.http().orElseThrow().resolve("/v1/cluster");
+        try (InputStream answer = address.toURL().openStream()) {
+            return JSON.readTree(answer);
         }
     }
 
