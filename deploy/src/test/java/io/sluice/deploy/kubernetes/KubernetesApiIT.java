@@ -42,7 +42,7 @@ class KubernetesApiIT {
     }
 
     @Test
-    @Tag("soak")
+    @Tag("slow")
     void podsFindEachOtherAndOneThatComesBackElsewhereFindsThemToo() throws Exception {
         // Given three pods that started at the same time, and a topic
         List<InetSocketAddress> pods = List.of(pod(11), pod(12), pod(13));

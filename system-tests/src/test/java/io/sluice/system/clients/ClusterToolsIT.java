@@ -34,7 +34,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tools that only make sense where there are several nodes: Kafka's, unmodified, and Sluice's own. Three nodes, and at last a fourth. */
-@Tag("soak")
+@Tag("clients")
 @Timeout(300)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ClusterToolsIT {
@@ -110,6 +110,7 @@ class ClusterToolsIT {
 
     @Test
     @Order(1)
+    @Tag("soak")
     void kafkaLeaderElectionMakesThePreferredReplicaLead() throws Exception {
         // Given a partition that another replica leads than the one that is preferred now
         create("elected", "1:2");
@@ -143,6 +144,7 @@ class ClusterToolsIT {
 
     @Test
     @Order(2)
+    @Tag("soak")
     void aFourthNodeGetsItsShareAndIsEmptiedAndTakenOut() throws Exception {
         // Given
         topics("--create", "--topic", "spread", "--partitions", "12", "--replication-factor", "3")
