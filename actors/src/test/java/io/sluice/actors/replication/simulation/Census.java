@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.replication.simulation;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
+
 /** How much has happened in runs: a simulation in which nothing does proves nothing. */
 final class Census {
     long steps;
@@ -16,21 +19,20 @@ final class Census {
     long takeOvers;
     long confirmations;
 
-    @Override
-    public String toString() {
-        return String.format(
-                "%,d steps, %,d candidacies, %,d terms (%,d after catching up, %,d unclean), %,d records committed, %,d logs cut, %,d replicas re-admitted, %,d changes of the set, %,d sets reduced, %,d take-overs, %,d epochs confirmed",
-                steps,
-                campaigns,
-                terms,
-                catchUps,
-                uncleanElections,
-                records,
-                cuts,
-                admissions,
-                setChanges,
-                reductions,
-                takeOvers,
-                confirmations);
+    Map<String, Long> counts() {
+        Map<String, Long> counts = new LinkedHashMap<>();
+        counts.put("steps", steps);
+        counts.put("candidacies", campaigns);
+        counts.put("terms", terms);
+        counts.put("terms after catching up", catchUps);
+        counts.put("unclean elections", uncleanElections);
+        counts.put("committed records", records);
+        counts.put("truncated logs", cuts);
+        counts.put("re-admitted replicas", admissions);
+        counts.put("changes of the replica set", setChanges);
+        counts.put("reductions of the replica set", reductions);
+        counts.put("take-overs", takeOvers);
+        counts.put("confirmed epochs", confirmations);
+        return counts;
     }
 }

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.replication.simulation;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import org.junit.jupiter.api.Test;
 
 /**
@@ -21,6 +23,8 @@ class ReplicationSimulationTest {
         for (long seed = 0; seed < SEEDS; seed++) {
             Runs.mustHold(seed, census);
         }
-        System.out.printf("replication: %,d runs, %s%n", SEEDS, census);
+        System.out.printf("replication: %,d runs, %s%n", SEEDS, census.counts());
+        assertThat(census.counts())
+                .allSatisfy((event, count) -> assertThat(count).as(event).isPositive());
     }
 }

@@ -29,7 +29,7 @@ class MemberSimulationTest {
         "GIVING_BEFORE_REVOCATION,two readers",
         "ANSWERING_BEFORE_COMMIT,two readers",
         "NOT_STORING_REVOCATIONS,two readers",
-        "NOT_REPEATING_LOST_ASSIGNMENTS,seed"
+        "NOT_REPEATING_LOST_ASSIGNMENTS,two readers"
     })
     void plantedMistakeIsFound(Mistake mistake, String violation) {
         assertThatThrownBy(() -> run(100, mistake))
