@@ -12,6 +12,10 @@
   <name>Sluice http-api</name>
   <description>HTTP: health, metrics, REST; one class of routes a resource</description>
 
+  <properties>
+    <sluice.test.fixture>node</sluice.test.fixture>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-cluster</artifactId></dependency>
     <!-- routes are a table of our own, which the OpenAPI file is checked against: of Akka HTTP the core is enough -->

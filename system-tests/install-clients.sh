@@ -5,7 +5,6 @@
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 dir=${1:-$here/target/clients}
-export MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${MAVEN_OPTS:-}" # many short runs
 mkdir -p "$dir"; dir=$(cd "$dir" && pwd)
 
 # Debian 12: kcat 1.7.1, python3-kafka 2.0.2, python3-confluent-kafka 1.7.0, and the codecs that python3-kafka loads when they are there

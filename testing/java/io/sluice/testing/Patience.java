@@ -11,10 +11,18 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * and JUnit finds it by itself.
  */
 public final class Patience implements BeforeAllCallback {
-    private static final Duration WITHIN = Duration.ofSeconds(90);
+    /** The limit for any one wait. */
+    public static final Duration WITHIN = Duration.ofSeconds(90);
+
+    private static final long POLL_STEP_MS = 10;
+    private static final long POLL_MAX_MS = 100;
 
     @Override
     public void beforeAll(ExtensionContext context) {
         Awaitility.setDefaultTimeout(WITHIN);
+        // Most conditions hold at once or soon. A long wait looks less often, and leaves the CPU to what it waits for.
+        Awaitility.setDefaultPollDelay(Duration.ZERO);
+        Awaitility.setDefaultPollInterval(
+                (polls, last) -> Duration.ofMillis(Math.min(polls * POLL_STEP_MS, POLL_MAX_MS)));
     }
 }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.opentest4j.TestAbortedException;
@@ -59,14 +61,18 @@ class ReactiveStreamsTckIT {
         results.getPassedTests().forEach(passed -> tests.add(DynamicTest.dynamicTest(passed.getName(), () -> {})));
         results.getFailedTests().forEach(failed -> tests.add(dynamic(failed, failed.getThrowable())));
         results.getConfigurationFailures().forEach(failed -> tests.add(dynamic(failed, failed.getThrowable())));
-        results.getSkippedTests()
+        // The TCK has an empty method for each rule that it cannot check.
+        Map<Boolean, List<ITestResult>> byUntested = results.getSkippedTests().stream()
+                .collect(Collectors.partitioningBy(skipped -> skipped.getName().startsWith("untested_")));
+        byUntested
+                .get(false)
                 .forEach(skipped -> tests.add(dynamic(
                         skipped,
                         new TestAbortedException(
                                 skipped.getThrowable() == null
                                         ? "skipped"
                                         : skipped.getThrowable().getMessage()))));
-        int found = tests.size();
+        int found = tests.size() + byUntested.get(true).size();
         tests.add(DynamicTest.dynamicTest("all tests of the specification were run", () -> assertThat(found)
                 .isEqualTo(expected)));
         return tests;

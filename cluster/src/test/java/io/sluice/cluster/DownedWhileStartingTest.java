@@ -5,10 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import akka.cluster.Cluster;
-import io.sluice.cluster.config.BrokerSettings;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import io.sluice.testing.NodeSettings;
+import io.sluice.testing.ReservedPorts;
+import io.sluice.testing.node.Nodes;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -34,10 +33,8 @@ class DownedWhileStartingTest {
 
     @BeforeEach
     void twoNodesThatStart() throws Exception {
-        int first = freePort();
-        int second = freePort();
-        String seeds = "127.0.0.1:" + first + ",127.0.0.1:" + second;
-        nodes = List.of(open(1, first, seeds), open(2, second, seeds));
+        List<Integer> ports = ReservedPorts.next(2);
+        nodes = List.of(open(1, ports), open(2, ports));
         SluiceNode.Address nowhere = new SluiceNode.Address("127.0.0.1", 1);
         starts = nodes.stream()
                 .map(node -> node.enter(nowhere, nowhere).toCompletableFuture())
@@ -51,23 +48,9 @@ class DownedWhileStartingTest {
         }
     }
 
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
-    }
-
-    private RunningNode open(int id, int port, String seeds) {
-        BrokerSettings settings = BrokerSettings.parse(Map.of(
-                "node.id",
-                Integer.toString(id),
-                "sluice.cluster.listen",
-                "127.0.0.1:" + port,
-                "sluice.cluster.seeds",
-                seeds,
-                "sluice.cluster.voters",
-                "1,2,3"));
-        return (RunningNode) SluiceNode.open(NodeOptions.of(settings, folder.resolve("node-" + id)));
+    private RunningNode open(int id, List<Integer> ports) {
+        Map<String, String> settings = NodeSettings.ofMember(id, ports, Map.of("sluice.cluster.voters", "1,2,3"));
+        return (RunningNode) SluiceNode.open(Nodes.options(folder.resolve("node-" + id), settings));
     }
 
     @AfterEach

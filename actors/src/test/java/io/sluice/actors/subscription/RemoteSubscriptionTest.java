@@ -17,6 +17,7 @@ import io.sluice.log.ErrorCode;
 import io.sluice.log.LogSlice;
 import io.sluice.log.LogView;
 import io.sluice.log.batch.BatchBuilder;
+import io.sluice.testing.Seed;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Proxy;
@@ -272,7 +273,7 @@ class RemoteSubscriptionTest implements PartitionDirectory, RemoteLogs {
     @Test
     void connectionsThatBreakLoseAndDoubleNothing() throws Exception {
         // Given
-        long seed = new Random().nextLong();
+        long seed = Seed.get();
         Random random = new Random(seed);
         broken = () -> {
             synchronized (random) {

@@ -10,18 +10,16 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.cluster.SluiceNode;
 import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.kafka.server.KafkaListener;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import io.sluice.testing.NodeSettings;
+import io.sluice.testing.ReservedPorts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
@@ -40,7 +38,7 @@ class DeclaredDeadIT {
     @Timeout(value = 5, unit = TimeUnit.MINUTES)
     void aBrokerThatIsDeclaredDeadWhileItStartsJoinsAgainByItself() throws Exception {
         // Given
-        List<Integer> ports = freePorts();
+        List<Integer> ports = ReservedPorts.next(NODES);
         BrokerSettings first = settings(1, ports);
         SimpleMeterRegistry meters = new SimpleMeterRegistry();
         SluiceNode one = SluiceNode.open(Wiring.node(first, meters, InstantSource.system()));
@@ -83,34 +81,17 @@ class DeclaredDeadIT {
     }
 
     private BrokerSettings settings(int node, List<Integer> ports) {
-        return BrokerSettings.parse(Map.of(
-                "node.id",
-                Integer.toString(node),
-                "log.dirs",
-                folder.resolve("node-" + node).toString(),
-                "listeners",
-                "PLAINTEXT://127.0.0.1:0",
-                "sluice.http.listen",
-                "none",
-                "sluice.cluster.listen",
-                "127.0.0.1:" + ports.get(node - 1),
-                "sluice.cluster.seeds",
-                ports.stream().map(port -> "127.0.0.1:" + port).collect(Collectors.joining(",")),
-                "sluice.cluster.voters",
-                "1,2,3",
-                "sluice.cluster.heartbeat.pause.ms",
-                "600000")); // its silence is not what removes its former run
-    }
-
-    private static List<Integer> freePorts() throws Exception {
-        List<ServerSocket> sockets = new ArrayList<>();
-        for (int i = 0; i < NODES; i++) {
-            sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-        }
-        List<Integer> ports = sockets.stream().map(ServerSocket::getLocalPort).toList();
-        for (ServerSocket socket : sockets) {
-            socket.close();
-        }
-        return ports;
+        return BrokerSettings.parse(NodeSettings.ofMember(
+                node,
+                ports,
+                Map.of(
+                        "log.dirs",
+                        folder.resolve("node-" + node).toString(),
+                        "listeners",
+                        "PLAINTEXT://127.0.0.1:0",
+                        "sluice.http.listen",
+                        "none",
+                        "sluice.cluster.heartbeat.pause.ms",
+                        "600000"))); // its silence is not what removes its former run
     }
 }

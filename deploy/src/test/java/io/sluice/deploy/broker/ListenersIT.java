@@ -4,8 +4,9 @@ package io.sluice.deploy.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.cluster.config.BrokerSettings;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import io.sluice.testing.NodeSettings;
+import io.sluice.testing.ReservedPorts;
+import io.sluice.testing.node.Readiness;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -31,25 +32,24 @@ class ListenersIT {
 
     @BeforeEach
     void start() throws Exception {
-        int port;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
-        first = broker(1, port, port);
-        second = broker(2, 0, port);
+        List<Integer> ports = ReservedPorts.next(2);
+        first = broker(1, ports);
+        second = broker(2, ports);
+        Readiness.awaitCluster(List.of(first.node(), second.node()));
     }
 
-    private Broker broker(int id, int port, int seed) {
-        return Broker.start(BrokerSettings.parse(Map.of(
-                "node.id", Integer.toString(id),
-                "log.dirs", data.resolve("node-" + id).toString(),
-                "listeners", "INSIDE://127.0.0.1:0,OUTSIDE://127.0.0.1:0",
-                "listener.security.protocol.map", "INSIDE:PLAINTEXT,OUTSIDE:PLAINTEXT",
-                "sluice.http.listen", "none",
-                "sluice.cluster.listen", "127.0.0.1:" + port,
-                "sluice.cluster.seeds", "127.0.0.1:" + seed,
-                "sluice.cluster.voters", "1",
-                "offsets.topic.num.partitions", "4")));
+    private Broker broker(int id, List<Integer> ports) {
+        return Broker.start(BrokerSettings.parse(NodeSettings.ofMember(
+                id,
+                ports,
+                Map.of(
+                        "log.dirs", data.resolve("node-" + id).toString(),
+                        "listeners", "INSIDE://127.0.0.1:0,OUTSIDE://127.0.0.1:0",
+                        "listener.security.protocol.map", "INSIDE:PLAINTEXT,OUTSIDE:PLAINTEXT",
+                        "sluice.http.listen", "none",
+                        "sluice.cluster.seeds", "127.0.0.1:" + ports.get(0),
+                        "sluice.cluster.voters", "1",
+                        "offsets.topic.num.partitions", "4"))));
     }
 
     @AfterEach

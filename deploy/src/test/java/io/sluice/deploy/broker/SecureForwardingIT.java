@@ -13,10 +13,10 @@ import io.sluice.cluster.security.acl.Operation;
 import io.sluice.cluster.security.acl.Resource;
 import io.sluice.http.forward.OtherNodes;
 import io.sluice.http.route.Json;
+import io.sluice.testing.NodeSettings;
+import io.sluice.testing.ReservedPorts;
 import io.sluice.testing.TestCertificate;
 import io.sluice.testing.TokenIssuer;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -27,6 +27,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -48,12 +49,9 @@ class SecureForwardingIT {
 
     @BeforeAll
     static void start(@TempDir Path folder) throws Exception {
-        String seed;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            seed = "127.0.0.1:" + free.getLocalPort();
-        }
-        one = broker(folder, "1", seed, seed);
-        two = broker(folder, "2", "127.0.0.1:0", seed);
+        List<Integer> ports = ReservedPorts.next(2);
+        one = broker(folder, 1, ports);
+        two = broker(folder, 2, ports);
         await().until(() -> knows(one.node(), 2) && knows(two.node(), 1));
         ask("root", "POST /v1/topics {'name': 'split', 'partitions': 2, 'replicas': 1}", 201);
         one.node()
@@ -70,20 +68,16 @@ class SecureForwardingIT {
                 .containsExactlyInAnyOrder("1", "2"));
     }
 
-    private static Broker broker(Path folder, String id, String address, String seed) throws Exception {
+    private static Broker broker(Path folder, int id, List<Integer> ports) throws Exception {
         Map<String, String> settings = new HashMap<>(CERTIFICATE.settings());
         settings.putAll(ISSUER.settings(Files.createDirectory(folder.resolve("issuer-" + id))));
         settings.putAll(Map.of(
-                "node.id",
-                id,
                 "log.dirs",
-                folder.resolve(id).toString(),
+                folder.resolve("node-" + id).toString(),
                 "listeners",
                 "PLAINTEXT://127.0.0.1:0",
-                "sluice.cluster.listen",
-                address,
                 "sluice.cluster.seeds",
-                seed,
+                "127.0.0.1:" + ports.get(0),
                 "sluice.cluster.voters",
                 "1",
                 "transaction.state.log.num.partitions",
@@ -97,7 +91,7 @@ class SecureForwardingIT {
                 "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
                 "super.users",
                 "User:root;User:root-of-" + id));
-        return Broker.start(BrokerSettings.parse(settings));
+        return Broker.start(BrokerSettings.parse(NodeSettings.ofMember(id, ports, settings)));
     }
 
     private static boolean knows(Node node, int other) {

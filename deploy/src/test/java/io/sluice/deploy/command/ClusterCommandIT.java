@@ -5,16 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.sluice.deploy.http.ThreeBrokers;
 import io.sluice.deploy.stored.StoredVersion;
 import io.sluice.deploy.testing.SluiceBroker;
+import io.sluice.testing.ReservedPorts;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,7 +33,7 @@ class ClusterCommandIT {
 
     @Test
     void aMissingNodeAndItsPartitionsAreNamedUntilItIsUnregistered() throws Exception {
-        List<Integer> ports = freePorts();
+        List<Integer> ports = ReservedPorts.next(2);
         try (SluiceBroker first = node(1, ports)) {
             stays = first;
             // Given a topic of two partitions, one on each node
@@ -115,22 +116,12 @@ class ClusterCommandIT {
 
     /** Node 1 is the only voter: the cluster goes on without node 2. */
     private SluiceBroker node(int id, List<Integer> ports) {
-        return SluiceBroker.builder()
-                .dataDirectory(folder.resolve("node-" + id))
-                .config("node.id", Integer.toString(id))
-                .config("sluice.cluster.listen", "127.0.0.1:" + ports.get(id - 1))
-                .config("sluice.cluster.seeds", "127.0.0.1:" + ports.get(0))
-                .config("sluice.cluster.voters", "1")
-                // two nodes in one JVM may stand still for a while on a busy machine
-                .config("sluice.cluster.heartbeat.pause.ms", "30000")
+        return ThreeBrokers.member(
+                        folder,
+                        id,
+                        ports,
+                        Map.of("sluice.cluster.voters", "1", "sluice.cluster.seeds", "127.0.0.1:" + ports.get(0)))
                 .start();
-    }
-
-    private static List<Integer> freePorts() throws Exception {
-        try (ServerSocket one = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return List.of(one.getLocalPort(), other.getLocalPort());
-        }
     }
 
     private Said run(String... words) {

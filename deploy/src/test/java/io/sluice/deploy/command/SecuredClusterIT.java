@@ -3,8 +3,8 @@ package io.sluice.deploy.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.deploy.http.ThreeBrokers;
 import io.sluice.deploy.process.Distribution;
+import io.sluice.testing.ReservedPorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,6 +21,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** Three processes with the settings of {@code sluice security init}: TLS everywhere, logins and ACLs. */
 @Isolated
+@Tag("slow")
 class SecuredClusterIT {
     @TempDir
     private Path temp;
@@ -72,9 +74,8 @@ class SecuredClusterIT {
     }
 
     private void startNodes() throws Exception {
-        List<String> seeds = ThreeBrokers.freePorts().stream()
-                .map(port -> "127.0.0.1:" + port)
-                .toList();
+        List<String> seeds =
+                ReservedPorts.next(3).stream().map(port -> "127.0.0.1:" + port).toList();
         ExecutorService starter = Executors.newCachedThreadPool();
         try {
             List<Callable<Distribution.Running>> starts = new ArrayList<>();

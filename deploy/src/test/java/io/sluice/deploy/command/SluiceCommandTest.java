@@ -2,12 +2,14 @@
 package io.sluice.deploy.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.sluice.testing.ReservedPorts;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.InetAddress;
-import java.net.ServerSocket;
+import java.net.Socket;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,10 +52,8 @@ class SluiceCommandTest {
     @Test
     void anUnreachableBrokerIsOneLineAndExitCode1() throws IOException {
         // Given a port where nobody listens
-        int port;
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = socket.getLocalPort();
-        }
+        int port = ReservedPorts.next();
+        Throwable refused = catchThrowable(() -> new Socket(InetAddress.getLoopbackAddress(), port).close());
 
         // When
         int exitCode = run("topics", "list", "--bootstrap", "127.0.0.1:" + port);
@@ -61,7 +61,7 @@ class SluiceCommandTest {
         // Then
         assertThat(err.toString())
                 .isEqualTo("sluice: cannot reach 127.0.0.1:" + port
-                        + " (Connection refused): is the broker running there? --bootstrap names another"
+                        + " (" + refused.getMessage() + "): is the broker running there? --bootstrap names another"
                         + System.lineSeparator());
         assertThat(exitCode).isEqualTo(1);
     }

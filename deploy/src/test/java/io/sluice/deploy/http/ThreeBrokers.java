@@ -3,15 +3,17 @@ package io.sluice.deploy.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.cluster.Node;
 import io.sluice.deploy.testing.SluiceBroker;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import io.sluice.testing.NodeSettings;
+import io.sluice.testing.ReservedPorts;
+import io.sluice.testing.node.Readiness;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.ObjIntConsumer;
-import java.util.stream.Collectors;
 
 /** Starts and stops a cluster inside the JVM of a test. */
 public final class ThreeBrokers {
@@ -22,21 +24,13 @@ public final class ThreeBrokers {
 
     /** @param configure gets the builder of each node, and its index */
     public static List<SluiceBroker> start(Path data, ObjIntConsumer<SluiceBroker.Builder> configure) throws Exception {
-        List<Integer> ports = freePorts();
-        String seeds = ports.stream().map(port -> "127.0.0.1:" + port).collect(Collectors.joining(","));
+        List<Integer> ports = ReservedPorts.next(NODES);
         List<CompletableFuture<SluiceBroker>> starts = new ArrayList<>();
         for (int i = 0; i < NODES; i++) {
-            SluiceBroker.Builder builder = SluiceBroker.builder()
-                    .dataDirectory(data.resolve("node-" + (i + 1)))
-                    .config("node.id", Integer.toString(i + 1))
-                    .config("sluice.cluster.listen", "127.0.0.1:" + ports.get(i))
-                    .config("sluice.cluster.seeds", seeds)
-                    .config("sluice.cluster.voters", "1,2,3")
-                    // nobody dies here, but three nodes in one JVM may stand still for a while on a busy machine
-                    .config("sluice.cluster.heartbeat.pause.ms", "30000")
-                    .config("sluice.cluster.minority.grace.ms", "30000");
+            SluiceBroker.Builder builder = member(data, i + 1, ports, Map.of());
             configure.accept(builder, i);
-            starts.add(CompletableFuture.supplyAsync(builder::start));
+            // Not the common pool: it may have fewer threads than nodes, and each start waits for the others.
+            starts.add(CompletableFuture.supplyAsync(builder::start, task -> new Thread(task).start()));
         }
         List<SluiceBroker> brokers = new ArrayList<>();
         for (CompletableFuture<SluiceBroker> broker : starts) {
@@ -50,19 +44,19 @@ public final class ThreeBrokers {
                                 .toList());
             }
         });
+        Readiness.awaitCluster(nodes(brokers));
         return brokers;
     }
 
-    public static List<Integer> freePorts() throws Exception {
-        List<ServerSocket> sockets = new ArrayList<>();
-        for (int i = 0; i < NODES; i++) {
-            sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-        }
-        List<Integer> ports = sockets.stream().map(ServerSocket::getLocalPort).toList();
-        for (ServerSocket socket : sockets) {
-            socket.close();
-        }
-        return ports;
+    /** One broker of several, with the {@link NodeSettings} and these. */
+    public static SluiceBroker.Builder member(Path data, int id, List<Integer> ports, Map<String, String> settings) {
+        SluiceBroker.Builder builder = SluiceBroker.builder().dataDirectory(data.resolve("node-" + id));
+        NodeSettings.ofMember(id, ports, settings).forEach(builder::config);
+        return builder;
+    }
+
+    private static List<Node> nodes(List<SluiceBroker> brokers) {
+        return brokers.stream().map(broker -> broker.broker().node()).toList();
     }
 
     public static void stop(List<SluiceBroker> brokers) {
@@ -80,11 +74,6 @@ public final class ThreeBrokers {
                 "/v1/topics",
                 "{\"name\": \"" + name + "\", \"partitions\": 6, \"replicas\": " + replicas + "}",
                 201);
-        for (SluiceBroker broker : brokers) {
-            Rest.await("every node reaches all leaders")
-                    .untilAsserted(() -> assertThat(REST.get(broker, "/v1/topics/" + name + "?offsets=all")
-                                    .findValues("offsets"))
-                            .hasSize(6));
-        }
+        Readiness.awaitTopic(nodes(brokers), name);
     }
 }

@@ -2,10 +2,10 @@
 package io.sluice.deploy.kubernetes;
 
 import com.marcnuri.helm.Helm;
+import io.sluice.testing.Requirement;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Assumptions;
 
 /** The chart in {@code deploy/helm/sluice}, rendered by Helm's own library. */
 final class Chart {
@@ -39,9 +39,6 @@ final class Chart {
 
     /** Helm's library comes as native code for Linux on x86; the chart is checked wherever CI runs. */
     static void needsHelm() {
-        Assumptions.assumeTrue(
-                System.getProperty("os.name").equals("Linux")
-                        && System.getProperty("os.arch").equals("amd64"),
-                "the chart is rendered on Linux on x86 only");
+        Requirement.LINUX_X86.check();
     }
 }

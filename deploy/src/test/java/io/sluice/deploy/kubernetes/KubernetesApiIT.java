@@ -6,10 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.deploy.process.Distribution;
 import io.sluice.deploy.process.Distribution.Running;
+import io.sluice.testing.Requirement;
+import io.sluice.testing.ReservedPorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code sluice.cluster.discovery=kubernetes-api} against a server that answers as Kubernetes does. Addresses of pods are loopback ones. */
+@Tag("slow")
 class KubernetesApiIT {
     @TempDir
     private Path folder;
@@ -42,8 +44,9 @@ class KubernetesApiIT {
     }
 
     @Test
-    @Tag("slow")
     void podsFindEachOtherAndOneThatComesBackElsewhereFindsThemToo() throws Exception {
+        Requirement.LINUX.check(); // pods have addresses of their own in 127.0.0.0/8
+
         // Given three pods that started at the same time, and a topic
         List<InetSocketAddress> pods = List.of(pod(11), pod(12), pod(13));
         pods.forEach(api::add);
@@ -127,8 +130,6 @@ class KubernetesApiIT {
     /** An address of its own, where nobody listens yet. */
     private static InetSocketAddress pod(int last) throws IOException {
         InetAddress address = InetAddress.getByAddress(new byte[] {127, 0, 0, (byte) last});
-        try (ServerSocket socket = new ServerSocket(0, 1, address)) {
-            return new InetSocketAddress(address, socket.getLocalPort());
-        }
+        return new InetSocketAddress(address, ReservedPorts.next());
     }
 }

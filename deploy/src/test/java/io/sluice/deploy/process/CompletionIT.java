@@ -4,6 +4,7 @@ package io.sluice.deploy.process;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.testing.Requirement;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -52,6 +53,7 @@ class CompletionIT {
     }
 
     private static List<String> tabulator(String... typed) throws Exception {
+        Requirement.BASH.check();
         List<String> words = new ArrayList<>(List.of("bash", "-c", TABULATOR, "bash", SCRIPT.toString()));
         words.addAll(List.of(typed));
         Process bash = new ProcessBuilder(words).redirectErrorStream(true).start();

@@ -4,6 +4,8 @@ package io.sluice.deploy.process;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.testing.Requirement;
+import io.sluice.testing.ReservedPorts;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -11,15 +13,17 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code deploy/local-cluster.sh}, with a stand-in for the broker: what it starts, stops and kills, and what it says of mistakes. */
+@Tag("slow")
 class LocalClusterIT {
     private static final Path SCRIPT = Path.of("local-cluster.sh").toAbsolutePath();
 
@@ -59,13 +63,18 @@ class LocalClusterIT {
     private int akka;
     private int http;
 
+    @BeforeAll
+    static void needsBash() {
+        Requirement.BASH.check();
+    }
+
     @BeforeEach
     void standIn() throws Exception {
         standIn = Files.writeString(folder.resolve("sluice"), STAND_IN);
         assertThat(standIn.toFile().setExecutable(true)).isTrue();
-        kafka = freePort();
-        akka = freePort();
-        http = freePort();
+        kafka = ReservedPorts.next(3).get(0);
+        akka = ReservedPorts.next(3).get(0);
+        http = ReservedPorts.next(3).get(0);
     }
 
     @AfterEach
@@ -216,22 +225,5 @@ class LocalClusterIT {
         Process process = builder.start();
         assertThat(process.waitFor(60, TimeUnit.SECONDS)).as("%s ended", words).isTrue();
         return new Said(process.exitValue(), Files.readString(out, UTF_8), Files.readString(err, UTF_8));
-    }
-
-    /** One of three free ones in a row, most likely. */
-    /** The first of three consecutive free ports. */
-    private static int freePort() {
-        InetAddress host = InetAddress.getLoopbackAddress();
-        return Awaitility.await("three free ports")
-                .ignoreExceptions()
-                .until(
-                        () -> {
-                            try (ServerSocket first = new ServerSocket(0, 1, host)) {
-                                new ServerSocket(first.getLocalPort() + 1, 1, host).close();
-                                new ServerSocket(first.getLocalPort() + 2, 1, host).close();
-                                return first.getLocalPort();
-                            }
-                        },
-                        port -> port > 0);
     }
 }

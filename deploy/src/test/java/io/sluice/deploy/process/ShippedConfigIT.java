@@ -17,12 +17,14 @@ import java.util.Properties;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** {@code config/sluice.properties} of the distribution: its examples work, and whoever edits it gets what is written there. */
+@Tag("slow")
 class ShippedConfigIT {
     private static final Path SHIPPED = Distribution.launcher()
             .resolveSibling("../config/sluice.properties")

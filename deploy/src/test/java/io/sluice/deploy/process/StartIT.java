@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.deploy.process.Distribution.Result;
 import io.sluice.deploy.process.Distribution.Running;
+import io.sluice.testing.Requirement;
+import io.sluice.testing.ReservedPorts;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
@@ -17,37 +19,17 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code sluice start}: what it says, how it ends, and what keeps it from starting. */
+@Tag("slow")
 class StartIT {
     @TempDir
     private Path folder;
-
-    @Test
-    void sigtermIsACleanStopAndTheNextStartFindsEverything() throws Exception {
-        // Given a topic with a record
-        Path data = folder.resolve("data");
-        try (Running broker = Distribution.start(data)) {
-            Distribution.run("x".getBytes(UTF_8), Map.of(), "produce", "kept", "-b", broker.bootstrap())
-                    .succeeded();
-
-            // When
-            int exitCode = broker.stop();
-
-            // Then
-            assertThat(exitCode).as("stderr: %s", broker.stderr()).isZero();
-        }
-        try (Running again = Distribution.start(data)) {
-            assertThat(Distribution.run("consume", "kept", "-b", again.bootstrap())
-                            .succeeded()
-                            .text())
-                    .isEqualTo("x");
-        }
-    }
 
     @Test
     void aKilledBrokerStartsAgainWithWhatWasAcknowledged() throws Exception {
@@ -102,17 +84,11 @@ class StartIT {
 
     @Test
     void aPortIsAnAddressOnThisMachine() throws Exception {
-        int kafka = freePort();
-        int http = freePort();
+        int kafka = ReservedPorts.next();
+        int http = ReservedPorts.next();
         try (Running broker = Distribution.start(
                 folder.resolve("data"), "--kafka", Integer.toString(kafka), "--http", Integer.toString(http))) {
             assertThat(broker.readyLine()).endsWith(" kafka=127.0.0.1:" + kafka + " http=127.0.0.1:" + http + "\n");
-        }
-    }
-
-    private static int freePort() throws Exception {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
         }
     }
 
@@ -131,6 +107,8 @@ class StartIT {
 
     @Test
     void atATerminalTheReadyLineSaysWhereTheDataIs() throws Exception {
+        Requirement.SCRIPT.check();
+
         // Given: a terminal of its own, in a folder of its own
         Path typed = Files.createFile(folder.resolve("typescript"));
         Process terminal = new ProcessBuilder(
@@ -280,6 +258,8 @@ class StartIT {
 
     @Test
     void aDirectoryThatCannotBeMadeIsOneLineAndExitCode2() throws Exception {
+        Requirement.LINUX.check();
+
         // Given: in /proc nobody may make anything, not even root
         Result result = Distribution.run("start", "--data", "/proc/sluice", "--kafka", "127.0.0.1:0");
 

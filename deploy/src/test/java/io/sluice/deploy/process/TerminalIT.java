@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.deploy.process.Distribution.Running;
+import io.sluice.testing.Requirement;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -14,10 +15,12 @@ import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a person sees who types: the commands in a terminal, which {@code script} (util-linux) makes for them. */
+@Tag("slow")
 class TerminalIT {
     private static final String END_OF_INPUT = "\u0004";
 
@@ -42,6 +45,7 @@ class TerminalIT {
         private final StringBuffer shown = new StringBuffer();
 
         Terminal(String command) throws IOException {
+            Requirement.SCRIPT.check();
             process = new ProcessBuilder(
                             "script",
                             "--quiet",

@@ -15,9 +15,9 @@ import io.sluice.cluster.metadata.Controller;
 import io.sluice.cluster.security.ScramCredential;
 import io.sluice.cluster.security.ScramMechanism;
 import io.sluice.cluster.security.Secret;
+import io.sluice.testing.Requirement;
 import io.sluice.testing.TestCertificate;
 import io.sluice.testing.TokenIssuer;
-import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,7 +29,6 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -123,10 +122,7 @@ class SecureClientIT {
 
     @Test
     void sluiceJsUsesThePrivateCa() throws Exception {
-        Assumptions.assumeTrue(
-                Stream.of(System.getenv("PATH").split(File.pathSeparator, -1))
-                        .anyMatch(path -> Files.isExecutable(Path.of(path, "node"))),
-                "Node is not installed");
+        Requirement.NODE.check();
         var node = new ProcessBuilder(
                         "node",
                         "--experimental-websocket",

@@ -4,6 +4,7 @@ package io.sluice.deploy.testing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sluice.testing.Requirement;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -15,7 +16,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -37,12 +37,14 @@ class SluiceBrokerIT {
 
     @Test
     void afterCloseNoThreadNoPortAndNoFileIsLeft() throws Exception {
+        Requirement.LINUX.check(); // lists /proc/self/fd
+
         // Given: what a first broker leaves in the JVM for ever (class loading, the clients' own static state) is there
         // already
         try (SluiceBroker first = SluiceBroker.start(folder.resolve("first"))) {
             roundTrip(first, "warm");
         }
-        Set<String> threads = threads();
+        Set<Thread> threads = threads();
         Set<String> files = openFiles();
 
         // When
@@ -156,12 +158,11 @@ class SluiceBrokerIT {
         return values;
     }
 
-    /** Threads by name, numbers left out: a pool's next thread has another number. */
-    private static Set<String> threads() {
+    /** Without the threads of Awaitility and of the JDK's shared pools, which come and go by themselves. */
+    private static Set<Thread> threads() {
         return Thread.getAllStackTraces().keySet().stream()
-                .map(thread -> thread.getName().replaceAll("\\d+", "#"))
-                .filter(name -> !name.startsWith("awaitility"))
-                .collect(Collectors.toCollection(TreeSet::new));
+                .filter(thread -> !thread.getName().matches("(awaitility|ForkJoinPool.commonPool|process reaper).*"))
+                .collect(Collectors.toSet());
     }
 
     /** Open files and sockets of this process, but for jars, which class loading opens when it likes. */

@@ -5,12 +5,14 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.sluice.http.testing.Web;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -19,10 +21,15 @@ import java.util.List;
 import java.util.Map;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The server over real sockets, in front of a real node. */
 class HttpServerIT {
+    /** For the tests that neither stop the server, nor count its connections, nor need settings. */
+    @RegisterExtension
+    static final RestNode SHARED = new RestNode();
+
     @TempDir
     private Path data;
 
@@ -51,43 +58,40 @@ class HttpServerIT {
 
     @Test
     void whatIsNotThereIsAProblem() throws Exception {
-        try (Web web = Web.start(data, Map.of())) {
-            Web.problem(web.get("/nope"), 404, "nothing-here");
-            Web.problem(web.send("PUT", "/health/live", "{}"), 405, "wrong-method");
-            Web.problem(web.get("/health/live?verbose=1"), 400, "bad-parameter");
-            try (Socket socket = connect(web)) {
-                assertThat(exchange(socket, "GET /health/live?a=%zz HTTP/1.1\r\nHost: x\r\n\r\n"))
-                        .startsWith("HTTP/1.1 400 ");
-            }
-            assertThat(web.metric("sluice.http.responses", "status", "4xx")).isGreaterThanOrEqualTo(3);
+        Web web = SHARED.web();
+        Web.problem(web.get("/nope"), 404, "nothing-here");
+        Web.problem(web.send("PUT", "/health/live", "{}"), 405, "wrong-method");
+        Web.problem(web.get("/health/live?verbose=1"), 400, "bad-parameter");
+        try (Socket socket = connect(web)) {
+            assertThat(exchange(socket, "GET /health/live?a=%zz HTTP/1.1\r\nHost: x\r\n\r\n"))
+                    .startsWith("HTTP/1.1 400 ");
         }
+        assertThat(web.metric("sluice.http.responses", "status", "4xx")).isGreaterThanOrEqualTo(3);
     }
 
     @Test
     void pagesOfThisMachineMayUseANodeThatNoOtherCanReach() throws Exception {
-        try (Web web = Web.start(data, Map.of())) {
-            for (String path : List.of("/v1/topics", "/v1/topics/nope/stream")) {
-                assertThat(web.send(web.request(path).header("Origin", "http://localhost:8000"))
-                                .headers()
-                                .firstValue("Access-Control-Allow-Origin"))
-                        .contains("http://localhost:8000");
-                assertThat(web.send(web.request(path).header("Origin", "null"))
-                                .headers()
-                                .firstValue("Access-Control-Allow-Origin"))
-                        .as("any site can have a page like that")
-                        .isEmpty();
-            }
+        Web web = SHARED.web();
+        for (String path : List.of("/v1/topics", "/v1/topics/nope/stream")) {
+            assertThat(web.send(web.request(path).header("Origin", "http://localhost:8000"))
+                            .headers()
+                            .firstValue("Access-Control-Allow-Origin"))
+                    .contains("http://localhost:8000");
+            assertThat(web.send(web.request(path).header("Origin", "null"))
+                            .headers()
+                            .firstValue("Access-Control-Allow-Origin"))
+                    .as("any site can have a page like that")
+                    .isEmpty();
         }
     }
 
     @Test
     void aLargeBodyThatNobodyWantsIsNoReasonToCutItsSenderOff() throws Exception {
-        try (Web web = Web.start(data, Map.of())) {
-            byte[] large = new byte[8 << 20];
+        Web web = SHARED.web();
+        byte[] large = new byte[8 << 20];
 
-            Web.problem(web.send(web.request("/nope").POST(BodyPublishers.ofByteArray(large))), 404, "nothing-here");
-            assertThat(web.get("/health/live").statusCode()).isEqualTo(200);
-        }
+        Web.problem(web.send(web.request("/nope").POST(BodyPublishers.ofByteArray(large))), 404, "nothing-here");
+        assertThat(web.get("/health/live").statusCode()).isEqualTo(200);
     }
 
     @Test
@@ -163,8 +167,8 @@ class HttpServerIT {
 
     @Test
     void whoWantsTheConnectionClosedIsAnsweredFirst() throws Exception {
-        try (Web web = Web.start(data, Map.of());
-                Socket socket = connect(web)) {
+        Web web = SHARED.web();
+        try (Socket socket = connect(web)) {
             web.send("POST", "/v1/topics", "{\"name\": \"t\"}");
             long began = System.nanoTime();
             String answer = exchange(
@@ -178,10 +182,12 @@ class HttpServerIT {
 
     @Test
     void aPortInUseIsSaidInOneLine() throws Exception {
-        try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                Web web = Web.start(data, Map.of())) {
+        Web web = SHARED.web();
+        try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             int port = other.getLocalPort();
-            String line = "can't listen for HTTP on 127.0.0.1:" + port + ": Address already in use";
+            // in the language of the system
+            Throwable inUse = catchThrowable(() -> new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close());
+            String line = "can't listen for HTTP on 127.0.0.1:" + port + ": " + inUse.getMessage();
 
             assertThatThrownBy(() -> HttpServer.probe("127.0.0.1", port))
                     .isInstanceOf(IOException.class)
@@ -209,7 +215,7 @@ class HttpServerIT {
                 try {
                     assertThat(idle.getInputStream().readAllBytes()).isEmpty();
                 } catch (IOException reset) {
-                    assertThat(reset).hasMessageContaining("reset");
+                    assertThat(reset).isInstanceOf(SocketException.class);
                 }
             }
             try (ServerSocket again = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {

@@ -29,12 +29,6 @@ class RestGroupsIT {
     @BeforeAll
     static void create() throws Exception {
         NODE.create("read", 3);
-        for (String group : List.of("g", "shifters")) {
-            String preview = "/v1/groups/" + group + "/offsets?validate=true";
-            String body = "{\"topic\": \"read\", \"to\": \"latest\"}";
-            Awaitility.await("the coordinator of " + group + " has loaded")
-                    .untilAsserted(() -> Web.json(NODE.web().send("POST", preview, body), 200));
-        }
     }
 
     @Test

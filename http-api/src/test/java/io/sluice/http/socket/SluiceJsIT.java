@@ -13,6 +13,7 @@ import io.sluice.actors.subscription.SubscriptionRequest;
 import io.sluice.actors.subscription.Subscriptions;
 import io.sluice.cluster.security.Identity;
 import io.sluice.http.testing.NodeScript;
+import io.sluice.testing.Requirement;
 import java.io.ByteArrayOutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +22,6 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.zip.GZIPOutputStream;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -246,7 +246,8 @@ class SluiceJsIT {
     @Test
     void thePackageForNpmIsImportedByItsName() throws Exception {
         // Given
-        Assumptions.assumeTrue(NodeScript.isInstalled("npm") && NodeScript.isInstalled("tar"), "npm is not installed");
+        Requirement.NPM.check();
+        Requirement.BASH.check();
         Path installed = Files.createDirectories(folder.resolve("node_modules/sluice-client"));
         run("bash", Path.of("npm/pack.sh").toAbsolutePath().toString(), folder.toString());
         run("tar", "xzf", "sluice-client-0.1.0.tgz", "--strip-components=1", "-C", installed.toString());

@@ -35,7 +35,7 @@ class SluiceJsNodeIT {
 
     @BeforeEach
     void start() throws Exception {
-        web = Web.start(data, Map.of("group.initial.rebalance.delay.ms", "0", "offsets.topic.num.partitions", "1"));
+        web = Web.start(data, Map.of());
         Web.json(web.send("POST", "/v1/topics", "{\"name\":\"orders\",\"partitions\":1}"), 201);
         String records = IntStream.range(0, RECORDS)
                 .mapToObj(i -> "{\"value\":\"" + i + "\"}")

@@ -159,8 +159,7 @@ class WebSocketNodeIT {
         // Given
         String group = "{\"type\":\"subscribe\",\"id\":\"a\",\"topics\":[\"orders\"],\"value\":\"json\","
                 + "\"from\":{\"group\":\"g\"},\"credit\":{\"records\":1000}}";
-        try (Web web =
-                Web.start(data, Map.of("group.initial.rebalance.delay.ms", "0", "offsets.topic.num.partitions", "1"))) {
+        try (Web web = Web.start(data, Map.of())) {
             create(web);
             produce(web, 0, 20);
             List<Integer> values = new ArrayList<>();

@@ -3,7 +3,8 @@ package io.sluice.http.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.File;
+import io.sluice.testing.Patience;
+import io.sluice.testing.Requirement;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -11,12 +12,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Assumptions;
 
-/** A script in Node, beside {@code sluice.mjs}; without Node the test is left out. */
+/** A script in Node, beside {@code sluice.mjs}. */
 public final class NodeScript {
-    private static final int ENDS_WITHIN_SECONDS = 40;
-
     private final Path output;
     private final Process process;
 
@@ -27,7 +25,7 @@ public final class NodeScript {
 
     /** @param folder of the test; one script at a time */
     public static NodeScript start(Path folder, String script) throws IOException {
-        Assumptions.assumeTrue(isInstalled("node"), "Node 20 or newer is not installed");
+        Requirement.NODE.check();
         Files.write(folder.resolve("sluice.mjs"), module());
         Files.writeString(folder.resolve("test.mjs"), script);
         Path output = folder.resolve("output");
@@ -47,18 +45,9 @@ public final class NodeScript {
         }
     }
 
-    public static boolean isInstalled(String program) {
-        for (String path : System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1)) {
-            if (Files.isExecutable(Path.of(path, program))) {
-                return true;
-            }
-        }
-        return false;
-    }
-
     /** Waits until it has ended: what it printed. */
     public List<String> output() throws Exception {
-        boolean ended = process.waitFor(ENDS_WITHIN_SECONDS, TimeUnit.SECONDS);
+        boolean ended = process.waitFor(Patience.WITHIN.toSeconds(), TimeUnit.SECONDS);
         process.destroyForcibly();
         List<String> lines = Files.readAllLines(output, StandardCharsets.UTF_8);
         assertThat(ended).as(() -> "Node goes on: " + lines).isTrue();

@@ -58,13 +58,7 @@ public final class SecureWeb implements AutoCloseable {
                 "authorizer.class.name",
                 "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
                 "super.users",
-                "User:" + ROOT,
-                "offsets.topic.num.partitions",
-                "1",
-                "transaction.state.log.num.partitions",
-                "1",
-                "share.coordinator.state.topic.num.partitions",
-                "1"));
+                "User:" + ROOT));
         settings.putAll(more);
         web = Web.start(folder.resolve("data"), settings);
         await().until(() ->
@@ -117,9 +111,7 @@ public final class SecureWeb implements AutoCloseable {
 
     /** Repeats a request while the node says that it should be retried. */
     public HttpResponse<String> retry(HttpRequest.Builder request) {
-        return await().pollDelay(Duration.ZERO)
-                .pollInterval(Duration.ofMillis(20))
-                .until(() -> send(request), response -> response.statusCode() != 503);
+        return await().until(() -> send(request), response -> response.statusCode() != 503);
     }
 
     /** Creates a topic with one partition and one record. */

@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import io.sluice.cluster.NodeOptions;
 import io.sluice.cluster.SluiceNode;
-import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.http.route.Json;
 import io.sluice.http.server.HttpOptions;
 import io.sluice.http.server.HttpServer;
+import io.sluice.testing.Patience;
+import io.sluice.testing.node.Nodes;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -20,28 +20,22 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 
 /** One whole node with HTTP in front of it, and a client. */
 public final class Web implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
-
     public final PrometheusMeterRegistry meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     public final SluiceNode node;
     public final HttpServer server;
     private final HttpClient client = HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(PATIENCE)
+            .connectTimeout(Patience.WITHIN)
             .build();
 
     private Web(Path data, Map<String, String> settings) throws Exception {
-        BrokerSettings parsed = BrokerSettings.parse(settings);
-        node = SluiceNode.start(NodeOptions.of(parsed, data).withMetrics(meters))
-                .toCompletableFuture()
-                .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
-        server = HttpServer.start(node, HttpOptions.of(parsed, "127.0.0.1", 0, meters));
+        node = Nodes.start(Nodes.options(data, settings).withMetrics(meters));
+        server = HttpServer.start(node, HttpOptions.of(node.settings(), "127.0.0.1", 0, meters));
     }
 
     public static Web start(Path data, Map<String, String> settings) throws Exception {
@@ -54,7 +48,7 @@ public final class Web implements AutoCloseable {
     }
 
     public HttpRequest.Builder request(String path) {
-        return HttpRequest.newBuilder(uri(path)).timeout(PATIENCE);
+        return HttpRequest.newBuilder(uri(path)).timeout(Patience.WITHIN);
     }
 
     public HttpResponse<String> send(HttpRequest.Builder request) throws IOException, InterruptedException {
@@ -72,12 +66,14 @@ public final class Web implements AutoCloseable {
                 .method(method, json == null ? BodyPublishers.noBody() : BodyPublishers.ofString(json)));
     }
 
-    /** The JSON of a response that is as expected. */
+    /** The JSON of a response that has this status, and the body that the OpenAPI file describes. */
     public static JsonNode json(HttpResponse<String> response, int status) throws IOException {
         assertThat(response.statusCode())
                 .as("status; the body is %s", response.body())
                 .isEqualTo(status);
-        return Json.MAPPER.readTree(response.body());
+        JsonNode body = Json.MAPPER.readTree(response.body());
+        OpenApiSchemas.assertDescribes(response, body);
+        return body;
     }
 
     /** The document of a response that is a problem of that kind; checks its members. */
@@ -100,9 +96,6 @@ public final class Web implements AutoCloseable {
     @Override
     public void close() {
         server.close();
-        node.stop()
-                .toCompletableFuture()
-                .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS)
-                .join();
+        Nodes.stop(List.of(node));
     }
 }

@@ -71,7 +71,7 @@ class AclsIT {
     static void start(@TempDir Path folder) throws Exception {
         Map<String, String> settings = BrokerFixture.settings(List.of(Account.ROOT, ALICE, AUDITED));
         settings.put("sluice.cluster.voters", "1");
-        cluster = Cluster.start(folder, 2, 1, id -> settings);
+        cluster = new Cluster(folder, 2, id -> settings).startWithoutInternalTopics(1);
         try (var broker = new BrokerFixture(cluster.member(1).port())) {
             broker.createTopic(Scene.TOPIC);
         }

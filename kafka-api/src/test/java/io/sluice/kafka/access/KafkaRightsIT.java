@@ -5,9 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.kafka.access.RightsTable.Row;
+import io.sluice.testing.ReservedPorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -72,13 +71,8 @@ class KafkaRightsIT {
 
     private static RightsTable ofKafka(Path folder) throws Exception {
         assertThat(LIBS).as("Kafka's jars; run bench/setup.sh").isDirectory();
-        int port;
-        int controllerPort;
-        try (var first = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                var second = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = first.getLocalPort();
-            controllerPort = second.getLocalPort();
-        }
+        int port = ReservedPorts.next();
+        int controllerPort = ReservedPorts.next();
         ProcessHandle kafka = start(folder, port, controllerPort);
         try {
             await().ignoreExceptions()

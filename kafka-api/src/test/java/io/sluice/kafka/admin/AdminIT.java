@@ -5,12 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.sluice.cluster.NodeOptions;
-import io.sluice.cluster.SluiceNode;
-import io.sluice.cluster.config.BrokerSettings;
-import io.sluice.kafka.server.KafkaListener;
-import io.sluice.kafka.server.ListenerOptions;
+import io.sluice.kafka.testing.Cluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -79,29 +74,23 @@ class AdminIT {
     @TempDir
     private static Path directory;
 
-    private SluiceNode node;
-    private KafkaListener listener;
+    private Cluster cluster;
     private Admin admin;
 
     @BeforeAll
     void start() throws Exception {
-        BrokerSettings settings = BrokerSettings.parse(Map.of("log.dirs", directory.toString(), "num.partitions", "4"));
-        node = SluiceNode.start(NodeOptions.of(settings, directory))
-                .toCompletableFuture()
-                .get(60, TimeUnit.SECONDS);
-        listener = KafkaListener.start(node, ListenerOptions.of("127.0.0.1", 0, new SimpleMeterRegistry()));
+        cluster = Cluster.start(directory, 1, id -> Map.of("log.dirs", directory.toString(), "num.partitions", "4"));
         admin = Admin.create(Map.of("bootstrap.servers", bootstrap()));
     }
 
     @AfterAll
     void stop() throws Exception {
         admin.close();
-        listener.close();
-        node.stop().toCompletableFuture().get(60, TimeUnit.SECONDS);
+        cluster.close();
     }
 
     private String bootstrap() {
-        return "127.0.0.1:" + listener.address().getPort();
+        return cluster.bootstrap();
     }
 
     private CreateTopicsResult create(NewTopic... topics) throws Exception {
@@ -147,7 +136,7 @@ class AdminIT {
         TopicDescription description = describe("signups");
         assertThat(description.partitions()).hasSize(3).allSatisfy(partition -> {
             assertThat(partition.leader().id()).isEqualTo(1);
-            assertThat(partition.leader().port()).isEqualTo(listener.address().getPort());
+            assertThat(partition.leader().port()).isEqualTo(cluster.member(1).port());
             assertThat(partition.isr()).hasSize(1);
         });
         assertThat(description.topicId())
@@ -168,7 +157,7 @@ class AdminIT {
         produce("measured", new byte[1000]);
 
         assertThat(admin.describeCluster().clusterId().get())
-                .isEqualTo(node.metadata().clusterId());
+                .isEqualTo(cluster.member(1).node().metadata().clusterId());
         assertThat(admin.describeCluster().controller().get().id()).isEqualTo(1);
         var directories =
                 admin.describeLogDirs(List.of(1)).allDescriptions().get().get(1);

@@ -4,22 +4,17 @@ package io.sluice.kafka.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.actors.transaction.TransactionCoordinators;
 import io.sluice.actors.transaction.TransactionRequest;
-import io.sluice.cluster.NodeOptions;
-import io.sluice.cluster.SluiceNode;
-import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.metadata.TransactionVersion;
-import io.sluice.kafka.server.KafkaListener;
-import io.sluice.kafka.server.ListenerOptions;
+import io.sluice.kafka.testing.Cluster;
 import io.sluice.log.ErrorCode;
+import io.sluice.testing.node.Nodes;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
@@ -45,13 +40,10 @@ class FeaturesIT {
     @TempDir
     Path data;
 
-    private static <T> T await(CompletionStage<T> stage) throws Exception {
-        return stage.toCompletableFuture().get(60, TimeUnit.SECONDS);
-    }
-
-    private SluiceNode start(MetadataLevels levels) throws Exception {
-        return await(
-                SluiceNode.start(NodeOptions.of(BrokerSettings.defaults(), data).withLevels(levels)));
+    private Cluster start(MetadataLevels levels) throws Exception {
+        return new Cluster(data, 1, id -> Map.of())
+                .withNodes(options -> options.withLevels(levels))
+                .startWithoutInternalTopics(1);
     }
 
     private static void raise(Admin admin, String feature, int level, boolean validateOnly) throws Exception {
@@ -65,19 +57,18 @@ class FeaturesIT {
     @Test
     void transactionsBecomeAvailableWithTheirLevel() throws Exception {
         // Given an older cluster, in which a user has created the state topic
-        await(start(new MetadataLevels(1, 2)).stop());
-        SluiceNode node = start(MetadataLevels.KNOWN);
-        KafkaListener listener =
-                KafkaListener.start(node, ListenerOptions.of("127.0.0.1", 0, new SimpleMeterRegistry()));
+        start(new MetadataLevels(1, 2)).close();
+
         String state = TransactionCoordinators.TOPIC;
-        try (Admin admin = Admin.create(
-                Map.of("bootstrap.servers", "127.0.0.1:" + listener.address().getPort()))) {
+        try (Cluster cluster = start(MetadataLevels.KNOWN);
+                Admin admin = cluster.admin()) {
             List<NewTopic> own = List.of(new NewTopic(state, 1, (short) 1).configs(Map.of("cleanup.policy", "delete")));
             admin.createTopics(own).all().get();
             admin.deleteTopics(List.of(state)).all().get();
             admin.createTopics(own).all().get();
             TransactionRequest.Init init = new TransactionRequest.Init("id", 1_000, -1, (short) -1);
-            assertThat(await(node.transactionAccess().ask(init, 60_000)).error())
+            assertThat(Nodes.await(cluster.member(1).node().transactionAccess().ask(init, 60_000))
+                            .error())
                     .isEqualTo(ErrorCode.COORDINATOR_NOT_AVAILABLE);
             assertThatThrownBy(() -> raise(admin, TransactionVersion.FEATURE, 2, false))
                     .hasMessageContaining("sluice cluster upgrade");
@@ -96,7 +87,13 @@ class FeaturesIT {
                             .get(TransactionVersion.FEATURE)
                             .minVersion())
                     .isZero();
-            assertThat(node.metadata().topic(state).orElseThrow().configs()).containsEntry("cleanup.policy", "compact");
+            assertThat(cluster.member(1)
+                            .node()
+                            .metadata()
+                            .topic(state)
+                            .orElseThrow()
+                            .configs())
+                    .containsEntry("cleanup.policy", "compact");
             assertThat(admin.fenceProducers(List.of("id")).producerId("id").get())
                     .isNotNegative();
             assertThatThrownBy(() -> raise(admin, TransactionVersion.FEATURE, 1, false))
@@ -109,25 +106,20 @@ class FeaturesIT {
                             .all()
                             .get())
                     .hasCauseInstanceOf(InvalidPartitionsException.class);
-        } finally {
-            listener.close();
-            await(node.stop());
         }
     }
 
     @Test
     void groupFeaturesAndSettingsBecomeAvailableWithTheirLevel() throws Exception {
         // Given
-        await(start(new MetadataLevels(1, MetadataLevels.SECURITY)).stop());
-        SluiceNode node = start(MetadataLevels.KNOWN);
-        KafkaListener listener =
-                KafkaListener.start(node, ListenerOptions.of("127.0.0.1", 0, new SimpleMeterRegistry()));
+        start(new MetadataLevels(1, MetadataLevels.SECURITY)).close();
+
         var group = new ConfigResource(ConfigResource.Type.GROUP, "workers");
         var entry = new ConfigEntry("share.auto.offset.reset", "earliest");
         Map<ConfigResource, Collection<AlterConfigOp>> change =
                 Map.of(group, List.of(new AlterConfigOp(entry, AlterConfigOp.OpType.SET)));
-        try (Admin admin = Admin.create(
-                Map.of("bootstrap.servers", "127.0.0.1:" + listener.address().getPort()))) {
+        try (Cluster cluster = start(MetadataLevels.KNOWN);
+                Admin admin = cluster.admin()) {
             assertThatThrownBy(() -> admin.incrementalAlterConfigs(change).all().get())
                     .hasMessageContaining("sluice cluster upgrade");
             assertThatThrownBy(() -> raise(admin, "group.version", 1, false))
@@ -150,26 +142,21 @@ class FeaturesIT {
             assertThat(admin.describeFeatures().featureMetadata().get().finalizedFeatures())
                     .containsKey("group.version")
                     .doesNotContainKey("share.version");
-        } finally {
-            listener.close();
-            await(node.stop());
         }
     }
 
     @Test
     void theLevelIsDescribedAndRaised() throws Exception {
         // Given: a newer program on the data of an older one
-        await(start(new MetadataLevels(1, 1)).stop());
-        SluiceNode node = start(new MetadataLevels(1, 2));
-        KafkaListener listener =
-                KafkaListener.start(node, ListenerOptions.of("127.0.0.1", 0, new SimpleMeterRegistry()));
-        try (Admin admin = Admin.create(
-                Map.of("bootstrap.servers", "127.0.0.1:" + listener.address().getPort()))) {
+        start(new MetadataLevels(1, 1)).close();
+
+        try (Cluster cluster = start(new MetadataLevels(1, 2));
+                Admin admin = cluster.admin()) {
             FeatureMetadata before = admin.describeFeatures().featureMetadata().get();
             assertThat(before.supportedFeatures().get(LEVEL).maxVersion()).isEqualTo((short) 2);
             assertThat(before.finalizedFeatures().get(LEVEL).maxVersionLevel()).isEqualTo((short) 1);
             raise(admin, LEVEL, 2, true);
-            assertThat(MetadataLevels.of(node.metadata())).isEqualTo((short) 1);
+            assertThat(MetadataLevels.of(cluster.member(1).node().metadata())).isEqualTo((short) 1);
 
             // When
             raise(admin, LEVEL, 2, false);
@@ -183,9 +170,6 @@ class FeaturesIT {
             assertThatThrownBy(() -> raise(admin, "metadata.version", 25, false))
                     .hasCauseInstanceOf(InvalidUpdateVersionException.class)
                     .hasMessageContaining("Unknown feature metadata.version");
-        } finally {
-            listener.close();
-            await(node.stop());
         }
     }
 }

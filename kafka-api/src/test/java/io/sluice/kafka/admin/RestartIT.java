@@ -3,12 +3,7 @@ package io.sluice.kafka.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.sluice.cluster.NodeOptions;
-import io.sluice.cluster.SluiceNode;
-import io.sluice.cluster.config.BrokerSettings;
-import io.sluice.kafka.server.KafkaListener;
-import io.sluice.kafka.server.ListenerOptions;
+import io.sluice.kafka.testing.Cluster;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -34,17 +29,9 @@ class RestartIT {
     }
 
     private <T> T broker(Work<T> work) throws Exception {
-        BrokerSettings settings = BrokerSettings.parse(Map.of("log.dirs", directory.toString()));
-        SluiceNode node = SluiceNode.start(NodeOptions.of(settings, directory))
-                .toCompletableFuture()
-                .get(60, TimeUnit.SECONDS);
-        try (KafkaListener listener =
-                        KafkaListener.start(node, ListenerOptions.of("127.0.0.1", 0, new SimpleMeterRegistry()));
-                Admin admin = Admin.create(Map.of(
-                        "bootstrap.servers", "127.0.0.1:" + listener.address().getPort()))) {
+        try (Cluster cluster = Cluster.start(directory, 1, id -> Map.of("log.dirs", directory.toString()));
+                Admin admin = cluster.admin()) {
             return work.with(admin);
-        } finally {
-            node.stop().toCompletableFuture().get(60, TimeUnit.SECONDS);
         }
     }
 

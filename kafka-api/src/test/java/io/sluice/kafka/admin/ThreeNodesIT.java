@@ -171,8 +171,9 @@ class ThreeNodesIT {
     @Test
     void theOffsetsTopicOfOneBrokerIsReplicatedWhenOthersJoin() throws Exception {
         // Given a broker that begins alone
-        cluster = Cluster.start(
-                folder, 3, 1, id -> Map.of("offsets.topic.num.partitions", "4", "sluice.cluster.voters", "1"));
+        cluster = new Cluster(
+                        folder, 3, id -> Map.of("offsets.topic.num.partitions", "4", "sluice.cluster.voters", "1"))
+                .startWithoutInternalTopics(1);
         cluster.topic("orders", 3, 1);
         commitSomething();
         assertReplicas(cluster.describe(OFFSETS), 1);

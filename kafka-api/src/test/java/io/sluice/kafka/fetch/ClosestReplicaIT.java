@@ -23,7 +23,6 @@ import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -58,11 +57,6 @@ class ClosestReplicaIT {
         leader = cluster.member(
                 cluster.topic(TOPIC, 1, 3).partitions().get(0).leader().id());
         follower = cluster.otherThan(leader.id());
-        var topicId = leader.node().metadata().topic(TOPIC).orElseThrow().id();
-        Awaitility.await("the follower is in sync").until(() -> {
-            var led = leader.node().leader(topicId, 0);
-            return led != null && led.inSync().brokers().contains(follower.id());
-        });
         producer = new KafkaProducer<>(
                 Map.of("bootstrap.servers", cluster.bootstrap(), "linger.ms", 5),
                 new ByteArraySerializer(),

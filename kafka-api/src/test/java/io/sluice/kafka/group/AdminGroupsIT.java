@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.sluice.kafka.testing.Cluster;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -93,8 +94,11 @@ class AdminGroupsIT {
     }
 
     @Test
-    void theOffsetsTopicMayBeMadeByHand() throws Exception {
+    void theOffsetsTopicMayBeMadeByHand(@TempDir Path other) throws Exception {
         // Given
+        broker.close();
+        broker = new GroupBroker(new Cluster(other, 1, id -> Map.of()).startWithoutInternalTopics(1));
+        broker.topic(TOPIC, 2);
         broker.topic("__consumer_offsets", 3);
         broker.produce(TOPIC, 0, 50);
 

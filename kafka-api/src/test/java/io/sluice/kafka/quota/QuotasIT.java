@@ -5,12 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.sluice.cluster.NodeOptions;
-import io.sluice.cluster.SluiceNode;
-import io.sluice.cluster.config.BrokerSettings;
-import io.sluice.kafka.server.KafkaListener;
-import io.sluice.kafka.server.ListenerOptions;
+import io.sluice.kafka.testing.Cluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -52,17 +47,12 @@ import org.junit.jupiter.api.io.TempDir;
 class QuotasIT {
     private static final String PRODUCE = "producer_byte_rate";
     private static final String CONNECT = "connection_creation_rate";
-    private SluiceNode node;
-    private KafkaListener listener;
+    private Cluster cluster;
     private Admin admin;
 
     @BeforeAll
     void start(@TempDir Path directory) throws Exception {
-        BrokerSettings settings = BrokerSettings.parse(Map.of("log.dirs", directory.toString()));
-        node = SluiceNode.start(NodeOptions.of(settings, directory))
-                .toCompletableFuture()
-                .get(90, TimeUnit.SECONDS);
-        listener = KafkaListener.start(node, ListenerOptions.of("127.0.0.1", 0, new SimpleMeterRegistry()));
+        cluster = Cluster.start(directory, 1, id -> Map.of("log.dirs", directory.toString()));
         admin = Admin.create(client("admin"));
     }
 
@@ -79,8 +69,7 @@ class QuotasIT {
     @AfterAll
     void stop() throws Exception {
         admin.close();
-        listener.close();
-        node.stop().toCompletableFuture().get(90, TimeUnit.SECONDS);
+        cluster.close();
     }
 
     @Test
@@ -201,7 +190,7 @@ class QuotasIT {
     }
 
     private Map<String, Object> client(String id) {
-        return Map.of("bootstrap.servers", "127.0.0.1:" + listener.address().getPort(), "client.id", id);
+        return Map.of("bootstrap.servers", cluster.bootstrap(), "client.id", id);
     }
 
     private static ClientQuotaEntity entity(String type, String name) {

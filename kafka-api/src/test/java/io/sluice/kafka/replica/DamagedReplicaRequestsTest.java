@@ -13,6 +13,7 @@ import io.sluice.kafka.testing.Broker;
 import io.sluice.kafka.testing.FakeNode;
 import io.sluice.kafka.testing.RawClient;
 import io.sluice.kafka.wire.MalformedRequestException;
+import io.sluice.testing.Seed;
 import java.io.EOFException;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
@@ -114,8 +115,8 @@ class DamagedReplicaRequestsTest {
     @Test
     @Timeout(value = 300, unit = TimeUnit.SECONDS)
     void theListenerLivesOn() throws Exception {
-        long seed = Long.getLong("sluice.fuzz.seed", System.nanoTime());
-        System.out.println("sluice.fuzz.seed=" + seed);
+        long seed = Seed.get();
+        System.out.println("sluice.seed=" + seed);
         Random random = new Random(seed);
         try (FakeReplicas replicas = new FakeReplicas();
                 Broker broker = new Broker()) {

@@ -17,6 +17,7 @@ import io.sluice.kafka.testing.FakeNode;
 import io.sluice.kafka.testing.FakePartition;
 import io.sluice.log.LogSlice;
 import io.sluice.log.LogView;
+import io.sluice.testing.ReservedPorts;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -592,9 +593,7 @@ class ReplicaFetchIT {
         }
     }
 
-    private static InetSocketAddress closedPort() throws Exception {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return new InetSocketAddress(InetAddress.getLoopbackAddress(), socket.getLocalPort());
-        }
+    private static InetSocketAddress closedPort() {
+        return new InetSocketAddress(InetAddress.getLoopbackAddress(), ReservedPorts.next());
     }
 }

@@ -3,11 +3,9 @@ package io.sluice.kafka.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.sluice.cluster.NodeOptions;
-import io.sluice.cluster.SluiceNode;
-import io.sluice.cluster.config.BrokerSettings;
+import io.sluice.kafka.testing.Cluster;
 import io.sluice.kafka.testing.RawClient;
+import io.sluice.testing.Seed;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.SocketException;
@@ -46,23 +44,22 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Damaged requests: each is answered or closes its own connection, while a clean client is served all the time. The seed is printed;
- * {@code -Dsluice.fuzz.seed=} repeats a run.
+ * {@code -Dsluice.seed=} repeats a run.
  */
 class FuzzIT {
     private static final int SENDERS = 8;
     private static final int MARKER = 0x5AFE;
     private static final int ANSWER_TIMEOUT_MS = 300;
 
-    private final long seed = Long.getLong("sluice.fuzz.seed", System.nanoTime());
+    private final long seed = Seed.get();
     private final AtomicInteger sent = new AtomicInteger();
     private final AtomicInteger answered = new AtomicInteger();
     private final AtomicInteger closed = new AtomicInteger();
     private final AtomicInteger waiting = new AtomicInteger();
     private final AtomicInteger clean = new AtomicInteger();
     private final AtomicBoolean over = new AtomicBoolean();
-    private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     private int requests;
-    private KafkaListener listener;
+    private Cluster.Member broker;
     private List<byte[]> seeds;
 
     @Test
@@ -80,34 +77,18 @@ class FuzzIT {
 
     private void fuzz(int count, Path data) throws Exception {
         requests = count;
-        System.out.println("sluice.fuzz.seed=" + seed);
-        SluiceNode node = SluiceNode.start(NodeOptions.of(
-                        BrokerSettings.parse(Map.of(
-                                "sluice.topic.partitions.max",
-                                "50",
-                                "offsets.topic.num.partitions",
-                                "2",
-                                "transaction.state.log.num.partitions",
-                                "2",
-                                "auto.create.topics.enable",
-                                "false")),
-                        data))
-                .toCompletableFuture()
-                .join();
-        try (KafkaListener started = KafkaListener.start(node, ListenerOptions.of("127.0.0.1", 0, meters))) {
-            listener = started;
-            node.advertise("127.0.0.1", listener.address().getPort())
-                    .toCompletableFuture()
-                    .join();
+        System.out.println("sluice.seed=" + seed);
+        Map<String, String> settings =
+                Map.of("sluice.topic.partitions.max", "50", "auto.create.topics.enable", "false");
+        try (Cluster cluster = Cluster.start(data, 1, id -> settings)) {
+            broker = cluster.member(1);
             fuzz();
-        } finally {
-            node.stop().toCompletableFuture().join();
         }
     }
 
     private void fuzz() throws Exception {
         // Given a topic for the damaged requests, one for the clean client, and a request of every API and version
-        String bootstrap = "127.0.0.1:" + listener.address().getPort();
+        String bootstrap = broker.bootstrap();
         Uuid topicId;
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrap))) {
             var created = admin.createTopics(
@@ -146,13 +127,13 @@ class FuzzIT {
         assertThat(closed).hasPositiveValue();
         assertThat(clean).hasValueGreaterThan(10);
         Awaitility.await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThat(
-                        meters.get("sluice.kafka.request.memory.used").gauge().value())
+                        broker.metric("sluice.kafka.request.memory.used"))
                 .as("request memory that was not given back; seed %d", seed)
                 .isZero());
     }
 
     private List<Short> served() throws IOException {
-        try (RawClient client = new RawClient(listener.address())) {
+        try (RawClient client = broker.client()) {
             List<Short> keys = new ArrayList<>();
             client.call(new ApiVersionsRequestData(), new ApiVersionsResponseData(), (short) 0)
                     .apiKeys()
@@ -199,7 +180,7 @@ class FuzzIT {
         RawClient client = null;
         while (sent.get() < requests) {
             if (client == null) {
-                client = new RawClient(listener.address());
+                client = broker.client();
                 client.socket().setSoTimeout(ANSWER_TIMEOUT_MS);
             }
             Damaged damaged = Damaged.of(seeds, random);

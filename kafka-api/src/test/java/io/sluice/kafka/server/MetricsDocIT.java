@@ -3,19 +3,14 @@ package io.sluice.kafka.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.micrometer.core.instrument.MeterRegistry;
 import io.sluice.actors.group.GroupCoordinators;
 import io.sluice.actors.group.GroupRequest.Commit;
 import io.sluice.actors.group.GroupRequest.NewOffset;
 import io.sluice.actors.group.GroupResponse.Committed;
-import io.sluice.actors.replication.ReplicaFetches;
-import io.sluice.cluster.NodeOptions;
 import io.sluice.cluster.SluiceNode;
-import io.sluice.cluster.config.BrokerSettings;
-import io.sluice.kafka.replica.ReplicaFetchLimits;
-import io.sluice.kafka.replica.ReplicaFetcher;
+import io.sluice.kafka.testing.Cluster;
 import io.sluice.log.ErrorCode;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,7 +21,6 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,24 +33,6 @@ class MetricsDocIT {
     /** Metrics of HTTP, and those that appear with their first use. */
     private static final Pattern NOT_ON_A_PLAIN_NODE = Pattern.compile(
             "sluice\\.((http|websocket|queue|tls|audit|authentication|authorization)\\..*|share\\.lag)");
-
-    /** Nobody is fetched from. */
-    private static final class NoPeers implements ReplicaFetches.Peers {
-        @Override
-        public int self() {
-            return 1;
-        }
-
-        @Override
-        public String clusterId() {
-            return "";
-        }
-
-        @Override
-        public InetSocketAddress address(int broker) {
-            return null;
-        }
-    }
 
     /** For what is counted by group and partition: of the one topic that there is, the groups' own. */
     private static void commitAnOffset(SluiceNode node) {
@@ -79,26 +55,20 @@ class MetricsDocIT {
                 documented.add(row.group(1));
             }
         }
-        SimpleMeterRegistry registry = new SimpleMeterRegistry();
-        NodeOptions options = NodeOptions.of(BrokerSettings.parse(Map.of("sluice.group.lag.interval.ms", "50")), data)
-                .withMetrics(registry);
 
-        // When
-        SluiceNode node = SluiceNode.start(options).toCompletableFuture().get(60, TimeUnit.SECONDS);
-        KafkaListener listener = KafkaListener.start(node, ListenerOptions.of("127.0.0.1", 0, registry));
-        ReplicaFetcher fetcher =
-                new ReplicaFetcher(new NoPeers(), null, ReplicaFetchLimits.of(node.settings()), registry);
-        commitAnOffset(node);
-        Awaitility.await("the lag is known")
-                .until(() -> registry.find("sluice.group.lag").gauge() != null);
-        Set<String> published = registry.getMeters().stream()
-                .map(meter -> meter.getId().getName())
-                .collect(Collectors.toCollection(TreeSet::new));
-        fetcher.close();
-        listener.close();
-        node.stop().toCompletableFuture().get(60, TimeUnit.SECONDS);
+        try (Cluster cluster = Cluster.start(data, 1, id -> Map.of("sluice.group.lag.interval.ms", "50"))) {
+            MeterRegistry registry = cluster.member(1).meters();
 
-        // Then
-        assertThat(published).containsExactlyInAnyOrderElementsOf(documented);
+            // When
+            commitAnOffset(cluster.member(1).node());
+            Awaitility.await("the lag is known")
+                    .until(() -> registry.find("sluice.group.lag").gauge() != null);
+
+            // Then
+            assertThat(registry.getMeters().stream()
+                            .map(meter -> meter.getId().getName())
+                            .distinct())
+                    .containsExactlyInAnyOrderElementsOf(documented);
+        }
     }
 }

@@ -3,12 +3,9 @@ package io.sluice.kafka.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.sluice.cluster.NodeOptions;
 import io.sluice.cluster.SluiceNode;
-import io.sluice.cluster.config.BrokerSettings;
+import io.sluice.kafka.testing.Cluster;
 import io.sluice.kafka.testing.RawClient;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -16,11 +13,9 @@ import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.TopicPartition;
@@ -35,8 +30,7 @@ final class SecuredBroker implements AutoCloseable {
 
     final SluiceNode node;
     final Admin admin;
-    private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
-    private final KafkaListener listener;
+    private final Cluster cluster;
 
     /** @param listeners like {@code NAME:PROTOCOL,NAME:PROTOCOL} */
     SecuredBroker(Path data, String listeners, Map<String, String> more) throws IOException {
@@ -45,21 +39,15 @@ final class SecuredBroker implements AutoCloseable {
         values.put("listener.security.protocol.map", all);
         values.put("listeners", all.replaceAll(":\\w+", "://127.0.0.1:0"));
         values.put("sluice.authentication.timeout.ms", "600000");
-        BrokerSettings settings = BrokerSettings.parse(values);
-        node = SluiceNode.start(NodeOptions.of(settings, data).withMetrics(meters))
-                .toCompletableFuture()
-                .join();
-        listener =
-                KafkaListener.start(node, ListenerOptions.of(settings, meters).withClock(() -> Instant.now()
-                        .plusMillis(clockOffsetMs.get())));
-        node.advertise("127.0.0.1", listener.address().getPort())
-                .toCompletableFuture()
-                .join();
+        cluster = new Cluster(data, 1, id -> values)
+                .withListeners(options -> options.withClock(() -> Instant.now().plusMillis(clockOffsetMs.get())))
+                .start();
+        node = cluster.member(1).node();
         admin = Admin.create(clientSettings("ADMIN", Map.of()));
     }
 
     InetSocketAddress address(String name) {
-        return listener.address(name);
+        return cluster.member(1).listener().address(name);
     }
 
     RawClient client(String name) throws IOException {
@@ -81,10 +69,8 @@ final class SecuredBroker implements AutoCloseable {
 
     /** Creates a topic with one partition and waits until it is served. */
     TopicPartition topic(String name) throws Exception {
-        admin.createTopics(List.of(new NewTopic(name, 1, (short) 1))).all().get();
-        TopicPartition partition = new TopicPartition(name, 0);
-        await().ignoreExceptions().until(() -> endOffset(partition) == 0);
-        return partition;
+        cluster.topic(name, 1, 1);
+        return new TopicPartition(name, 0);
     }
 
     long endOffset(TopicPartition partition) throws Exception {
@@ -95,7 +81,7 @@ final class SecuredBroker implements AutoCloseable {
     }
 
     double metric(String name, String... tags) {
-        return meters.find(name).tags(tags).meters().stream()
+        return cluster.member(1).meters().find(name).tags(tags).meters().stream()
                 .mapToDouble(meter -> meter.measure().iterator().next().getValue())
                 .sum();
     }
@@ -116,7 +102,6 @@ final class SecuredBroker implements AutoCloseable {
     @Override
     public void close() {
         admin.close();
-        listener.close();
-        node.stop().toCompletableFuture().join();
+        cluster.close();
     }
 }

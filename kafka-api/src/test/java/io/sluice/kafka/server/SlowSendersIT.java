@@ -3,11 +3,11 @@ package io.sluice.kafka.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.netty.channel.epoll.Epoll;
 import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.kafka.testing.Batches;
 import io.sluice.kafka.testing.Broker;
 import io.sluice.kafka.testing.RawClient;
+import io.sluice.testing.Requirement;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.StandardSocketOptions;
@@ -33,7 +33,6 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -171,7 +170,7 @@ class SlowSendersIT {
 
     @Test
     void othersAreServedWhileTheyWaitAndWhenTheyGo() throws Exception {
-        Assumptions.assumeTrue(Epoll.isAvailable(), "only epoll tells of the end of a connection that is not read");
+        Requirement.LINUX.check(); // only epoll reports the end of a connection that is not being read
         // Given
         start("600000");
         beginHugeRequests();

@@ -11,6 +11,7 @@ import io.sluice.cluster.quota.QuotaEntity;
 import io.sluice.cluster.quota.QuotaType;
 import io.sluice.kafka.testing.Batches;
 import io.sluice.kafka.testing.RawClient;
+import io.sluice.testing.Requirement;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -25,8 +26,6 @@ import org.apache.kafka.common.message.ProduceResponseData;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What happens to the connection of a client that is over a quota. The quotas are so low that one request exceeds them. */
@@ -74,8 +73,8 @@ class ThrottleIT {
     }
 
     @Test
-    @EnabledOnOs(value = OS.LINUX, disabledReason = "only epoll reports the end of a connection that is not being read")
     void recordsWithoutAcksAreNotLostIfTheClientLeavesDuringAPause() throws Exception {
+        Requirement.LINUX.check(); // only epoll reports the end of a connection that is not being read
         TopicPartition partition = broker.topic("leaving");
         setQuota(new QuotaEntity(null, "raw", null), QuotaType.PRODUCE, 1);
 

@@ -3,11 +3,8 @@ package io.sluice.kafka.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.netty.channel.epoll.Epoll;
-import io.sluice.cluster.NodeOptions;
-import io.sluice.cluster.SluiceNode;
-import io.sluice.cluster.config.BrokerSettings;
+import io.sluice.kafka.testing.Cluster;
+import io.sluice.testing.Requirement;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,8 +13,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -26,7 +21,6 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,34 +38,26 @@ class TransportIT {
     @ParameterizedTest
     @EnumSource(Transport.class)
     void whatIsProducedIsFetched(Transport transport) throws Exception {
-        Assumptions.assumeTrue(transport == Transport.NIO || Epoll.isAvailable(), "epoll is Linux' only");
-        SluiceNode node = SluiceNode.start(NodeOptions.of(BrokerSettings.parse(Map.of()), data))
-                .toCompletableFuture()
-                .get(60, TimeUnit.SECONDS);
-        SimpleMeterRegistry meters = new SimpleMeterRegistry();
-        KafkaListener listener = KafkaListener.start(
-                node, ListenerOptions.of("127.0.0.1", 0, meters).withTransport(transport));
-        String bootstrap = "127.0.0.1:" + listener.address().getPort();
-        try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrap))) {
+        if (transport != Transport.NIO) {
+            Requirement.LINUX.check();
+        }
+        try (Cluster cluster = new Cluster(data, 1, id -> Map.of())
+                .withListeners(options -> options.withTransport(transport))
+                .start()) {
             // Given
-            admin.createTopics(List.of(new NewTopic(ORDERS.topic(), 1, (short) 1)))
-                    .all()
-                    .get(90, TimeUnit.SECONDS);
+            cluster.topic(ORDERS.topic(), 1, 1);
             List<byte[]> sent = values();
 
             // When
-            produce(bootstrap, sent);
-            List<byte[]> read = read(bootstrap);
+            produce(cluster.bootstrap(), sent);
+            List<byte[]> read = read(cluster.bootstrap());
 
             // Then
             assertThat(read).usingElementComparator(java.util.Arrays::compare).isEqualTo(sent);
+            Awaitility.await().untilAsserted(() -> assertThat(cluster.member(1).metric("sluice.kafka.connections"))
+                    .as("connections that clients have closed")
+                    .isZero());
         }
-        Awaitility.await().untilAsserted(() -> assertThat(
-                        meters.get("sluice.kafka.connections").gauge().value())
-                .as("connections that clients have closed")
-                .isZero());
-        listener.close();
-        node.stop().toCompletableFuture().get(60, TimeUnit.SECONDS);
     }
 
     /** Small ones, and some that take many writes of a socket. */

@@ -1,47 +1,48 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.testing;
 
+import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.cluster.NodeOptions;
 import io.sluice.cluster.SluiceNode;
-import io.sluice.cluster.config.BrokerSettings;
+import io.sluice.cluster.config.Listener;
 import io.sluice.kafka.replica.ReplicaFetchLimits;
 import io.sluice.kafka.replica.ReplicaFetcher;
 import io.sluice.kafka.server.KafkaListener;
 import io.sluice.kafka.server.ListenerOptions;
+import io.sluice.testing.NodeSettings;
+import io.sluice.testing.ReservedPorts;
+import io.sluice.testing.node.Nodes;
+import io.sluice.testing.node.Readiness;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
-import org.awaitility.Awaitility;
 
-/** Several whole nodes with their listeners, in this JVM. Each can be stopped and started again. */
+/** One or several whole nodes with their listeners, in this JVM. Each can be stopped and started again. */
 public final class Cluster implements AutoCloseable {
-    private static final Duration SERVES_WITHIN = Duration.ofSeconds(90);
-
     /** One node. */
     public final class Member {
         private final int id;
-        private final int akkaPort;
         private SluiceNode node;
         private KafkaListener listener;
         private SimpleMeterRegistry meters;
+        private boolean hasOwnListeners;
 
-        private Member(int id, int akkaPort) {
+        private Member(int id) {
             this.id = id;
-            this.akkaPort = akkaPort;
         }
 
         public int id() {
@@ -65,6 +66,14 @@ public final class Cluster implements AutoCloseable {
             return new RawClient(listener.address());
         }
 
+        public KafkaListener listener() {
+            return listener;
+        }
+
+        public MeterRegistry meters() {
+            return meters;
+        }
+
         /** The value of a counter or gauge. */
         public double metric(String name) {
             return meters.get(name).meter().measure().iterator().next().getValue();
@@ -72,89 +81,109 @@ public final class Cluster implements AutoCloseable {
 
         /** @return completes when it serves */
         private CompletableFuture<Void> launch() throws IOException {
-            Map<String, String> values = new HashMap<>(settings.apply(id));
-            values.put("node.id", Integer.toString(id));
-            values.put("sluice.cluster.listen", "127.0.0.1:" + akkaPort);
-            values.put("sluice.cluster.seeds", seeds());
-            values.putIfAbsent("sluice.cluster.voters", voters());
-            BrokerSettings parsed = BrokerSettings.parse(values);
+            Map<String, String> own = settings.apply(id);
+            hasOwnListeners = own.containsKey("listeners");
+            NodeOptions options = Nodes.options(
+                    members.size() == 1 ? folder : folder.resolve("node-" + id),
+                    members.size() == 1 ? own : NodeSettings.ofMember(id, ports, own));
             meters = new SimpleMeterRegistry();
-            node = SluiceNode.open(NodeOptions.of(parsed, folder.resolve("node-" + id))
-                    .withReplicaFetches(ReplicaFetcher.factory(ReplicaFetchLimits.of(parsed), meters))
-                    .withMetrics(meters));
-            listener = KafkaListener.start(node, ListenerOptions.of("127.0.0.1", 0, meters));
+            node = SluiceNode.open(nodeOptions.apply(options.withReplicaFetches(
+                            ReplicaFetcher.factory(ReplicaFetchLimits.of(options.settings()), meters))
+                    .withMetrics(meters)));
+            listen(0);
             SluiceNode.Address address = new SluiceNode.Address("127.0.0.1", port());
             return node.enter(address, address).toCompletableFuture();
         }
 
-        /** Starts it again. */
+        private void listen(int port) throws IOException {
+            ListenerOptions options = hasOwnListeners
+                    ? ListenerOptions.of(node.settings(), meters)
+                    : ListenerOptions.of(node.settings(), new Listener("PLAINTEXT", "127.0.0.1", port), meters);
+            listener = KafkaListener.start(node, listenerOptions.apply(options));
+        }
+
+        /** Starts it again, and waits only until it serves. */
         public void start() throws Exception {
-            launch().get(SERVES_WITHIN.toSeconds(), TimeUnit.SECONDS);
+            Nodes.await(launch());
         }
 
         /** Closes all connections of clients and replicas, and listens again on the same port. */
         public void restartListener() throws Exception {
             int port = port();
             listener.close();
-            listener = KafkaListener.start(node, ListenerOptions.of("127.0.0.1", port, meters));
+            listen(port);
         }
 
         /** Clients are cut off at once, then the node leaves. */
-        public void stop() throws Exception {
+        public void stop() {
             listener.close();
-            node.stop().toCompletableFuture().get(SERVES_WITHIN.toSeconds(), TimeUnit.SECONDS);
+            Nodes.stop(List.of(node));
             node = null;
         }
     }
 
     private final Path folder;
     private final IntFunction<Map<String, String>> settings;
-    private final List<Member> members = new ArrayList<>();
-
-    /** @param settings of each node by its number, from 1 on */
-    private Cluster(Path folder, int size, IntFunction<Map<String, String>> settings) throws IOException {
-        this.folder = folder;
-        this.settings = settings;
-        for (int id = 1; id <= size; id++) {
-            members.add(new Member(id, ReservedPorts.next()));
-        }
-    }
+    private final List<Member> members;
+    private final List<Integer> ports;
+    private UnaryOperator<NodeOptions> nodeOptions = UnaryOperator.identity();
+    private UnaryOperator<ListenerOptions> listenerOptions = UnaryOperator.identity();
 
     /**
-     * A cluster that serves.
+     * A cluster that does not run yet.
      *
+     * @param folder the data of a single node, or a folder for each of several
      * @param settings of each node by its number, from 1 on
      */
-    public static Cluster start(Path folder, int size, IntFunction<Map<String, String>> settings) throws Exception {
-        return start(folder, size, size, settings);
+    public Cluster(Path folder, int size, IntFunction<Map<String, String>> settings) {
+        this.folder = folder;
+        this.settings = settings;
+        this.members = IntStream.rangeClosed(1, size).mapToObj(Member::new).toList();
+        this.ports = size == 1 ? List.of() : ReservedPorts.next(size);
     }
 
-    /** The same, of which only the first nodes are started. */
-    public static Cluster start(Path folder, int size, int first, IntFunction<Map<String, String>> settings)
-            throws Exception {
-        Cluster cluster = new Cluster(folder, size, settings);
+    /** A cluster that is {@linkplain Readiness#awaitCluster ready}. */
+    public static Cluster start(Path folder, int size, IntFunction<Map<String, String>> settings) throws IOException {
+        return new Cluster(folder, size, settings).start();
+    }
+
+    public Cluster withNodes(UnaryOperator<NodeOptions> change) {
+        nodeOptions = change;
+        return this;
+    }
+
+    public Cluster withListeners(UnaryOperator<ListenerOptions> change) {
+        listenerOptions = change;
+        return this;
+    }
+
+    public Cluster start() throws IOException {
+        return start(members.size(), Readiness::awaitCluster);
+    }
+
+    /** Starts the first nodes, and leaves it to the test to create or use the internal topics. */
+    public Cluster startWithoutInternalTopics(int first) throws IOException {
+        return start(first, Readiness::awaitMembers);
+    }
+
+    private Cluster start(int first, Consumer<List<SluiceNode>> awaitReady) throws IOException {
         try {
             List<CompletableFuture<Void>> starting = new ArrayList<>();
-            for (Member member : cluster.members.subList(0, first)) {
+            for (Member member : members.subList(0, first)) {
                 starting.add(member.launch());
             }
-            CompletableFuture.allOf(starting.toArray(CompletableFuture<?>[]::new))
-                    .get(SERVES_WITHIN.toSeconds(), TimeUnit.SECONDS);
-            return cluster;
-        } catch (Exception failed) {
-            cluster.close();
+            Nodes.awaitAll(starting);
+            awaitReady.accept(nodes());
+            return this;
+        } catch (IOException | RuntimeException failed) {
+            close();
             throw failed;
         }
     }
 
-    private String seeds() {
-        return members.stream().map(member -> "127.0.0.1:" + member.akkaPort).collect(Collectors.joining(","));
-    }
-
-    private String voters() {
-        return IntStream.rangeClosed(1, Math.min(3, members.size()))
-                .mapToObj(Integer::toString)
-                .collect(Collectors.joining(","));
+    /** The nodes that run. */
+    public List<SluiceNode> nodes() {
+        return members.stream().map(Member::node).filter(Objects::nonNull).toList();
     }
 
     public List<Member> members() {
@@ -177,22 +206,18 @@ public final class Cluster implements AutoCloseable {
         return Admin.create(Map.of("bootstrap.servers", bootstrap()));
     }
 
-    /** Makes a topic, and waits until every node knows who leads it. */
+    /** Makes a topic, and waits until it is {@linkplain Readiness ready}. */
     public TopicDescription topic(String name, int partitions, int replicas) throws Exception {
-        try (Admin admin = admin()) {
-            admin.createTopics(List.of(new NewTopic(name, partitions, (short) replicas)))
-                    .all()
-                    .get();
-        }
-        Awaitility.await("all know the leaders").atMost(SERVES_WITHIN).until(() -> members.stream()
-                .filter(member -> member.node != null)
-                .allMatch(member -> member.node.metadata().topic(name).stream()
-                        .anyMatch(topic -> topic.partitions().stream()
-                                .allMatch(p -> member.node
-                                                .leadership(topic.id(), p.partition())
-                                                .brokerId()
-                                        > 0))));
+        create(new NewTopic(name, partitions, (short) replicas));
         return describe(name);
+    }
+
+    /** The same without the description, for which the client may have no right. */
+    public void create(NewTopic topic) throws Exception {
+        try (Admin admin = admin()) {
+            admin.createTopics(List.of(topic)).all().get();
+        }
+        Readiness.awaitTopic(nodes(), topic.name());
     }
 
     public TopicDescription describe(String topic) throws Exception {
@@ -212,15 +237,9 @@ public final class Cluster implements AutoCloseable {
 
     @Override
     public void close() {
-        List<CompletableFuture<Void>> stopping = new ArrayList<>();
-        for (Member member : members) {
-            if (member.node != null) {
-                member.listener.close();
-                stopping.add(member.node.stop().toCompletableFuture());
-            }
-        }
-        CompletableFuture.allOf(stopping.toArray(CompletableFuture<?>[]::new))
-                .orTimeout(SERVES_WITHIN.toSeconds(), TimeUnit.SECONDS)
-                .join();
+        members.stream()
+                .filter(member -> member.node != null && member.listener != null)
+                .forEach(member -> member.listener.close());
+        Nodes.stop(nodes());
     }
 }

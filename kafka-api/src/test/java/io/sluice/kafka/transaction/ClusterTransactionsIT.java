@@ -64,16 +64,8 @@ class ClusterTransactionsIT {
 
     @BeforeAll
     static void start(@TempDir Path folder) throws Exception {
-        cluster = Cluster.start(
-                folder,
-                3,
-                id -> Map.of(
-                        "offsets.topic.num.partitions",
-                        "1",
-                        "sluice.cluster.heartbeat.pause.ms",
-                        "30000",
-                        "sluice.cluster.minority.grace.ms",
-                        "90000"));
+        cluster =
+                new Cluster(folder, 3, id -> Map.of("offsets.topic.num.partitions", "1")).startWithoutInternalTopics(3);
         admin = cluster.admin();
         createWithALeaderOnEachNode(TransactionCoordinators.TOPIC);
     }
@@ -218,9 +210,7 @@ class ClusterTransactionsIT {
     }
 
     private static void create(String topic, Map<Integer, List<Integer>> replicas) throws Exception {
-        admin.createTopics(List.of(new NewTopic(topic, replicas))).all().get();
-        replicas.forEach((partition, brokers) ->
-                await("the preferred replica leads").until(() -> leaderAt(brokers.get(0), topic, partition) != null));
+        cluster.create(new NewTopic(topic, replicas));
     }
 
     private static PartitionHandle leaderAt(int broker, String topic, int partition) {

@@ -12,6 +12,7 @@ import io.sluice.actors.transaction.TransactionResponse;
 import io.sluice.kafka.testing.Broker;
 import io.sluice.kafka.testing.RawClient;
 import io.sluice.log.ErrorCode;
+import io.sluice.testing.Requirement;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -20,13 +21,10 @@ import java.util.function.Consumer;
 import org.apache.kafka.common.message.DescribeTransactionsRequestData;
 import org.apache.kafka.common.message.EndTxnRequestData;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A broker that was stalled finds an EndTxn on a connection that the client has closed. Only epoll lets it see that. */
-@EnabledOnOs(OS.LINUX)
 @Timeout(90)
 class LateEndTxnIT {
     /** Stalls the connection's thread in its first request. */
@@ -55,6 +53,7 @@ class LateEndTxnIT {
     @ParameterizedTest
     @CsvSource({"4, 0", "5, 1"})
     void onlyARequestOfTheOldProtocolIsDropped(short version, int handled) throws Exception {
+        Requirement.LINUX.check();
         Stalling coordinators = new Stalling();
         try (Broker broker = new Broker();
                 RawClient client = broker.client()) {

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.system.broker;
 
+import io.sluice.testing.Requirement;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The small file system of a broker started with {@link SluiceProcess.Builder#onSmallDisk}: how to take its room away and
@@ -54,11 +54,8 @@ public final class SmallDisk {
         if (!works(namespace)) {
             namespace = List.of("unshare", "--mount"); // root in a container may mount, but not make user namespaces
         }
-        if (!works(namespace)) {
-            throw new IllegalStateException(
-                    "can't mount a small file system: neither root's right to mount nor user namespaces"
-                            + " are there (Linux with util-linux' unshare; sysctl kernel.unprivileged_userns_clone=1)");
-        }
+        Requirement.check(
+                "Linux with unshare, and root or user namespaces, to mount a small file system", works(namespace));
         var words = new ArrayList<>(namespace);
         words.addAll(List.of(
                 "sh",
@@ -69,16 +66,8 @@ public final class SmallDisk {
     }
 
     private static boolean works(List<String> namespace) {
-        try {
-            var words = new ArrayList<>(namespace);
-            words.addAll(List.of("sh", "-c", "mount -t tmpfs -o size=1m none /mnt"));
-            var process = new ProcessBuilder(words).redirectErrorStream(true).start();
-            return process.waitFor(90, TimeUnit.SECONDS) && process.exitValue() == 0;
-        } catch (IOException e) {
-            return false; // no unshare
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
+        var words = new ArrayList<>(namespace);
+        words.addAll(List.of("sh", "-c", "mount -t tmpfs -o size=1m none /mnt"));
+        return Requirement.succeeds(words.toArray(String[]::new));
     }
 }

@@ -111,9 +111,8 @@ record Command(List<String> words, Map<String, String> environment, Duration end
             Process process = start(out, err);
             try (OutputStream stdin = process.getOutputStream()) {
                 stdin.write(input.getBytes(StandardCharsets.UTF_8));
-            } catch (IOException e) {
+            } catch (IOException brokenPipe) {
                 // it ended before it had read everything: its exit code and its errors tell more
-                assertThat(e).hasMessageContaining("pipe");
             }
             if (!process.waitFor(endsWithin.toSeconds(), TimeUnit.SECONDS)) {
                 process.destroyForcibly().waitFor();

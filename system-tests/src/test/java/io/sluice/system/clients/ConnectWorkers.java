@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.sluice.system.cluster.Loopback;
+import io.sluice.testing.ReservedPorts;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -34,7 +34,7 @@ final class ConnectWorkers implements AutoCloseable {
 
     ConnectWorkers(String bootstrap, Path folder, String connector) throws IOException {
         this.connector = connector;
-        for (int port : Loopback.freePorts(2)) {
+        for (int port : ReservedPorts.next(2)) {
             contact = "127.0.0.1:" + port;
             Map<String, String> changes = new HashMap<>();
             changes.put("bootstrap.servers", bootstrap);

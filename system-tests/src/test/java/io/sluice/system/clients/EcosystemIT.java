@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.system.broker.Broker;
 import io.sluice.system.cluster.Clusters;
-import io.sluice.system.cluster.Loopback;
 import io.sluice.system.cluster.TestCluster;
+import io.sluice.testing.ReservedPorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -120,7 +120,7 @@ class EcosystemIT {
         Map<String, String> changes = new HashMap<>();
         changes.put("old.bootstrap.servers", source);
         changes.put("new.bootstrap.servers", cluster.bootstrap());
-        changes.put("listeners", "http://127.0.0.1:" + Loopback.freePorts(1).get(0));
+        changes.put("listeners", "http://127.0.0.1:" + ReservedPorts.next());
         changes.put("offset.storage.partitions", "2");
         // Translate offsets exactly, and without the default delays of a minute.
         changes.put("offset.lag.max", "0");

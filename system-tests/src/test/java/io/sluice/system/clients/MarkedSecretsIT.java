@@ -53,7 +53,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Calls every API and route, makes logins fail, and then searches the responses, the debug log and the data for secrets. */
-@Tag("process")
+@Tag("slow")
 class MarkedSecretsIT {
     private final List<String> secrets = new ArrayList<>(List.of(
             MARK,

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.system.clients;
 
-import io.sluice.system.cluster.Loopback;
+import io.sluice.testing.ReservedPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +19,7 @@ final class Postgres implements AutoCloseable {
 
     private final Path data;
     private final Path programs;
-    private final String port = Loopback.freePorts(1).get(0).toString();
+    private final String port = Integer.toString(ReservedPorts.next());
 
     /** Starts a server in an empty folder, whose parent all users can enter. */
     Postgres(Path data) throws IOException {

@@ -4,7 +4,7 @@ package io.sluice.system.clients;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.sluice.system.broker.SluiceProcess;
-import io.sluice.system.cluster.Loopback;
+import io.sluice.testing.ReservedPorts;
 import io.sluice.testing.TestCertificate;
 import io.sluice.testing.TokenIssuer;
 import java.io.ByteArrayOutputStream;
@@ -57,7 +57,7 @@ final class SecuredBroker implements AutoCloseable {
     /** The broker writes only below {@code folder/written}. */
     SecuredBroker(Path folder, String logLevel) throws IOException {
         this.folder = folder;
-        Iterator<Integer> free = Loopback.freePorts(Port.values().length).iterator();
+        Iterator<Integer> free = ReservedPorts.next(Port.values().length).iterator();
         Stream.of(Port.values()).forEach(port -> ports.put(port, free.next()));
         Map<String, String> settings = new HashMap<>(server.settings());
         settings.putAll(issuer.settings(folder));

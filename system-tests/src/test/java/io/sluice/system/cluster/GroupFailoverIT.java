@@ -22,7 +22,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The coordinator of a group with the consumer protocol is killed. */
-@Tag("process")
 @Tag("soak")
 class GroupFailoverIT {
     private static final String NAME = "orders";

@@ -24,7 +24,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Metadata that is in snapshots: nodes that missed records which are deleted by now, and damaged snapshots. */
-@Tag("process")
 @Tag("slow")
 class MetadataSnapshotIT {
     private static final Duration WITHIN = Duration.ofMinutes(2);

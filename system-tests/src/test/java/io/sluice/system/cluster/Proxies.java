@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.system.cluster;
 
+import io.sluice.testing.ReservedPorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -35,7 +36,7 @@ final class Proxies implements Network {
     private final List<Relay> relays = new ArrayList<>();
 
     Proxies(int nodes, Path folder) {
-        this.ports = Loopback.freePorts(PORTS * nodes);
+        this.ports = ReservedPorts.next(PORTS * nodes);
         this.folder = folder;
         for (int from = CLIENTS; from <= nodes; from++) {
             for (int to = CLIENTS; to <= nodes; to++) {

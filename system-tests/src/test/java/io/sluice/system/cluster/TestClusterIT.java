@@ -4,8 +4,8 @@ package io.sluice.system.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.sluice.testing.Requirement;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -26,7 +26,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** What tests do to nodes really happens to them. One node is mostly enough to see it. */
-@Tag("process")
 @Tag("slow")
 class TestClusterIT {
     private static final int TIMEOUT_MS = 500;
@@ -75,7 +74,7 @@ class TestClusterIT {
     @Timeout(300)
     void aCutIsSilentAndCanBeHealed(Network.Kind links) throws IOException {
         // Given
-        assumeWorks(links);
+        require(links);
         TestCluster cluster = clusters.start(1, builder -> builder.links(links));
         TestNode node = cluster.node(1);
         awaitAnswer(node);
@@ -104,7 +103,7 @@ class TestClusterIT {
     @Tag("soak")
     void thePortOfADeadNodeRefusesButNotThroughACut(Network.Kind links) throws IOException {
         // Given
-        assumeWorks(links);
+        require(links);
         TestCluster cluster = clusters.start(1, builder -> builder.links(links));
         TestNode node = cluster.node(1);
         awaitAnswer(node);
@@ -133,7 +132,7 @@ class TestClusterIT {
     @Tag("soak")
     void aNodeBehindProxiesIsCutOffFromTheOthersAndComesBack() throws Exception {
         // Given
-        assumeWorks(Network.Kind.PROXIES);
+        require(Network.Kind.PROXIES);
         TestCluster cluster = clusters.start(3, builder -> builder.links(Network.Kind.PROXIES));
         TestNode lonely = cluster.node(2);
         // When
@@ -156,7 +155,7 @@ class TestClusterIT {
         // Given
         TestCluster cluster = clusters.start(1, builder -> {});
         TestNode node = cluster.node(1);
-        assumeTrue(node.canSlowDisk(), "needs root and cgroup v1's blkio.throttle");
+        Requirement.check("root and cgroup v1's blkio.throttle", node.canSlowDisk());
         long fast = nanosToCreate(cluster, "fast");
         // When
         node.slowDownDisk();
@@ -196,9 +195,9 @@ class TestClusterIT {
         }
     }
 
-    private static void assumeWorks(Network.Kind links) {
-        assumeTrue(links != Network.Kind.NAMESPACES || Namespaces.available(), "needs root and iproute2");
-        assumeTrue(links != Network.Kind.PROXIES || Proxies.available(), "needs all of 127.0.0.0/8");
+    private static void require(Network.Kind links) {
+        Requirement.check("root and iproute2", links != Network.Kind.NAMESPACES || Namespaces.available());
+        Requirement.check("all of 127.0.0.0/8", links != Network.Kind.PROXIES || Proxies.available());
     }
 
     private static Socket connect(TestNode node) throws IOException {

@@ -2,11 +2,11 @@
 package io.sluice.system.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.sluice.system.cluster.Clusters;
 import io.sluice.system.cluster.TestCluster;
 import io.sluice.system.cluster.TestNode;
+import io.sluice.testing.Requirement;
 import java.time.Duration;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
@@ -15,7 +15,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A node that loses sight of the others says so in its health file, ends, and waits at the door when it is started again. */
-@Tag("process")
 @Tag("soak")
 @Timeout(300)
 class CutOffIT {
@@ -28,7 +27,7 @@ class CutOffIT {
     void aNodeThatIsCutOffSaysSoUntilItIsBack() {
         // Given: time enough to look
         TestCluster cluster = clusters.start(3, builder -> builder.set("sluice.cluster.minority.grace.ms", 10_000));
-        assumeTrue(cluster.canCut(), "needs root and iproute2");
+        Requirement.check("root and iproute2", cluster.canCut());
         TestNode node = cluster.node(3);
         awaitHealth(node, "ready=yes", "leads ");
 

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The disk runs full: writers and groups are told to try again, readers go on, and writing resumes by itself once there is room. */
-@Tag("process")
+@Tag("slow")
 class DiskFullIT {
     private static final int DISK_MIB = 96;
     private static final long ROOM_LEFT = 4 << 20;

@@ -2,13 +2,13 @@
 package io.sluice.system.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.sluice.system.checker.Verdict;
 import io.sluice.system.cluster.Clusters;
 import io.sluice.system.cluster.TestCluster;
 import io.sluice.system.cluster.TestNode;
 import io.sluice.system.workload.Workload;
+import io.sluice.testing.Requirement;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What three nodes are for: one of them goes away under load, in each way in which it can, and clients hardly notice. */
-@Tag("process")
+@Tag("slow")
 @Timeout(300)
 class FailoverIT {
     private static final String TOPIC = "orders";
@@ -111,7 +111,7 @@ class FailoverIT {
     @Tag("soak")
     void aLeaderIsCutOffFromTheOthers() throws Exception {
         // Given
-        assumeTrue(cluster.canCut(), "needs root and iproute2");
+        Requirement.check("root and iproute2", cluster.canCut());
         TestNode leader = leaders.ofPartition(0).orElseThrow();
         // When
         workload.note(leader + " is cut off");

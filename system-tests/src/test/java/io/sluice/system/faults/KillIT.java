@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.system.broker.SluiceProcess;
+import io.sluice.testing.Seed;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,7 +21,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** kill -9 under load, again and again: what was acknowledged is there, once, in order. */
-@Tag("process")
 @Tag("slow")
 class KillIT {
     private static final int KILLS = Integer.getInteger("sluice.kills", 4);
@@ -31,7 +31,7 @@ class KillIT {
     @Test
     @Timeout(600)
     void everyAcknowledgedRecordIsThereOnceAndInOrder(@TempDir Path data) throws Exception {
-        long seed = Long.getLong("sluice.seed", System.nanoTime());
+        long seed = Seed.get();
         System.out.println("seed " + seed + " (repeat with -Dsluice.seed=" + seed + ")");
         var random = new Random(seed);
         SluiceProcess sluice = SluiceProcess.in(data).start();

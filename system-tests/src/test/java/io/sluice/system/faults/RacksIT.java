@@ -30,7 +30,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A consumer that reads from the follower in its rack, which is killed: it goes on at the leader. */
-@Tag("process")
 @Tag("soak")
 @Timeout(300)
 class RacksIT {

@@ -8,6 +8,7 @@ import io.sluice.system.cluster.Clusters;
 import io.sluice.system.cluster.TestCluster;
 import io.sluice.system.cluster.TestNode;
 import io.sluice.system.workload.Workload;
+import io.sluice.testing.Seed;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -21,7 +22,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * <p>{@code -Dsluice.faults=N} makes N faults (the profile {@code faults} 100), {@code -Dsluice.seed=S} chooses them, {@code -Dsluice.fault.kinds=KILL,STOP}
  * of these kinds only. The README of this module lists all options.
  */
-@Tag("process")
 @Tag("slow")
 @Tag("faults")
 class RandomFaultsIT {
@@ -38,7 +38,7 @@ class RandomFaultsIT {
     @Test
     @Timeout(value = 3, unit = TimeUnit.HOURS)
     void whatClientsWereToldIsTrue() throws Exception {
-        long seed = Long.getLong("sluice.seed", System.nanoTime());
+        long seed = Seed.get();
         System.out.println("seed " + seed + " (repeat with -Dsluice.seed=" + seed + ")");
         // Given
         int nodes = Integer.getInteger("sluice.nodes", 3);

@@ -29,7 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
  * 2,000 connections, each slowly sending the largest request that is allowed: 200 GB in all, if the broker made room for what
  * it was told to expect. Its memory must stay bounded, and other clients must be served meanwhile.
  */
-@Tag("process")
 @Tag("soak")
 class SlowSendersIT {
     private static final int CONNECTIONS = 2_000;

@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Three nodes share a machine that has no time for them: nobody is declared dead, and nobody stops. */
-@Tag("process")
 @Tag("slow")
 class StarvedIT {
     private static final Duration WITHIN = Duration.ofMinutes(4);

@@ -4,28 +4,21 @@ package io.sluice.system.readme;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.system.broker.SluiceProcess;
+import io.sluice.testing.ReservedPorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Backs up and restores a node and a cluster with the commands of {@code docs/operations.md}, as they stand there. */
+@Tag("slow")
 class BackupIT {
     private static final int PORTS = 9;
-
-    /** Below those that the kernel gives to outgoing connections. */
-    private static final int FIRST_PORT = 15_000;
-
-    private static final int LAST_PORT = 32_000;
 
     @TempDir
     private Path folder;
@@ -59,7 +52,7 @@ class BackupIT {
     @Tag("soak")
     void aClusterIsAsItWasWhenItWasBackedUp() throws Exception {
         // Given a record that a group has read, on three nodes
-        int port = freePorts();
+        int port = ReservedPorts.next(PORTS).get(0);
         bootstrap = "127.0.0.1:" + port;
         try {
             run(inCheckout("deploy/local-cluster.sh start --kafka " + port + " --akka " + (port + 3) + " --http "
@@ -132,22 +125,5 @@ class BackupIT {
                 .as("%s succeeded; it said: %s", script, output)
                 .isTrue();
         return output;
-    }
-
-    /** The first of nine in a row. */
-    private static int freePorts() {
-        return ThreadLocalRandom.current()
-                .ints(FIRST_PORT, LAST_PORT)
-                .filter(first -> IntStream.range(first, first + PORTS).allMatch(BackupIT::isFree))
-                .findFirst()
-                .orElseThrow();
-    }
-
-    private static boolean isFree(int port) {
-        try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-            return socket.isBound();
-        } catch (IOException inUse) {
-            return false;
-        }
     }
 }

@@ -17,7 +17,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A thousand readers with sluice.js lose their node at once, and come back at once. */
-@Tag("process")
 @Tag("soak")
 @Timeout(300)
 class ReconnectStormIT {
@@ -72,7 +71,6 @@ class ReconnectStormIT {
     }
 
     @Test
-    @Tag("soak")
     void whenANodeStopsItSendsThemToTheOthersAndNobodyLosesARecord() throws Exception {
         // Given: readers that know one node only
         TestCluster cluster = clusters.start(3, builder -> {});

@@ -7,6 +7,7 @@ import io.sluice.system.cluster.Clusters;
 import io.sluice.system.cluster.TestCluster;
 import io.sluice.system.cluster.TestNode;
 import io.sluice.system.subscribers.SubscriberProcess.Said;
+import io.sluice.testing.Seed;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,7 +20,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The node that serves a subscriber goes away, again and again: the subscriber goes on elsewhere, and every record comes exactly once, in order of each partition. */
-@Tag("process")
 @Tag("slow")
 class ServingNodeIT {
     private static final String TOPIC = "orders";
@@ -74,7 +74,7 @@ class ServingNodeIT {
 
     /** @param window how many records may have been sent to it beyond those that it has delivered */
     private void killWhileItReads(Start start, int window, int records, int kills) throws Exception {
-        long seed = Long.getLong("sluice.seed", System.nanoTime());
+        long seed = Seed.get();
         System.out.println("seed " + seed + " (repeat with -Dsluice.seed=" + seed + ")");
         var random = new Random(seed);
         long part = records / kills;
