@@ -20,7 +20,19 @@ final class EarlierVersion {
             String sources = folder.resolve("sources.tar").toString();
             Shell.run("git", "-C", "..", "archive", "--output", sources, commit);
             Shell.run("tar", "-xf", sources, "-C", folder.toString());
-            Shell.run("mvn", "-B", "-ntp", "-q", "-f", folder.toString(), "-Pquick", "package", "-pl", "deploy", "-am");
+            // Without the class archive, which takes longer to make than it saves here.
+            Shell.run(
+                    "mvn",
+                    "-B",
+                    "-q",
+                    "-Dexec.skip",
+                    "-f",
+                    folder.toString(),
+                    "-Pquick",
+                    "package",
+                    "-pl",
+                    "deploy",
+                    "-am");
             Files.createFile(complete);
         }
         return SluiceProcess.launcherIn(folder.resolve("deploy/target"));

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.sluice.system.broker.SluiceProcess;
 import io.sluice.system.checker.Verdict;
 import io.sluice.system.workload.Workload;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -27,43 +28,53 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Upgrades a cluster from a version without transactions and security under load, as docs/operations.md describes it. */
-@Tag("process")
-@Tag("soak")
+/** Upgrades a cluster under load, as docs/operations.md describes it. */
 class UpgradeIT {
-    private static final String OLD_COMMIT = "ad03e74";
+    /** The version whose nodes must work beside today's. */
+    private static final String PREVIOUS = "9d7509ab";
+
+    /** A version without transactions and security. */
+    private static final String FIRST = "ad03e74";
+
     private static final Duration WITHIN = Duration.ofMinutes(2);
 
     @RegisterExtension
     final Clusters clusters = new Clusters();
 
     @Test
+    @Tag("slow")
+    @Timeout(value = 15, unit = TimeUnit.MINUTES)
+    void recordsGroupsAndTransactionsContinueBetweenTwoVersions() throws Exception {
+        // Given
+        TestCluster cluster = start(PREVIOUS);
+        try (var workload = Workload.start(new Workload.Options(cluster.bootstrap(), "orders", 3, 3, 2, 1))) {
+            workload.awaitCommits(WITHIN);
+            workload.startTransactions();
+
+            // When
+            upgrade(cluster, workload, () -> workload.awaitTransactions(WITHIN));
+
+            // Then
+            assertNothingWentWrong(cluster, workload);
+        }
+    }
+
+    @Test
+    @Tag("soak")
     @Timeout(value = 30, unit = TimeUnit.MINUTES)
     void clientsSeeNoErrorAndTransactionsComeWithTheNewLevel() throws Exception {
         // Given
-        Path oldVersion = EarlierVersion.launcher(OLD_COMMIT);
-        Path newVersion = SluiceProcess.launcher();
-        TestCluster cluster = clusters.make(3, builder -> {});
-        cluster.nodes().forEach(node -> node.install(oldVersion));
-        cluster.start();
+        TestCluster cluster = start(FIRST);
         try (var workload = Workload.start(new Workload.Options(cluster.bootstrap(), "orders", 6, 3, 2, 1))) {
-            assertServesWithoutTransactions(cluster, workload);
             // When
-            for (TestNode node : cluster.nodes()) {
-                workload.note("upgrading " + node);
-                assertThat(node.stop()).as("exit code of %s", node).isZero();
-                node.install(newVersion);
-                node.start();
-                assertServesWithoutTransactions(cluster, workload);
-                System.out.println(node + " is upgraded: longest gap " + workload.takeLongestGap());
-            }
+            upgrade(cluster, workload, () -> assertRefusesTransactions(cluster));
             assertThat(cluster.node(1)
                             .post("/v1/writers", "{\"name\":\"early\"}")
                             .path("status")
                             .asInt())
                     .isEqualTo(501);
             assertThatThrownBy(() -> createUser(cluster)).hasCauseInstanceOf(UnsupportedVersionException.class);
-            Shell.run(newVersion.toString(), "cluster", "upgrade", "--bootstrap", cluster.bootstrap());
+            Shell.run(SluiceProcess.launcher().toString(), "cluster", "upgrade", "--bootstrap", cluster.bootstrap());
             // Then
             Awaitility.await("all nodes have the new level")
                     .ignoreExceptions()
@@ -71,15 +82,46 @@ class UpgradeIT {
             workload.startTransactions();
             workload.awaitTransactions(WITHIN);
             workload.awaitCommits(WITHIN);
-            Verdict verdict = workload.finish();
-            System.out.println(verdict);
-            assertThat(verdict.clean()).as("%s", verdict).isTrue();
-            assertThat(workload.failedSends()).as("failed sends").isZero();
-            assertThat(cluster.nodes())
-                    .extracting(TestNode::starts)
-                    .as("starts of each node")
-                    .containsOnly(2);
+            assertNothingWentWrong(cluster, workload);
         }
+    }
+
+    private TestCluster start(String commit) throws IOException {
+        Path launcher = EarlierVersion.launcher(commit);
+        TestCluster cluster = clusters.make(3, builder -> {});
+        cluster.nodes().forEach(node -> node.install(launcher));
+        cluster.start();
+        return cluster;
+    }
+
+    /** @param check runs before the first node is upgraded and after each, when clients make progress */
+    private static void upgrade(TestCluster cluster, Workload workload, Runnable check) throws IOException {
+        awaitClients(workload, check);
+        for (TestNode node : cluster.nodes()) {
+            workload.note("upgrading " + node);
+            assertThat(node.stop()).as("exit code of %s", node).isZero();
+            node.install(SluiceProcess.launcher());
+            node.start();
+            awaitClients(workload, check);
+            System.out.println(node + " is upgraded: longest gap " + workload.takeLongestGap());
+        }
+    }
+
+    private static void awaitClients(Workload workload, Runnable check) {
+        workload.awaitProgress(WITHIN);
+        workload.awaitCommits(WITHIN);
+        check.run();
+    }
+
+    private static void assertNothingWentWrong(TestCluster cluster, Workload workload) throws Exception {
+        Verdict verdict = workload.finish();
+        System.out.println(verdict);
+        assertThat(verdict.clean()).as("%s", verdict).isTrue();
+        assertThat(workload.failedSends()).as("failed sends").isZero();
+        assertThat(cluster.nodes())
+                .extracting(TestNode::starts)
+                .as("starts of each node")
+                .containsOnly(2);
     }
 
     private static void createUser(TestCluster cluster) throws Exception {
@@ -91,9 +133,7 @@ class UpgradeIT {
         }
     }
 
-    private static void assertServesWithoutTransactions(TestCluster cluster, Workload workload) {
-        workload.awaitProgress(WITHIN);
-        workload.awaitCommits(WITHIN);
+    private static void assertRefusesTransactions(TestCluster cluster) {
         Map<String, Object> config = Map.of("bootstrap.servers", cluster.bootstrap(), "transactional.id", "early");
         try (var producer = new KafkaProducer<>(config, new ByteArraySerializer(), new ByteArraySerializer())) {
             assertThatThrownBy(producer::initTransactions)
