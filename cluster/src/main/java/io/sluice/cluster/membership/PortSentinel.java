@@ -27,6 +27,7 @@ final class PortSentinel extends AbstractActorWithTimers {
 
     private final Address address;
     private boolean refused;
+    private long connectNanos;
 
     private PortSentinel(Address address) {
         this.address = address;
@@ -53,6 +54,7 @@ final class PortSentinel extends AbstractActorWithTimers {
     }
 
     private void connect() {
+        connectNanos = System.nanoTime();
         InetSocketAddress remote = InetSocketAddress.createUnresolved(
                 address.getHost().orElseThrow(), address.getPort().orElseThrow());
         Tcp.get(getContext().getSystem())
@@ -67,9 +69,16 @@ final class PortSentinel extends AbstractActorWithTimers {
 
     private void onFailed(Tcp.CommandFailed failed) {
         Throwable cause = failed.cause().isDefined() ? failed.cause().get() : null;
-        tell(cause instanceof ConnectException
-                && String.valueOf(cause.getMessage()).contains("refused"));
+        tell(isRefusal(cause, Duration.ofNanos(System.nanoTime() - connectNanos)));
         getTimers().startSingleTimer(Retry.INSTANCE, Retry.INSTANCE, RETRY);
+    }
+
+    /**
+     * The message cannot decide this, because it is in the language of the system. A refusal and a timeout have the same class, so the time tells them apart.
+     * A refusal that is noticed late counts at the next attempt. Subclasses are Akka's own failures.
+     */
+    static boolean isRefusal(Throwable cause, Duration after) {
+        return cause != null && cause.getClass() == ConnectException.class && after.compareTo(CONNECT_TIMEOUT) < 0;
     }
 
     private void tell(boolean now) {
