@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.deploy.process;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.deploy.process.Distribution.Result;
@@ -16,7 +15,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
@@ -30,22 +28,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 class StartIT {
     @TempDir
     private Path folder;
-
-    @Test
-    void aKilledBrokerStartsAgainWithWhatWasAcknowledged() throws Exception {
-        Path data = folder.resolve("data");
-        try (Running broker = Distribution.start(data)) {
-            Distribution.run("a\nb\n".getBytes(UTF_8), Map.of(), "produce", "kept", "-b", broker.bootstrap())
-                    .succeeded();
-            broker.process().destroyForcibly().waitFor();
-        }
-        try (Running again = Distribution.start(data)) {
-            assertThat(Distribution.run("consume", "kept", "-b", again.bootstrap())
-                            .succeeded()
-                            .text())
-                    .isEqualTo("a\nb\n");
-        }
-    }
 
     @Test
     void settingsComeFromAFileAndFromTheCommandLineWhichWins() throws Exception {

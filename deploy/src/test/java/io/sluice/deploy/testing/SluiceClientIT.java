@@ -12,6 +12,7 @@ import io.sluice.client.SluiceClient;
 import io.sluice.client.SluiceException;
 import io.sluice.client.StartFrom;
 import io.sluice.client.Subscribe;
+import io.sluice.testing.ReservedPorts;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -232,14 +233,16 @@ class SluiceClientIT {
     void aNodeThatComesBackIsNotNoticed() throws Exception {
         Taking taking = new Taking();
         int total = 3_000;
-        String port;
+        String port = "127.0.0.1:" + ReservedPorts.next();
         List<Acknowledgement> acknowledged = new CopyOnWriteArrayList<>();
         SluiceClient client;
         RecordSubscriber subscriber;
         SubmissionPublisher<Record> publisher = new SubmissionPublisher<>();
-        try (SluiceBroker broker = SluiceBroker.start(data)) {
+        try (SluiceBroker broker = SluiceBroker.builder()
+                .dataDirectory(data)
+                .config("sluice.http.listen", port)
+                .start()) {
             URI node = broker.http().orElseThrow();
-            port = "127.0.0.1:" + node.getPort();
             create(node, 2);
             client = client(node);
             client.subscribe(Subscribe.to("orders").from(StartFrom.earliest()).limit(total))

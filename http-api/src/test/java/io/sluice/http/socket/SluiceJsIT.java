@@ -14,6 +14,7 @@ import io.sluice.actors.subscription.Subscriptions;
 import io.sluice.cluster.security.Identity;
 import io.sluice.http.testing.NodeScript;
 import io.sluice.testing.Requirement;
+import io.sluice.testing.ReservedPorts;
 import java.io.ByteArrayOutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -101,8 +102,8 @@ class SluiceJsIT {
     void everyRecordComesOnceThoughTheServerIsCutOffAndComesBack() throws Exception {
         // Given
         FakeLog log = new FakeLog(PARTITIONS, RECORDS, 10);
-        SocketServer first = new SocketServer(firstHalf, SocketOptions.DEFAULTS);
-        int port = first.port();
+        int port = ReservedPorts.next();
+        SocketServer first = new SocketServer(firstHalf, SocketOptions.DEFAULTS, port);
         NodeScript node = reader(first.uri().toString());
 
         // When

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.system.broker.SluiceProcess;
+import io.sluice.testing.ReservedPorts;
 import io.sluice.testing.Seed;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -34,8 +35,8 @@ class KillIT {
         long seed = Seed.get();
         System.out.println("seed " + seed + " (repeat with -Dsluice.seed=" + seed + ")");
         var random = new Random(seed);
-        SluiceProcess sluice = SluiceProcess.in(data).start();
-        int port = sluice.port();
+        int port = ReservedPorts.next();
+        SluiceProcess sluice = SluiceProcess.in(data).port(port).start();
         try {
             createTopic(sluice.bootstrap());
             try (var producer = new NumberedProducer(sluice.bootstrap(), "numbers", PARTITIONS)) {
