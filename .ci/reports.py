@@ -15,7 +15,8 @@ def main(folder: Path, count: int) -> None:
         classes.append((float(suite.get('time', '0')), report.relative_to(folder).parts[0], name))
         for case in suite.iter('testcase'):
             for skip in case.iter('skipped'):
-                skipped.append(f"{name}.{case.get('name')}: {skip.get('message', '')}")
+                reason = skip.get('message') or (skip.text or '').strip().partition('\n')[0].partition(': ')[2]
+                skipped.append(f"{name}.{case.get('name')}: {reason[:160]}")
     print(f'the {min(count, len(classes))} slowest of {len(classes)} test classes:')
     for seconds, stage, name in sorted(classes, reverse=True)[:count]:
         print(f'{seconds:7.1f} s  {stage:<14} {name}')
