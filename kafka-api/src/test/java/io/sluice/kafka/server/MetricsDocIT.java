@@ -61,14 +61,12 @@ class MetricsDocIT {
 
             // When
             commitAnOffset(cluster.member(1).node());
-            Awaitility.await("the lag is known")
-                    .until(() -> registry.find("sluice.group.lag").gauge() != null);
 
-            // Then
-            assertThat(registry.getMeters().stream()
+            // Then: the gauges of the lag appear one after the other
+            Awaitility.await().untilAsserted(() -> assertThat(registry.getMeters().stream()
                             .map(meter -> meter.getId().getName())
                             .distinct())
-                    .containsExactlyInAnyOrderElementsOf(documented);
+                    .containsExactlyInAnyOrderElementsOf(documented));
         }
     }
 }
