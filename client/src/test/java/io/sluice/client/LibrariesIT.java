@@ -10,12 +10,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import reactor.core.publisher.Flux;
 
 /** Project Reactor and RxJava read, with their own demand; connections are lost on the way. */
 @Timeout(300)
+@Tag("slow")
 class LibrariesIT {
     private static final long RECORDS = 3_000;
 

@@ -22,11 +22,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.StreamSupport;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two of three voters have joined and wait for the third: new metadata can't begin without it. */
+@Tag("slow")
 class DeclaredDeadIT {
     private static final int NODES = 3;
     private static final Duration WITHIN = Duration.ofSeconds(90);

@@ -19,10 +19,12 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two brokers with two listeners each: whoever comes through one of them is told no address of the other. */
+@Tag("slow")
 class ListenersIT {
     @TempDir
     Path data;

@@ -15,10 +15,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the commands say of partitions whose only node is away: never a part of a topic as if it were the whole. */
+@Tag("slow")
 class MissingNodeIT {
     private record Said(int exitCode, String out, String err) {}
 

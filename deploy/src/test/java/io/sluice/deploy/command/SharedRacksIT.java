@@ -23,12 +23,14 @@ import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** Nodes 1 and 2 are in rack a, node 3 is in rack b. */
 @Isolated("System.out is where commands write")
+@Tag("slow")
 class SharedRacksIT {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final List<SluiceBroker> BROKERS = new ArrayList<>();

@@ -32,12 +32,14 @@ import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A subscription on one of three nodes, while leaders come and go. */
 @Timeout(value = 4, unit = TimeUnit.MINUTES)
+@Tag("slow")
 class SubscriptionIT {
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final int PARTITIONS = 3;

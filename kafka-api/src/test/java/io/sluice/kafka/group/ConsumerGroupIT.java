@@ -20,6 +20,7 @@ import org.apache.kafka.common.GroupState;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -122,6 +123,7 @@ class ConsumerGroupIT {
     /** Kafka's consumer leaves its group by itself then; librdkafka tests the same under the numbers 0091 and 0093. */
     @ParameterizedTest
     @MethodSource("assignorsAndRoundsToTakeAMemberIn")
+    @Tag("slow")
     void consumerThatDoesNotPollInTimeLeavesAndNobodyRebalancesMoreThanNeeded(Class<?> assignor, int roundsToJoin)
             throws Exception {
         // Given three consumers of which one is slow
