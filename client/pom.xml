@@ -56,7 +56,7 @@
             <configuration>
               <rules>
                 <bannedDependencies>
-                  <message>The client is the JDK and reactive-streams (docs/architecture.md, section 2)</message>
+                  <message>The client is the JDK and reactive-streams (docs/internals/architecture.md, section 2)</message>
                   <excludes>
                     <exclude>*:*:*:*:compile</exclude>
                     <exclude>*:*:*:*:runtime</exclude>

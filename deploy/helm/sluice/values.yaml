@@ -35,11 +35,11 @@ resources:
 # The heap and Netty's direct buffers must fit into the limit, together with a few hundred MiB of the JVM's own; what is left is page cache.
 javaOptions: "-Xms512m -Xmx1g -XX:MaxDirectMemorySize=768m"
 
-# Settings of every broker, as docs/configuration.md lists them. Where there are three nodes or more, default.replication.factor is 3 and
+# Settings of every broker, as docs/reference/configuration.md lists them. Where there are three nodes or more, default.replication.factor is 3 and
 # min.insync.replicas 2 unless they are set here.
 settings: {}
 
-# With both secrets, clients need TLS and a login, ACLs are enforced, and nodes use TLS among themselves. See docs/security.md.
+# With both secrets, clients need TLS and a login, ACLs are enforced, and nodes use TLS among themselves. See docs/guides/security.md.
 tls:
   # a Secret with tls.crt, tls.key and ca.crt, as cert-manager writes it
   secretName: ""

@@ -21,7 +21,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-/** The class of docs/testing.md, with something to do, and the client of docs/clients.md. */
+/** The class of docs/guides/testing.md, with something to do, and the client of docs/guides/clients.md. */
 @SluiceTest(config = "num.partitions=3")
 class OrdersTest {
     @Test

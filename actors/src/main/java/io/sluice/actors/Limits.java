@@ -3,7 +3,7 @@ package io.sluice.actors;
 
 /**
  * Every limit of a queue, a buffer or a count in the broker. What happens when one is reached is counted (see
- * {@code docs/metrics.md}) and answered with a clear error, never with an {@code OutOfMemoryError}. The configuration catalogue checks the
+ * {@code docs/reference/metrics.md}) and answered with a clear error, never with an {@code OutOfMemoryError}. The configuration catalogue checks the
  * values; the keys are named here.
  *
  * @param socketRequestMaxBytes {@code socket.request.max.bytes}: the largest request; a larger one closes its connection

@@ -3,7 +3,7 @@ package io.sluice.client;
 
 import java.util.List;
 
-/** What a client says (docs/websocket.md). */
+/** What a client says (docs/reference/websocket.md). */
 sealed interface ClientFrame {
     /** Begins a subscription. */
     record Begin(String id, Subscribe what, StartFrom from, long creditRecords, long creditBytes, boolean queue)

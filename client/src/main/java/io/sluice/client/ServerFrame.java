@@ -4,7 +4,7 @@ package io.sluice.client;
 import java.time.Duration;
 import java.util.List;
 
-/** What a node says (docs/websocket.md). */
+/** What a node says (docs/reference/websocket.md). */
 sealed interface ServerFrame {
     /** What it is about: the id that the client gave; null if it is about the socket. */
     String id();

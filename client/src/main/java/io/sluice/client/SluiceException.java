@@ -41,7 +41,7 @@ public final class SluiceException extends RuntimeException {
         this.positions = positions;
     }
 
-    /** For programs: one of this class, or of the tables in docs/websocket.md. */
+    /** For programs: one of this class, or of the tables in docs/reference/websocket.md. */
     public String code() {
         return code;
     }

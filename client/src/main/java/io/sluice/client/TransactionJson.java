@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** The bodies of {@code /v1/writers} and {@code /v1/transactions}; see docs/http.md. */
+/** The bodies of {@code /v1/writers} and {@code /v1/transactions}; see docs/reference/http.md. */
 final class TransactionJson {
     static final String TOKEN = "token";
 

@@ -18,7 +18,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
  * Topics to subscribe to behind a {@link FakeServer}: partitions that never end, record n of which is "TOPIC-PARTITION-n", credits that are counted as
- * docs/websocket.md says. Faults at random, if there is a seed: connections that end in the middle of a frame, byes, errors, gaps in offsets.
+ * docs/reference/websocket.md says. Faults at random, if there is a seed: connections that end in the middle of a frame, byes, errors, gaps in offsets.
  */
 final class FakeTopics implements FakeServer.Script {
     static final JsonNodeFactory NODES = JsonNodeFactory.instance;

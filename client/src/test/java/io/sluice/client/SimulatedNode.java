@@ -8,7 +8,7 @@ import java.util.Random;
 import java.util.TreeMap;
 
 /**
- * What a node does with one subscription, as docs/websocket.md says, without a socket: partitions with records, credits, positions. Frames that it sent wait
+ * What a node does with one subscription, as docs/reference/websocket.md says, without a socket: partitions with records, credits, positions. Frames that it sent wait
  * here until the connection delivers them, or is lost with them.
  */
 final class SimulatedNode {

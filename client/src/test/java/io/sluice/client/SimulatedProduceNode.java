@@ -11,7 +11,7 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * The partitions of a topic on some nodes, and what they answer to one named producer, without sockets, as docs/websocket.md says: a number stands for its
+ * The partitions of a topic on some nodes, and what they answer to one named producer, without sockets, as docs/reference/websocket.md says: a number stands for its
  * record, behind a frame that failed nothing is taken until it comes again, only the leader of a partition takes records. Refusals, of all or a part of a
  * frame, at random. What was appended stays when the connection is lost; the answer does not.
  */

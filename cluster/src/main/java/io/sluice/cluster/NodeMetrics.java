@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 
-/** Binds what the node's actors count to metrics; the names are in {@code docs/metrics.md}. */
+/** Binds what the node's actors count to metrics; the names are in {@code docs/reference/metrics.md}. */
 final class NodeMetrics {
     private final MeterRegistry registry;
     private final List<Tag> tags;

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 
-/** Binds what subscriptions count to metrics; the names are in {@code docs/metrics.md}. */
+/** Binds what subscriptions count to metrics; the names are in {@code docs/reference/metrics.md}. */
 final class SubscriptionMetrics {
     private final MeterRegistry registry;
     private final List<Tag> tags;

@@ -5,7 +5,7 @@ import io.sluice.log.compaction.CompactionStats;
 import io.sluice.log.producer.ProducerStates;
 import java.util.concurrent.atomic.LongAdder;
 
-/** What all logs of a node count; the node binds it to its metrics under the names in {@code docs/metrics.md}. */
+/** What all logs of a node count; the node binds it to its metrics under the names in {@code docs/reference/metrics.md}. */
 public final class LogMeters implements ProducerStates.Listener {
     /** Times that a log's writer waited until all was on disk. */
     public final LongAdder forces = new LongAdder();

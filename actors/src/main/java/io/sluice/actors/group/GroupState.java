@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.group;
 
-/** The states of a group; {@code docs/groups.md} draws the transitions. */
+/** The states of a group; {@code docs/internals/groups.md} draws the transitions. */
 public enum GroupState {
     /** No members; there may be offsets. */
     EMPTY("Empty"),

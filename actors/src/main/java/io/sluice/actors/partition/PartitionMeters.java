@@ -5,7 +5,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 
-/** What all partitions of a node count; the node binds it to its metrics under the names in {@code docs/metrics.md}. */
+/** What all partitions of a node count; the node binds it to its metrics under the names in {@code docs/reference/metrics.md}. */
 public final class PartitionMeters {
     private final Function<String, TopicTraffic> traffic;
 

@@ -5,7 +5,7 @@ import java.util.List;
 
 /**
  * Decides who leads a partition and what is committed, for one replica: message in, effects out, without an actor, a clock, a
- * disk or a network. docs/replication.md has the protocol and why it is safe.
+ * disk or a network. docs/internals/replication.md has the protocol and why it is safe.
  *
  * <pre>
  *                 campaign              majority of promises           log taken over

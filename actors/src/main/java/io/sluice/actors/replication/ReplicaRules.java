@@ -3,7 +3,7 @@ package io.sluice.actors.replication;
 
 /**
  * The decisions that safety rests on, each by itself: what counts, what is ahead, what is cut. They have no state.
- * <p>docs/replication.md has the argument; a test replaces them one by one by plausible mistakes and shows that the simulation finds each.
+ * <p>docs/internals/replication.md has the argument; a test replaces them one by one by plausible mistakes and shows that the simulation finds each.
  */
 class ReplicaRules {
     /** With this many replicas a candidate itself is always among those whom a leader must ask before it re-admits a replica. */

@@ -5,7 +5,7 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * Which voters a partition goes on with when some are missing. The controller of the metadata decides by it; docs/replication.md, "Missing replicas", has the argument.
+ * Which voters a partition goes on with when some are missing. The controller of the metadata decides by it; docs/internals/replication.md, "Missing replicas", has the argument.
  *
  * <pre>
  *   voters 1 2 3, in force       3 is missing       ->  1 2

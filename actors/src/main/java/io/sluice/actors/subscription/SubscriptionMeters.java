@@ -5,7 +5,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 
-/** What all subscriptions of a node count; the node binds it to its metrics under the names in {@code docs/metrics.md}. */
+/** What all subscriptions of a node count; the node binds it to its metrics under the names in {@code docs/reference/metrics.md}. */
 public final class SubscriptionMeters {
     /** Subscriptions that run. */
     public final AtomicInteger active = new AtomicInteger();

@@ -79,7 +79,7 @@ public final class Transactions {
                     try {
                         count(transact(producers.get(index)));
                     } catch (InvalidTxnStateException early) {
-                        // The Java client can send EndTxn before its first Produce (docs/transactions.md).
+                        // The Java client can send EndTxn before its first Produce (docs/guides/transactions.md).
                         System.err.println("replacing a producer: " + early);
                         producers.set(index, producer(index)).close(Duration.ZERO);
                         producers.get(index).initTransactions();

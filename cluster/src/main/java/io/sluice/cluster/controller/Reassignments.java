@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * Moves partitions to other replicas, one replica a version (docs/replication.md): first all that are new get their vote, each when it has caught up; then those
+ * Moves partitions to other replicas, one replica a version (docs/internals/replication.md): first all that are new get their vote, each when it has caught up; then those
  * that are not wanted lose theirs. Each step waits until the partition's leader says that the version before is in force.
  *
  * <pre>

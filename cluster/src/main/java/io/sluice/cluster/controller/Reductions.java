@@ -10,7 +10,7 @@ import io.sluice.log.ErrorCode;
 import java.util.List;
 
 /**
- * Lets partitions go on without replicas that are missing, one replica a version: they lose their vote, and are to have it again (docs/replication.md, "Missing
+ * Lets partitions go on without replicas that are missing, one replica a version: they lose their vote, and are to have it again (docs/internals/replication.md, "Missing
  * replicas"). All partitions of a report change with one batch of records.
  */
 final class Reductions {

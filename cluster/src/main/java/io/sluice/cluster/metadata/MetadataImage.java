@@ -111,7 +111,7 @@ public interface MetadataImage {
             UUID id, String name, boolean internal, List<PartitionInfo> partitions, Map<String, String> configs) {}
 
     /**
-     * A partition's place. Its replica set changes by one replica at a time (docs/replication.md): while {@code reassignment} is there, the
+     * A partition's place. Its replica set changes by one replica at a time (docs/internals/replication.md): while {@code reassignment} is there, the
      * controller writes one version after the other until the replicas are those that are wanted.
      *
      * <p>A partition goes on without replicas that are missing: they lose their vote, and {@code reassignment} says that they get it back, from and to the same brokers.

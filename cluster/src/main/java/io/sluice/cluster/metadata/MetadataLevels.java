@@ -4,7 +4,7 @@ package io.sluice.cluster.metadata;
 /**
  * Levels of the metadata that a program knows. The cluster is at one level, which is in the metadata as the feature {@link #FEATURE}; each record type, each version of
  * one and each rule that all nodes must share belongs to a level, and nobody writes what belongs to a higher one than the cluster's. So a node is let in if it knows
- * the cluster's level, and the level rises once every registered node knows the higher one (docs/operations.md).
+ * the cluster's level, and the level rises once every registered node knows the higher one (docs/guides/operations.md).
  *
  * <pre>
  *   level 1   everything but what follows

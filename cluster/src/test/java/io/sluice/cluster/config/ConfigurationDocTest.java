@@ -11,9 +11,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Keeps {@code docs/configuration.md} true. {@code -Dsluice.docs.write=true} writes its tables anew. */
+/** Keeps {@code docs/reference/configuration.md} true. {@code -Dsluice.docs.write=true} writes its tables anew. */
 class ConfigurationDocTest {
-    private static final Path PAGE = Path.of("..", "docs", "configuration.md");
+    private static final Path PAGE = Path.of("..", "docs", "reference", "configuration.md");
 
     @Test
     void thePageSaysWhatTheCatalogSays() throws IOException {

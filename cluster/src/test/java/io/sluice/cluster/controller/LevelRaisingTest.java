@@ -40,7 +40,7 @@ class LevelRaisingTest {
         return run(new ControllerRequest.RaiseLevel((short) level, false));
     }
 
-    /** One node after the other is replaced by a newer one: the rule of docs/operations.md. */
+    /** One node after the other is replaced by a newer one: the rule of docs/guides/operations.md. */
     @Test
     void theLevelRisesWhenEveryNodeKnowsTheHigherOne() {
         // Given

@@ -16,7 +16,7 @@ import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
 import org.apache.kafka.common.Node;
 
 /**
- * Raises the level of the cluster's metadata to the highest that all nodes know (docs/operations.md).
+ * Raises the level of the cluster's metadata to the highest that all nodes know (docs/guides/operations.md).
  *
  * @param level the cluster's, before
  * @param known the highest level that each running node knows

@@ -12,7 +12,7 @@ public final class AppendException extends RuntimeException {
         this.code = code;
     }
 
-    /** {@code UNKNOWN_TOPIC}, {@code TOO_LARGE}, ...: the kinds of {@code docs/http.md#errors}, in capitals. */
+    /** {@code UNKNOWN_TOPIC}, {@code TOO_LARGE}, ...: the kinds of {@code docs/reference/http.md#errors}, in capitals. */
     public String code() {
         return code;
     }

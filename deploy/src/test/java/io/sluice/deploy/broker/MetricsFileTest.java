@@ -46,7 +46,7 @@ class MetricsFileTest {
         assertThat(folder).isEmptyDirectory();
     }
 
-    /** Dashboards and docs/metrics.md rely on it. */
+    /** Dashboards and docs/reference/metrics.md rely on it. */
     @Test
     void namesHaveUnderscoresThenTheUnitAndThenTotal() {
         Counter.builder("sluice.replica.fetch.bytes").baseUnit("bytes").register(meters);

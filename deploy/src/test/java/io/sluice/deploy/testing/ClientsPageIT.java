@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The marked examples of {@code docs/clients.md} and {@code docs/transactions.md}, as they stand there. */
+/** The marked examples of {@code docs/guides/clients.md} and {@code docs/guides/transactions.md}, as they stand there. */
 @Timeout(300)
 class ClientsPageIT {
     private static final Path DOCS = Path.of("..", "docs");
@@ -68,8 +68,8 @@ class ClientsPageIT {
     /** @param parameters declares the variables that the example takes for granted */
     private URLClassLoader compile(String label, String parameters) throws Exception {
         Matcher example = Pattern.compile("(?s)<!-- test: " + label + " -->\n```java\n(.*?)```")
-                .matcher(Files.readString(DOCS.resolve("clients.md"))
-                        + Files.readString(DOCS.resolve("transactions.md")));
+                .matcher(Files.readString(DOCS.resolve("guides/clients.md"))
+                        + Files.readString(DOCS.resolve("guides/transactions.md")));
         assertThat(example.find()).isTrue();
         Path source = Files.writeString(
                 folder.resolve("Example.java"),

@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * What a client needs to use an endpoint. The router enforces it before the handler runs, and the table in {@code docs/security.md} is generated from it.
+ * What a client needs to use an endpoint. The router enforces it before the handler runs, and the table in {@code docs/reference/rights.md} is generated from it.
  *
  * @param needsLogin whether the request is authenticated
  * @param description for the table

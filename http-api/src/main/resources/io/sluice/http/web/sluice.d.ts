@@ -146,7 +146,7 @@ export interface Queue<V = string, K = string> extends AsyncIterableIterator<Del
   close(): void;
 }
 
-/** A work queue: each record goes to one worker of the group (docs/queues.md). */
+/** A work queue: each record goes to one worker of the group (docs/guides/queues.md). */
 export function queue<V = any, K = string>(url: Nodes, options: QueueOptions & { value: 'json' }): Queue<V, K>;
 export function queue<V = Uint8Array, K = string>(url: Nodes, options: QueueOptions & { value: 'base64' }): Queue<V, K>;
 export function queue<V = string, K = string>(url: Nodes, options: QueueOptions): Queue<V, K>;
@@ -156,7 +156,7 @@ export class SluiceError extends Error {
   readonly code: string;
 }
 
-/** As `POST /v1/topics/{topic}/records` takes them (docs/http.md). */
+/** As `POST /v1/topics/{topic}/records` takes them (docs/reference/http.md). */
 export interface NewRecord {
   key?: unknown;
   keyBase64?: string;
@@ -177,7 +177,7 @@ export interface ProduceOptions {
   signal?: AbortSignal;
 }
 
-/** Where each record is, in the order of the request. Some parameters change the answer: `acks`, `results` (docs/http.md). */
+/** Where each record is, in the order of the request. Some parameters change the answer: `acks`, `results` (docs/reference/http.md). */
 export interface Produced {
   results: { partition: number; offset?: number; duplicate?: boolean }[];
 }

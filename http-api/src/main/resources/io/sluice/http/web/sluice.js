@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Subscriptions, work queues and producing, for browsers and Node 20 or newer. The protocol is described in docs/websocket.md. */
+/** Subscriptions, work queues and producing, for browsers and Node 20 or newer. The protocol is described in docs/reference/websocket.md. */
 
 // an idle subscription is told so every 20 s
 const SILENCE_MS = 45_000;

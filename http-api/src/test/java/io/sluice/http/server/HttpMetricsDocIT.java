@@ -15,9 +15,9 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code docs/metrics.md} names all metrics of HTTP, and no other. */
+/** {@code docs/reference/metrics.md} names all metrics of HTTP, and no other. */
 class HttpMetricsDocIT {
-    private static final Path PAGE = Path.of("..", "docs", "metrics.md");
+    private static final Path PAGE = Path.of("..", "docs", "reference", "metrics.md");
     private static final Pattern ROW =
             Pattern.compile("^\\| `(sluice\\.(?:http|websocket)\\.[a-z.]+)` \\|", Pattern.MULTILINE);
 

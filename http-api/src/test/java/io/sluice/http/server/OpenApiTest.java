@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 
 /** The OpenAPI file and the table of routes say the same: paths, methods, parameters; and the page about HTTP names them too. */
 class OpenApiTest {
-    private static final Path PAGE = Path.of("..", "docs", "http.md");
+    private static final Path PAGE = Path.of("..", "docs", "reference", "http.md");
 
     /** A node that only has settings. */
     private static final Node NODE = (Node) Proxy.newProxyInstance(

@@ -17,8 +17,8 @@ class RightsTableTest {
                         "| `" + endpoint.name() + "` | " + endpoint.right().description() + " |\n")
                 .collect(Collectors.joining("", "| route | needs |\n|---|---|\n", ""));
 
-        assertThat(Files.readString(Path.of("..", "docs", "security.md")) + "\n")
-                .withFailMessage("Replace the table of routes in docs/security.md with:%n%s", table)
+        assertThat(Files.readString(Path.of("..", "docs", "reference", "rights.md")) + "\n")
+                .withFailMessage("Replace the table of routes in docs/reference/rights.md with:%n%s", table)
                 .contains(table + "\n");
     }
 }

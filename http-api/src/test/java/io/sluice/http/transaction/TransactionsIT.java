@@ -400,7 +400,7 @@ class TransactionsIT {
 
     private static String example(String label) throws IOException {
         Matcher example = Pattern.compile("(?s)<!-- test: " + label + " -->\n```\\w+\n(.*?)```")
-                .matcher(Files.readString(Path.of("..", "docs", "http.md")));
+                .matcher(Files.readString(Path.of("..", "docs", "reference", "http.md")));
         assertThat(example.find()).as(label).isTrue();
         return example.group(1).replace("localhost:8080", web.uri("/").getAuthority());
     }

@@ -71,7 +71,7 @@ class ConsoleFilesTest {
 
     @Test
     void everyPictureOfThePageAboutItIsThere() throws Exception {
-        List<String> pictures = found(PICTURE, Files.readString(DOCS.resolve("console.md")));
+        List<String> pictures = found(PICTURE, Files.readString(DOCS.resolve("guides/console.md")));
 
         assertThat(pictures)
                 .isNotEmpty()
@@ -81,7 +81,7 @@ class ConsoleFilesTest {
     @Test
     void noPictureIsLeftThatNoPageShows() throws Exception {
         List<String> shown = new ArrayList<>(found(PICTURE, Files.readString(Path.of("..", "README.md"))));
-        shown.addAll(found(PICTURE, Files.readString(DOCS.resolve("console.md"))));
+        shown.addAll(found(PICTURE, Files.readString(DOCS.resolve("guides/console.md"))));
 
         try (Stream<Path> pictures = Files.list(DOCS.resolve("images"))) {
             assertThat(pictures.map(file -> file.getFileName().toString()))

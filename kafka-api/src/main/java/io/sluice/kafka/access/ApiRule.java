@@ -12,7 +12,7 @@ import io.sluice.kafka.api.ApiHandler;
 import java.util.List;
 
 /**
- * What each API needs. There is no default: an API that is missing here cannot be served. The table in {@code docs/security.md} is generated
+ * What each API needs. There is no default: an API that is missing here cannot be served. The table in {@code docs/reference/rights.md} is generated
  * from this list, and {@code RightsIT} shows that the rights listed are necessary and sufficient.
  */
 public enum ApiRule {

@@ -114,7 +114,7 @@ final class ServedReads implements ConnectionStates.State, ServedLink.Answers {
 
     // Reading
 
-    /** What is beyond the log may be in that of a later leader, of which this one has not heard (docs/replication.md). */
+    /** What is beyond the log may be in that of a later leader, of which this one has not heard (docs/internals/replication.md). */
     private void read(long number, Read read) {
         PartitionHandle handle = leader(read.key());
         if (handle != null

@@ -17,7 +17,7 @@ class RightsDocTest {
                 .collect(Collectors.joining());
 
         GeneratedTables.check(
-                "security.md", Map.of("rights by API", "| API | needs | notes |\n|---|---|---|\n" + rows));
+                "rights.md", Map.of("rights by API", "| API | needs | notes |\n|---|---|---|\n" + rows));
     }
 
     private static String needs(ApiRule rule) {

@@ -15,7 +15,7 @@ import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.ApiVersionsResponseData.ApiVersion;
 import org.junit.jupiter.api.Test;
 
-/** Keeps {@code docs/compatibility.md} true. {@code -Dsluice.docs.write=true} writes its tables anew. */
+/** Keeps {@code docs/reference/compatibility.md} true. {@code -Dsluice.docs.write=true} writes its tables anew. */
 class CompatibilityDocTest {
 
     @Test

@@ -25,9 +25,9 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code docs/metrics.md} names the metrics of a node with a listener: all of them, and no other but those of HTTP. */
+/** {@code docs/reference/metrics.md} names the metrics of a node with a listener: all of them, and no other but those of HTTP. */
 class MetricsDocIT {
-    private static final Path PAGE = Path.of("..", "docs", "metrics.md");
+    private static final Path PAGE = Path.of("..", "docs", "reference", "metrics.md");
     private static final Pattern ROW = Pattern.compile("^\\| `(sluice\\.[a-z.]+)` \\|", Pattern.MULTILINE);
 
     /** Metrics of HTTP, and those that appear with their first use. */

@@ -24,7 +24,7 @@ public final class GeneratedTables {
 
     /** @param tables by the name in the comments that enclose them */
     public static void check(String file, Map<String, String> tables) throws IOException {
-        Path path = Path.of("..", "docs", file);
+        Path path = Path.of("..", "docs", "reference", file);
         String page = Files.readString(path);
         String expected = page;
         for (Map.Entry<String, String> table : tables.entrySet()) {

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the examples of docs/ecosystem.md against three nodes. Each wait has its own limit, because the number of kills varies. */
+/** Runs the examples of docs/guides/ecosystem.md against three nodes. Each wait has its own limit, because the number of kills varies. */
 @Tag("clients")
 class EcosystemIT {
     private static final String ORDERS = "orders";

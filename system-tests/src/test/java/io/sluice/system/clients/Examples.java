@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Properties;
 
-/** The files in {@code examples/}, which docs/ecosystem.md tells users to run. */
+/** The files in {@code examples/}, which docs/guides/ecosystem.md tells users to run. */
 final class Examples {
     private Examples() {}
 

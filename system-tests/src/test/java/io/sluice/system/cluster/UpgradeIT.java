@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Upgrades a cluster under load, as docs/operations.md describes it. */
+/** Upgrades a cluster under load, as docs/guides/operations.md describes it. */
 class UpgradeIT {
     /** The version whose nodes must work beside today's. */
     private static final String PREVIOUS = "9d7509ab";

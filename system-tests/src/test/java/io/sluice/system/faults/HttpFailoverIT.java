@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Writers and workers that use REST while nodes are killed. They retry as docs/http.md and docs/queues.md say. */
+/** Writers and workers that use REST while nodes are killed. They retry as docs/reference/http.md and docs/guides/queues.md say. */
 @Tag("soak")
 @Timeout(600)
 class HttpFailoverIT {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Backs up and restores a node and a cluster with the commands of {@code docs/operations.md}, as they stand there. */
+/** Backs up and restores a node and a cluster with the commands of {@code docs/guides/operations.md}, as they stand there. */
 @Tag("slow")
 class BackupIT {
     private static final int PORTS = 9;
@@ -91,7 +91,7 @@ class BackupIT {
 
     private static String page(String name) throws IOException {
         Matcher block = Pattern.compile("<!-- test: " + name + " -->\n```sh\n(.*?)```", Pattern.DOTALL)
-                .matcher(Files.readString(Path.of("..", "docs", "operations.md")));
+                .matcher(Files.readString(Path.of("..", "docs", "guides", "operations.md")));
         assertThat(block.find()).as("the page says how to %s", name).isTrue();
         return block.group(1);
     }

@@ -10,12 +10,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The commands of docs/security.md, from top to bottom. */
+/** The commands of docs/guides/security.md, from top to bottom. */
 class SecurityPageIT {
     @Test
     @Tag("slow")
     void itsCommandsDoWhatItShows(@TempDir Path folder) throws Exception {
-        List<Step> steps = Step.of(Files.readString(Path.of("..", "docs", "security.md")));
+        List<Step> steps = Step.of(Files.readString(Path.of("..", "docs", "guides", "security.md")));
         assertThat(steps).isNotEmpty();
         NewUser user = new NewUser(folder);
         try {

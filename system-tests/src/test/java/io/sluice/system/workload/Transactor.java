@@ -117,7 +117,7 @@ final class Transactor implements AutoCloseable {
         } else if (random.nextInt(ABORTS_ONE_IN) == 0) {
             producer.abortTransaction();
         } else {
-            producer.flush(); // or the client may send EndTxn before its first Produce (docs/transactions.md)
+            producer.flush(); // or the client may send EndTxn before its first Produce (docs/guides/transactions.md)
             outcome = Outcome.UNKNOWN;
             producer.commitTransaction();
             outcome = Outcome.COMMITTED;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** REST, as docs/http.md describes it. */
+/** REST, as docs/reference/http.md describes it. */
 
 /** A request that was refused or not answered; the message is a sentence for people. */
 export class Refused extends Error {

@@ -49,7 +49,7 @@ class FrameSchemaTest {
     @Test
     void everyExampleOfTheDocumentIsAFrameForTheSchemaAndForTheServer() throws Exception {
         // Given
-        Matcher examples = EXAMPLE.matcher(Files.readString(Path.of("../docs/websocket.md")));
+        Matcher examples = EXAMPLE.matcher(Files.readString(Path.of("../docs/reference/websocket.md")));
         TreeSet<String> seen = new TreeSet<>();
         while (examples.find()) {
             String side = examples.group(1);
