@@ -4,6 +4,7 @@ package io.sluice.testing.node;
 import io.sluice.cluster.NodeOptions;
 import io.sluice.cluster.SluiceNode;
 import io.sluice.cluster.config.BrokerSettings;
+import io.sluice.cluster.share.ShareGroups;
 import io.sluice.testing.NodeSettings;
 import io.sluice.testing.Patience;
 import java.nio.file.Path;
@@ -19,7 +20,8 @@ public final class Nodes {
 
     /** The options of a node with the {@link NodeSettings} and these. */
     public static NodeOptions options(Path data, Map<String, String> settings) {
-        return NodeOptions.of(BrokerSettings.parse(NodeSettings.of(settings)), data);
+        return NodeOptions.of(BrokerSettings.parse(NodeSettings.of(settings)), data)
+                .withServices(List.of(ShareGroups.SERVICE));
     }
 
     /** A single node that is {@linkplain Readiness#awaitCluster ready}. */

@@ -4,13 +4,11 @@ package io.sluice.testing.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.sluice.cluster.CoordinatorProbe;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.InternalTopic;
 import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.testing.Patience;
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -24,7 +22,7 @@ public final class Readiness {
     public static void awaitCluster(List<? extends Node> nodes) {
         awaitMembers(nodes);
         Node first = nodes.get(0);
-        List<InternalTopic> internal = Arrays.stream(InternalTopic.values())
+        List<InternalTopic> internal = first.internalTopics().all().stream()
                 .filter(topic -> topic.isInUse(first.metadata()))
                 .toList();
         Nodes.awaitAll(internal.stream()
@@ -65,9 +63,9 @@ public final class Readiness {
         assertThat(preferred.inSync(topic.id(), index))
                 .as("in-sync replicas of partition %d", index)
                 .containsAll(replicas.stream().map(Node::id).toList());
-        InternalTopic.inUse(topic.name(), preferred.metadata())
-                .ifPresent(internal -> assertThat(Nodes.await(CoordinatorProbe.isLoaded(preferred, internal, index)))
-                        .as("the coordinator of partition %d has loaded", index)
-                        .isTrue());
+        preferred.internalTopics().inUse(topic.name(), preferred.metadata()).ifPresent(internal -> assertThat(
+                        Nodes.await(CoordinatorProbe.isLoaded(preferred, internal, index)))
+                .as("the coordinator of partition %d has loaded", index)
+                .isTrue());
     }
 }

@@ -8,11 +8,11 @@ package io.sluice.cluster;
  * @param state one line for people; what is missing where the node is not ready
  */
 public record Health(boolean ready, String state) {
-    static Health ready(String state) {
+    public static Health ready(String state) {
         return new Health(true, state);
     }
 
-    static Health notYet(String state) {
+    public static Health notYet(String state) {
         return new Health(false, state);
     }
 }

@@ -1,26 +1,22 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster;
 
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.actors.group.GroupAccess;
 import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.actors.replication.LinkKeys;
 import io.sluice.actors.replication.ReplicaSource;
-import io.sluice.actors.share.ShareAccess;
-import io.sluice.actors.share.leader.SharePartitions;
-import io.sluice.actors.subscription.SubscriptionEngine;
 import io.sluice.actors.subscription.Subscriptions;
 import io.sluice.actors.transaction.TransactionAccess;
 import io.sluice.actors.transaction.TransactionCoordinators;
 import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.group.Backlogs;
 import io.sluice.cluster.metadata.Controller;
+import io.sluice.cluster.metadata.InternalTopics;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataLevels;
-import io.sluice.cluster.quota.QuotaRules;
-import io.sluice.cluster.quota.QuotaSettings;
 import io.sluice.cluster.quota.Quotas;
 import io.sluice.cluster.security.Security;
+import io.sluice.cluster.security.port.Exposure;
 import io.sluice.cluster.tls.TlsSource;
 import io.sluice.cluster.transaction.MarkerWriter;
 import io.sluice.log.ErrorCode;
@@ -41,9 +37,7 @@ public interface Node {
     int id();
 
     /** Whether clients are to be served: not before this node has the metadata of its cluster, and what it keeps is open. */
-    default boolean isReady() {
-        return true;
-    }
+    boolean isReady();
 
     BrokerSettings settings();
 
@@ -54,25 +48,19 @@ public interface Node {
     PartitionHandle leader(UUID topicId, int partition);
 
     /** The follower on this node, to be read up to its high watermark, or null if the partition is not followed here. */
-    default PartitionHandle follower(UUID topicId, int partition) {
-        return null;
-    }
+    PartitionHandle follower(UUID topicId, int partition);
 
     /**
      * The size of the partition's segment files on this node, for a replica that neither leads nor follows. Empty if it has no folder here. Blocks on the
      * file system.
      */
-    default OptionalLong storedBytes(String topic, UUID topicId, int partition) throws IOException {
-        return OptionalLong.empty();
-    }
+    OptionalLong storedBytes(String topic, UUID topicId, int partition) throws IOException;
 
     /** Who leads the partition, as far as this node knows; a leader is named only once it serves. */
     Leadership leadership(UUID topicId, int partition);
 
     /** Completes when somebody is known to lead the partition, or after a moment in which nobody was: there may be an election. */
-    default CompletionStage<Void> leaderKnown(UUID topicId, int partition) {
-        return CompletableFuture.completedFuture(null);
-    }
+    CompletionStage<Void> leaderKnown(UUID topicId, int partition);
 
     /** The same for several partitions of a topic: at once if all of them are led. */
     default CompletionStage<Void> leadersKnown(UUID topicId, IntStream partitions) {
@@ -89,123 +77,82 @@ public interface Node {
     io.sluice.actors.group.GroupCoordinators groups();
 
     /** Consumer groups, wherever in the cluster their coordinators are. */
-    default GroupAccess groupAccess() {
-        return GroupAccess.NONE;
-    }
+    GroupAccess groupAccess();
 
     /** The transaction coordinators that run on this node. */
     TransactionCoordinators transactions();
 
     /** The transaction coordinators of the whole cluster. */
-    default TransactionAccess transactionAccess() {
-        return TransactionAccess.NONE;
-    }
+    TransactionAccess transactionAccess();
 
     /** Ends transactions in the partitions that this node leads, including those of {@code __consumer_offsets}. */
-    default MarkerWriter markers() {
-        return (marker, reply) -> reply.accept(ErrorCode.NOT_LEADER_OR_FOLLOWER);
-    }
+    MarkerWriter markers();
 
     /** How much partitions have behind offsets, whoever leads them. */
-    default Backlogs backlogs() {
-        return Backlogs.OF_NOTHING;
-    }
+    Backlogs backlogs();
 
     /** Partitions as backpressured streams. */
-    default Subscriptions subscriptions() {
-        return SubscriptionEngine.ofNothing();
-    }
+    Subscriptions subscriptions();
 
     /** Levels of the metadata that this node knows; the cluster's is one of them. */
-    default MetadataLevels levels() {
-        return MetadataLevels.KNOWN;
-    }
+    MetadataLevels levels();
 
     /** The replicas on this node, for those on others to fetch from. */
-    default ReplicaSource replicas() {
-        return ReplicaSource.NONE;
-    }
+    ReplicaSource replicas();
 
     /** Logins, rights and the audit log. */
-    default Security security() {
-        return Security.open();
-    }
+    Security security();
 
     /** The rates that clients may use on this node. */
-    default Quotas quotas() {
-        return new Quotas(() -> QuotaRules.EMPTY, QuotaSettings.of(settings()), () -> 0, new SimpleMeterRegistry());
-    }
+    Quotas quotas();
 
     /** The certificates of a listener that uses TLS; also of {@code http} and {@code cluster}. The node reloads them when their files change. */
-    default TlsSource tls(String listener) {
-        throw new IllegalArgumentException("this node has no TLS listener " + listener);
-    }
+    TlsSource tls(String listener);
 
-    /** The queues of share groups, wherever their partitions are led. */
-    default ShareAccess shareAccess() {
-        return ShareAccess.NONE;
-    }
+    /**
+     * The running {@link io.sluice.cluster.service.Service} of a type.
+     *
+     * @throws IllegalStateException if the node was opened without one
+     */
+    <T> T service(Class<T> type);
 
-    /** The queues of the partitions that this node leads. */
-    default Optional<SharePartitions> sharePartitions() {
-        return Optional.empty();
-    }
+    InternalTopics internalTopics();
 
     /** The keys with which this node and the other members prove themselves to each other. */
-    default LinkKeys linkKeys() {
-        return LinkKeys.NONE;
-    }
+    LinkKeys linkKeys();
 
     /** Whether the HTTP address of this or another broker uses TLS. */
-    default boolean servesHttps(int broker) {
-        return false;
-    }
+    boolean servesHttps(int broker);
 
     /** What is open to other machines without authentication. */
-    default Exposure exposure() {
-        return Exposure.NONE;
-    }
+    Exposure exposure();
 
     /** The broker that took the role of the controller; -1 if unknown. */
     int controllerId();
 
     /** Registered brokers that are in the cluster now, as far as this node can see. */
-    default Set<Integer> liveBrokers() {
-        return metadata().brokers().keySet();
-    }
+    Set<Integer> liveBrokers();
 
     /** Where others reach this node's HTTP, not resolved; empty if it serves none. */
-    default Optional<InetSocketAddress> httpAddress() {
-        return Optional.empty();
-    }
+    Optional<InetSocketAddress> httpAddress();
 
     /** Where the other nodes serve HTTP, by broker, not resolved; without those that don't, or have not said so yet. */
-    default Map<Integer, InetSocketAddress> httpAddresses() {
-        return Map.of();
-    }
+    Map<Integer, InetSocketAddress> httpAddresses();
 
     /** The same, with those that have gone since this node started, as they said last: pages that came from there go on here. */
-    default Map<Integer, InetSocketAddress> lastHttpAddresses() {
-        return httpAddresses();
-    }
+    Map<Integer, InetSocketAddress> lastHttpAddresses();
 
     /**
      * The brokers whose replicas have all that is committed of a partition, its leader's included; null where that is not known: only the leader's node
      * does.
      */
-    default List<Integer> inSync(UUID topicId, int partition) {
-        return null;
-    }
+    List<Integer> inSync(UUID topicId, int partition);
 
     /** Moves a partition's leadership to its preferred broker; {@code NONE} when that one leads. */
-    default CompletionStage<ErrorCode> electPreferred(UUID topicId, int partition, int timeoutMs) {
-        return CompletableFuture.completedFuture(ErrorCode.PREFERRED_LEADER_NOT_AVAILABLE);
-    }
+    CompletionStage<ErrorCode> electPreferred(UUID topicId, int partition, int timeoutMs);
 
     /** How far the replicas of the metadata are, asked of their leader. */
-    default CompletionStage<Quorum> quorum(int timeoutMs) {
-        return CompletableFuture.completedFuture(Quorum.failed(ErrorCode.LEADER_NOT_AVAILABLE));
-    }
+    CompletionStage<Quorum> quorum(int timeoutMs);
 
     /**
      * The replicas of the metadata.

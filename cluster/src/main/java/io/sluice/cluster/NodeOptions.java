@@ -5,9 +5,12 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.actors.replication.ReplicaFetches;
 import io.sluice.cluster.config.BrokerSettings;
+import io.sluice.cluster.metadata.InternalTopics;
 import io.sluice.cluster.metadata.MetadataLevels;
+import io.sluice.cluster.service.Service;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.List;
 
 /**
  * How to start a node. Start from {@link #of} and change what is needed.
@@ -20,6 +23,7 @@ import java.time.InstantSource;
  * @param advertisedPort the same
  * @param replicaFetches brings records from the replicas of other nodes
  * @param levels of the metadata that this node works at: the program's, but for tests
+ * @param services in the order in which they are opened
  */
 public record NodeOptions(
         BrokerSettings settings,
@@ -31,7 +35,8 @@ public record NodeOptions(
         ReplicaFetches.Factory replicaFetches,
         MeterRegistry metrics,
         InstantSource clock,
-        MetadataLevels levels) {
+        MetadataLevels levels,
+        List<Service> services) {
 
     /** As the settings say; Kafka's address is the loopback one. */
     public static NodeOptions of(BrokerSettings settings, Path dataDirectory) {
@@ -45,7 +50,8 @@ public record NodeOptions(
                 ReplicaFetches.ALONE,
                 new SimpleMeterRegistry(),
                 InstantSource.system(),
-                MetadataLevels.KNOWN);
+                MetadataLevels.KNOWN,
+                List.of());
     }
 
     public NodeOptions withAkka(String host, int port) {
@@ -59,12 +65,23 @@ public record NodeOptions(
                 replicaFetches,
                 metrics,
                 clock,
-                levels);
+                levels,
+                services);
     }
 
     public NodeOptions withAdvertised(String host, int port) {
         return new NodeOptions(
-                settings, dataDirectory, akkaHost, akkaPort, host, port, replicaFetches, metrics, clock, levels);
+                settings,
+                dataDirectory,
+                akkaHost,
+                akkaPort,
+                host,
+                port,
+                replicaFetches,
+                metrics,
+                clock,
+                levels,
+                services);
     }
 
     public NodeOptions withReplicaFetches(ReplicaFetches.Factory factory) {
@@ -78,7 +95,8 @@ public record NodeOptions(
                 factory,
                 metrics,
                 clock,
-                levels);
+                levels,
+                services);
     }
 
     public NodeOptions withMetrics(MeterRegistry registry) {
@@ -92,7 +110,8 @@ public record NodeOptions(
                 replicaFetches,
                 registry,
                 clock,
-                levels);
+                levels,
+                services);
     }
 
     public NodeOptions withClock(InstantSource source) {
@@ -106,7 +125,8 @@ public record NodeOptions(
                 replicaFetches,
                 metrics,
                 source,
-                levels);
+                levels,
+                services);
     }
 
     /** A node of another program, as it were. */
@@ -121,6 +141,26 @@ public record NodeOptions(
                 replicaFetches,
                 metrics,
                 clock,
-                known);
+                known,
+                services);
+    }
+
+    public NodeOptions withServices(List<Service> all) {
+        return new NodeOptions(
+                settings,
+                dataDirectory,
+                akkaHost,
+                akkaPort,
+                advertisedHost,
+                advertisedPort,
+                replicaFetches,
+                metrics,
+                clock,
+                levels,
+                all);
+    }
+
+    public InternalTopics internalTopics() {
+        return InternalTopics.with(services.stream().map(Service::topic).toList());
     }
 }

@@ -3,6 +3,7 @@ package io.sluice.cluster;
 
 import akka.actor.typed.ActorSystem;
 import io.sluice.cluster.metadata.MetadataImage.Endpoint;
+import io.sluice.cluster.node.NodeStart;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

@@ -31,7 +31,7 @@ public final class StartupException extends RuntimeException {
     }
 
     /** The controller did not do what the start needs. Without an answer in time it may do so later: on a very busy machine a cluster takes minutes to start. */
-    static StartupException refused(String what, ErrorCode error) {
+    public static StartupException refused(String what, ErrorCode error) {
         boolean passing = error == ErrorCode.REQUEST_TIMED_OUT || error == ErrorCode.NOT_CONTROLLER;
         return new StartupException(what + ": " + error, passing, null);
     }

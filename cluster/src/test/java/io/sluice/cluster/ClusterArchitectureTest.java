@@ -21,6 +21,14 @@ class ClusterArchitectureTest {
             .resideInAPackage("akka.cluster.sharding..");
 
     @ArchTest
+    static final ArchRule THE_NODE_KNOWS_NO_SERVICE = noClasses()
+            .that()
+            .resideOutsideOfPackage("io.sluice.cluster.share..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("io.sluice.cluster.share..");
+
+    @ArchTest
     static final ArchRule CONFIGURATION_IS_PURE = noClasses()
             .that()
             .resideInAPackage("io.sluice.cluster.config..")

@@ -22,7 +22,7 @@ public final class FakeLeader implements PartitionHandle {
         this.partition = new TopicPartition(topicId, "topic", partition);
     }
 
-    FakeLeader knows(int versionInForce, Integer... acknowledging) {
+    public FakeLeader knows(int versionInForce, Integer... acknowledging) {
         inSync = new InSync(versionInForce, List.of(acknowledging));
         return this;
     }

@@ -19,18 +19,14 @@ public interface LogView {
     long lastStableOffset();
 
     /** The broker's time when the oldest open transaction first wrote to this log, or -1 if none is open. */
-    default long oldestTransactionStartMs() {
-        return -1;
-    }
+    long oldestTransactionStartMs();
 
     /**
      * The aborted transactions that overlap a range, in the order of their markers.
      *
      * @param to exclusive; at most the last stable offset
      */
-    default List<AbortedTransaction> abortedTransactions(long from, long to) throws IOException {
-        return List.of();
-    }
+    List<AbortedTransaction> abortedTransactions(long from, long to) throws IOException;
 
     /** The same for a slice that this view has read at offset {@code from}. May include a few that start after the slice. */
     default List<AbortedTransaction> abortedTransactions(long from, LogSlice slice) throws IOException {

@@ -191,5 +191,15 @@ class ConcurrentReadersTest {
         public int epochAt(long offset) {
             return last.epochAt(offset);
         }
+
+        @Override
+        public long oldestTransactionStartMs() {
+            return -1;
+        }
+
+        @Override
+        public List<AbortedTransaction> abortedTransactions(long from, long to) {
+            return List.of();
+        }
     }
 }

@@ -6,6 +6,7 @@ import io.sluice.actors.partition.DataWaiter;
 import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.actors.partition.TopicPartition;
 import io.sluice.actors.partition.TransactionMarker;
+import io.sluice.log.AbortedTransaction;
 import io.sluice.log.AppendOrigin;
 import io.sluice.log.AppendResult;
 import io.sluice.log.ErrorCode;
@@ -232,6 +233,16 @@ final class FakePartition implements PartitionHandle {
         @Override
         public int epochAt(long offset) {
             return 1;
+        }
+
+        @Override
+        public long oldestTransactionStartMs() {
+            return -1;
+        }
+
+        @Override
+        public List<AbortedTransaction> abortedTransactions(long from, long to) {
+            return List.of();
         }
     }
 

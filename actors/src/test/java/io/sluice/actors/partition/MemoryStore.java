@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.partition;
 
+import io.sluice.log.AbortedTransaction;
 import io.sluice.log.AppendOrigin;
 import io.sluice.log.AppendResult;
 import io.sluice.log.ErrorCode;
@@ -201,6 +202,16 @@ final class MemoryStore implements PartitionStore {
         @Override
         public int epochAt(long offset) {
             return -1;
+        }
+
+        @Override
+        public long oldestTransactionStartMs() {
+            return -1;
+        }
+
+        @Override
+        public List<AbortedTransaction> abortedTransactions(long from, long to) {
+            return List.of();
         }
     }
 }

@@ -319,19 +319,6 @@ public final class BrokerSettings {
         return longValue("offsets.retention.check.interval.ms");
     }
 
-    public int offsetsTopicPartitions() {
-        return intValue("offsets.topic.num.partitions");
-    }
-
-    /** Wanted; at most the number of brokers is given. */
-    public short offsetsTopicReplicationFactor() {
-        return (short) intValue("offsets.topic.replication.factor");
-    }
-
-    public int offsetsTopicSegmentBytes() {
-        return intValue("offsets.topic.segment.bytes");
-    }
-
     /** {@code producer.id.expiration.ms} as the broker was started with it. */
     public long producerIdExpirationMs() {
         return longValue("producer.id.expiration.ms");

@@ -96,7 +96,7 @@ final class Balancing {
 
     /** Topics that the brokers keep for themselves were made with as many replicas as there were brokers: they get the rest as brokers join. */
     private static void widen(Balancer balancer, List<TopicInfo> topics, ConfigRules rules) {
-        for (InternalTopic internal : InternalTopic.values()) {
+        for (InternalTopic internal : rules.internalTopics().all()) {
             for (int t = 0; t < topics.size(); t++) {
                 if (topics.get(t).name().equals(internal.topic())) {
                     balancer.widen(t, rules.replicationFactor(internal));

@@ -16,7 +16,6 @@ import io.sluice.cluster.metadata.Controller.PartitionResult;
 import io.sluice.cluster.metadata.Controller.ReassignmentChange;
 import io.sluice.cluster.metadata.Controller.ResourceType;
 import io.sluice.cluster.metadata.Controller.TopicResult;
-import io.sluice.cluster.metadata.InternalTopic;
 import io.sluice.cluster.metadata.MetadataCodec;
 import io.sluice.cluster.metadata.MetadataFormatException;
 import io.sluice.cluster.metadata.MetadataLevels;
@@ -195,7 +194,7 @@ public final class ControllerCodec {
         } else if (request instanceof ControllerRequest.CreateTopics create) {
             out.list(create.topics(), ControllerCodec::write).i8(create.validateOnly() ? 1 : 0);
         } else if (request instanceof ControllerRequest.CreateInternalTopic create) {
-            out.string(create.topic().topic());
+            out.string(create.topic());
         } else if (request instanceof ControllerRequest.CreatePartitions create) {
             out.list(create.topics(), ControllerCodec::write).i8(create.validateOnly() ? 1 : 0);
         } else if (request instanceof ControllerRequest.DeleteTopics delete) {
@@ -259,7 +258,7 @@ public final class ControllerCodec {
                         version == 0 ? MetadataLevels.FIRST : levels(in),
                         version < 2 ? List.of() : in.list(MetadataCodec::endpoint));
             case CREATE_TOPICS -> new ControllerRequest.CreateTopics(in.list(ControllerCodec::newTopic), in.i8() != 0);
-            case CREATE_INTERNAL_TOPIC -> new ControllerRequest.CreateInternalTopic(internalTopic(in.string()));
+            case CREATE_INTERNAL_TOPIC -> new ControllerRequest.CreateInternalTopic(in.string());
             case CREATE_PARTITIONS ->
                 new ControllerRequest.CreatePartitions(in.list(ControllerCodec::newPartitions), in.i8() != 0);
             case DELETE_TOPICS -> new ControllerRequest.DeleteTopics(in.list(ByteReader::uuid));
@@ -507,11 +506,6 @@ public final class ControllerCodec {
                 in.i64(),
                 in.i32List(),
                 in.list(each -> new ControllerRequest.QuorumState.Follower(each.i32(), each.i64())));
-    }
-
-    private static InternalTopic internalTopic(String name) {
-        return InternalTopic.named(name)
-                .orElseThrow(() -> new MetadataFormatException("unknown internal topic " + name));
     }
 
     private static <E extends Enum<E>> E constant(Class<E> type, String name) {

@@ -63,7 +63,7 @@ public final class ControllerCore {
         if (request instanceof ControllerRequest.CreateTopics create) {
             return creation.decide(image, create, live);
         } else if (request instanceof ControllerRequest.CreateInternalTopic create) {
-            return creation.decide(image, create.topic(), live);
+            return creation.decide(image, create, live);
         } else if (request instanceof ControllerRequest.CreatePartitions grow) {
             return growth.decide(image, grow, live);
         } else if (request instanceof ControllerRequest.DeleteTopics delete) {

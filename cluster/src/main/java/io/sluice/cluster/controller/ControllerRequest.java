@@ -12,7 +12,6 @@ import io.sluice.cluster.metadata.Controller.PartitionResult;
 import io.sluice.cluster.metadata.Controller.ReassignmentChange;
 import io.sluice.cluster.metadata.Controller.TopicResult;
 import io.sluice.cluster.metadata.Controller.UserChange;
-import io.sluice.cluster.metadata.InternalTopic;
 import io.sluice.cluster.metadata.MetadataImage.Endpoint;
 import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.quota.QuotaChange;
@@ -97,10 +96,10 @@ public sealed interface ControllerRequest<R> {
         }
     }
 
-    record CreateInternalTopic(InternalTopic topic) implements ControllerRequest<TopicResult> {
+    record CreateInternalTopic(String topic) implements ControllerRequest<TopicResult> {
         @Override
         public TopicResult refused(ErrorCode error, String message) {
-            return TopicResults.failure(topic.topic(), null, error, message);
+            return TopicResults.failure(topic, null, error, message);
         }
     }
 

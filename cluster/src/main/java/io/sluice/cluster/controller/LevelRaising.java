@@ -44,7 +44,7 @@ final class LevelRaising {
             return refused("The brokers " + behind + " don't support level " + level
                     + ": upgrade them first, or unregister those that no longer exist.");
         }
-        Optional<String> taken = newInternalTopics(level, image)
+        Optional<String> taken = newInternalTopics(level, image, rules)
                 .flatMap(internal -> image.topic(internal.topic()).stream())
                 .filter(topic -> !topic.internal())
                 .map(MetadataImage.TopicInfo::name)
@@ -70,7 +70,7 @@ final class LevelRaising {
         }
         // Clients can create an internal topic before its level, but not write to it.
         // It only needs the right settings, or retention would delete its state.
-        newInternalTopics(level, image).forEach(internal -> image.topic(internal.topic())
+        newInternalTopics(level, image, rules).forEach(internal -> image.topic(internal.topic())
                 .ifPresent(topic -> records.add(new MetadataRecord.ConfigSet(
                         Controller.ResourceType.TOPIC, topic.id().toString(), rules.configs(internal)))));
         if (level >= MetadataLevels.SECURITY && image.security().secret().isEmpty()) {
@@ -79,8 +79,9 @@ final class LevelRaising {
         return records;
     }
 
-    private static Stream<InternalTopic> newInternalTopics(short level, ClusterImage image) {
-        return Stream.of(InternalTopic.values()).filter(topic -> level >= topic.firstLevel() && !topic.isInUse(image));
+    private static Stream<InternalTopic> newInternalTopics(short level, ClusterImage image, ConfigRules rules) {
+        return rules.internalTopics().all().stream()
+                .filter(topic -> level >= topic.firstLevel() && !topic.isInUse(image));
     }
 
     static Decision<Outcome> refused(String message) {

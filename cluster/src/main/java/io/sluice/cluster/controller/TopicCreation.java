@@ -68,7 +68,15 @@ final class TopicCreation {
     }
 
     /** A topic that is there already is answered as if it had been made. */
-    Decision<TopicResult> decide(ClusterImage image, InternalTopic internal, Set<Integer> live) {
+    Decision<TopicResult> decide(ClusterImage image, ControllerRequest.CreateInternalTopic request, Set<Integer> live) {
+        InternalTopic internal = rules.internalTopics().named(request.topic()).orElse(null);
+        if (internal == null) {
+            return Decision.nothing(TopicResults.failure(
+                    request.topic(),
+                    null,
+                    ErrorCode.INVALID_TOPIC_EXCEPTION,
+                    "The controller's release has no internal topic " + request.topic() + ": upgrade all nodes."));
+        }
         MetadataImage.TopicInfo there = image.topics().get(internal.topic());
         if (there != null) {
             return Decision.nothing(
@@ -102,7 +110,7 @@ final class TopicCreation {
     /** A topic of the broker's own has the broker's settings where the caller sets none: offsets must be compacted, and not age. */
     private Map<String, String> configs(ClusterImage image, NewTopic topic) throws Refusal {
         Map<String, String> wanted = new HashMap<>(
-                InternalTopic.named(topic.name()).map(rules::configs).orElse(Map.of()));
+                rules.internalTopics().named(topic.name()).map(rules::configs).orElse(Map.of()));
         wanted.putAll(topic.configs());
         ConfigRules.Outcome configs = rules.in(image).newTopic(wanted);
         if (configs.error() != ErrorCode.NONE) {
@@ -156,7 +164,7 @@ final class TopicCreation {
                         topic.assignments(),
                         topic.assignments().get(0).size());
         return new MetadataRecord.TopicCreated(
-                id, topic.name(), InternalTopic.named(topic.name()).isPresent(), partitions, configs);
+                id, topic.name(), rules.internalTopics().named(topic.name()).isPresent(), partitions, configs);
     }
 
     private static void checkName(ClusterImage image, Map<String, String> takenKeys, String name) throws Refusal {

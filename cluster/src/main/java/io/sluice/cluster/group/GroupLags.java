@@ -9,14 +9,17 @@ import io.sluice.actors.group.GroupResponse.FetchedOffsets;
 import io.sluice.actors.group.GroupResponse.Listed;
 import io.sluice.actors.group.GroupResponse.ListedGroup;
 import io.sluice.actors.group.GroupType;
+import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.group.Backlogs.Ends;
 import io.sluice.log.ErrorCode;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -48,7 +51,19 @@ public final class GroupLags {
      * @param partitionsMax {@code sluice.group.lag.partitions.max}: of all groups together; later ones, by name, have no gauges
      * @param timeoutMs how long the answers may take
      */
-    public record Limits(int partitionsMax, long timeoutMs) {}
+    public record Limits(int partitionsMax, long timeoutMs) {
+        private static final long TIMEOUT_MS = 30_000;
+
+        public static Limits of(BrokerSettings settings) {
+            return new Limits(settings.intValue("sluice.group.lag.partitions.max"), TIMEOUT_MS);
+        }
+    }
+
+    /** How often to look; empty for never. */
+    public static Optional<Duration> interval(BrokerSettings settings) {
+        return Optional.of(Duration.ofMillis(settings.intValue("sluice.group.lag.interval.ms")))
+                .filter(interval -> !interval.isZero());
+    }
 
     private record Committed(String group, PartitionKey partition, long offset) {
         Spot spot() {
@@ -202,7 +217,7 @@ public final class GroupLags {
         omissionSaid = omitted > 0;
     }
 
-    static <T> CompletableFuture<List<T>> all(List<CompletableFuture<T>> futures) {
+    public static <T> CompletableFuture<List<T>> all(List<CompletableFuture<T>> futures) {
         return CompletableFuture.allOf(futures.toArray(CompletableFuture[]::new))
                 .thenApply(done -> futures.stream().map(CompletableFuture::join).toList());
     }

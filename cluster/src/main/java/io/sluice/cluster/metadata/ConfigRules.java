@@ -35,6 +35,8 @@ public interface ConfigRules {
     /** {@code default.replication.factor}. */
     int defaultReplicationFactor();
 
+    InternalTopics internalTopics();
+
     /** Replicas of a topic of the broker's own, where there are as many brokers. */
     int replicationFactor(InternalTopic topic);
 
@@ -47,8 +49,6 @@ public interface ConfigRules {
     /** Partitions whose replicas the controller moves at one time of its own accord. */
     int rebalanceMovesMax();
 
-    /** The limit for each kind of {@link MetadataEntries}; by default there is none. */
-    default int entriesMax() {
-        return Integer.MAX_VALUE;
-    }
+    /** The limit for each kind of {@link MetadataEntries}. */
+    int entriesMax();
 }

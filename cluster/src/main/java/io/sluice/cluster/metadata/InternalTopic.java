@@ -1,43 +1,36 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.metadata;
 
-import java.util.Arrays;
-import java.util.Optional;
+import io.sluice.log.LogConfig;
+import java.util.Map;
 
-/** Topics that the broker creates for itself, on first use. */
-public enum InternalTopic {
-    CONSUMER_OFFSETS("__consumer_offsets", MetadataLevels.FIRST.min()),
-    TRANSACTION_STATE("__transaction_state", MetadataLevels.TRANSACTIONS),
-    SHARE_GROUP_STATE("__share_group_state", MetadataLevels.GROUP_PROTOCOLS);
+/**
+ * A topic that the broker creates for itself, on first use.
+ *
+ * @param firstLevel the metadata level from which the cluster uses it
+ * @param settingsPrefix of its broker settings: {@code num.partitions}, {@code replication.factor}, {@code segment.bytes} and, if it exists, {@code min.isr}
+ * @param configs the topic settings that are always the same
+ */
+public record InternalTopic(String topic, short firstLevel, String settingsPrefix, Map<String, String> configs) {
+    /** The value of {@code max.message.bytes} for a topic whose writers must not depend on the broker's setting. */
+    public static final String DEFAULT_MAX_MESSAGE_BYTES = String.valueOf(LogConfig.DEFAULTS.maxMessageBytes());
 
-    private final String topic;
-    private final short firstLevel;
+    public static final InternalTopic CONSUMER_OFFSETS = new InternalTopic(
+            "__consumer_offsets",
+            MetadataLevels.FIRST.min(),
+            "offsets.topic.",
+            Map.of("cleanup.policy", "compact", "compression.type", "producer"));
 
-    InternalTopic(String topic, short firstLevel) {
-        this.topic = topic;
-        this.firstLevel = firstLevel;
-    }
-
-    /** The one of that name. */
-    public static Optional<InternalTopic> named(String name) {
-        return Arrays.stream(values()).filter(one -> one.topic.equals(name)).findFirst();
-    }
-
-    /** The one of that name, if the cluster uses it at its current metadata level. */
-    public static Optional<InternalTopic> inUse(String name, MetadataImage image) {
-        return named(name).filter(one -> one.isInUse(image));
-    }
+    public static final InternalTopic TRANSACTION_STATE = new InternalTopic(
+            "__transaction_state",
+            MetadataLevels.TRANSACTIONS,
+            "transaction.state.log.",
+            Map.of(
+                    "cleanup.policy", "compact",
+                    "compression.type", "uncompressed",
+                    "max.message.bytes", DEFAULT_MAX_MESSAGE_BYTES));
 
     public boolean isInUse(MetadataImage image) {
         return MetadataLevels.of(image) >= firstLevel;
-    }
-
-    /** The metadata level from which the cluster uses it. */
-    public short firstLevel() {
-        return firstLevel;
-    }
-
-    public String topic() {
-        return topic;
     }
 }

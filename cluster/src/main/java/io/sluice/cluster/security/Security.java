@@ -3,12 +3,10 @@ package io.sluice.cluster.security;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.config.Listener;
 import io.sluice.cluster.config.ListenerSettings;
 import io.sluice.cluster.config.SecuritySettings;
-import io.sluice.cluster.metadata.ClusterImage;
 import io.sluice.cluster.metadata.MetadataEntries;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.security.acl.Access;
@@ -55,12 +53,6 @@ public final class Security implements AutoCloseable {
                     .tag("kind", kind.label())
                     .register(meters);
         }
-    }
-
-    /** The security of a node with default settings: there are no users, and everything is allowed. */
-    public static Security open() {
-        return new Security(
-                BrokerSettings.defaults(), () -> ClusterImage.EMPTY, new SimpleMeterRegistry(), InstantSource.system());
     }
 
     /** Starts loading the keys for tokens, and warns of listeners that receive credentials without encryption. */

@@ -30,7 +30,9 @@ class EffectTest {
     /** The code puts these names together from parts. */
     private static final Pattern FROM_PARTS = Pattern.compile(
             "compression\\..+\\.level|sluice\\.cluster\\.discovery\\..+|group\\.(consumer|share)\\.(min|max)\\..+\\.(ms|limit|locks)"
-                    + "|ssl\\.(keystore|truststore)\\.(location|password|type)");
+                    + "|ssl\\.(keystore|truststore)\\.(location|password|type)"
+                    + "|(offsets\\.topic|transaction\\.state\\.log|share\\.coordinator\\.state\\.topic)"
+                    + "\\.(num\\.partitions|replication\\.factor|segment\\.bytes|min\\.isr)");
 
     private static final Set<String> ASKED_FOR = new HashSet<>();
 

@@ -188,7 +188,7 @@ class BalancingTest {
         live.clear();
         run(new ControllerRequest.Bootstrap("c", 64, List.of(1)));
         register(1);
-        run(new ControllerRequest.CreateInternalTopic(InternalTopic.CONSUMER_OFFSETS));
+        run(new ControllerRequest.CreateInternalTopic(InternalTopic.CONSUMER_OFFSETS.topic()));
         create("orders", 6, 1);
         assertThat(of("__consumer_offsets")).allMatch(replicas -> replicas.size() == 1);
 

@@ -52,7 +52,7 @@ class ControllerCodecTest {
                             new NewTopic("orders", -1, (short) 3, List.of(), Map.of("retention.ms", "5")),
                             new NewTopic("other", -1, (short) -1, List.of(List.of(1, 2), List.of(2, 1)), Map.of())),
                     true),
-            new ControllerRequest.CreateInternalTopic(InternalTopic.CONSUMER_OFFSETS),
+            new ControllerRequest.CreateInternalTopic(InternalTopic.CONSUMER_OFFSETS.topic()),
             new ControllerRequest.CreatePartitions(List.of(new NewPartitions("orders", 5, List.of(List.of(3)))), false),
             new ControllerRequest.DeleteTopics(List.of(ID, new UUID(5, 6))),
             new ControllerRequest.AlterConfigs(

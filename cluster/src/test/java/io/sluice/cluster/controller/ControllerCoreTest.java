@@ -14,10 +14,12 @@ import io.sluice.cluster.metadata.Controller.Operation;
 import io.sluice.cluster.metadata.Controller.ResourceType;
 import io.sluice.cluster.metadata.Controller.TopicResult;
 import io.sluice.cluster.metadata.InternalTopic;
+import io.sluice.cluster.metadata.InternalTopics;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.metadata.MetadataRecord;
 import io.sluice.cluster.metadata.Racks;
+import io.sluice.cluster.share.ShareGroups;
 import io.sluice.log.ErrorCode;
 import io.sluice.log.LogConfig;
 import java.util.List;
@@ -191,7 +193,7 @@ class ControllerCoreTest {
         // When
         TopicResult made =
                 create(new NewTopic("__consumer_offsets", 3, (short) 1, List.of(), Map.of("segment.bytes", "1000000")));
-        TopicResult wanted = run(new ControllerRequest.CreateInternalTopic(InternalTopic.CONSUMER_OFFSETS));
+        TopicResult wanted = run(new ControllerRequest.CreateInternalTopic(InternalTopic.CONSUMER_OFFSETS.topic()));
 
         // Then
         MetadataImage.TopicInfo offsets = image.topic("__consumer_offsets").orElseThrow();
@@ -204,8 +206,8 @@ class ControllerCoreTest {
     @Test
     void theOffsetsTopicIsMadeOnceAndIsInternal() {
         // When
-        TopicResult first = run(new ControllerRequest.CreateInternalTopic(InternalTopic.CONSUMER_OFFSETS));
-        TopicResult second = run(new ControllerRequest.CreateInternalTopic(InternalTopic.CONSUMER_OFFSETS));
+        TopicResult first = run(new ControllerRequest.CreateInternalTopic(InternalTopic.CONSUMER_OFFSETS.topic()));
+        TopicResult second = run(new ControllerRequest.CreateInternalTopic(InternalTopic.CONSUMER_OFFSETS.topic()));
 
         // Then
         assertThat(first.partitions()).isEqualTo(50);
@@ -391,7 +393,7 @@ class ControllerCoreTest {
     @Test
     void whatTheBrokerNeedsItselfHasThreeReplicasWhereThereAreThreeBrokers() {
         register(2);
-        assertThat(run(new ControllerRequest.CreateInternalTopic(InternalTopic.CONSUMER_OFFSETS))
+        assertThat(run(new ControllerRequest.CreateInternalTopic(InternalTopic.CONSUMER_OFFSETS.topic()))
                         .replicationFactor())
                 .isEqualTo((short) 2);
 
@@ -399,7 +401,7 @@ class ControllerCoreTest {
         register(2);
         register(3);
         register(4);
-        assertThat(run(new ControllerRequest.CreateInternalTopic(InternalTopic.CONSUMER_OFFSETS))
+        assertThat(run(new ControllerRequest.CreateInternalTopic(InternalTopic.CONSUMER_OFFSETS.topic()))
                         .replicationFactor())
                 .isEqualTo((short) 3);
     }
@@ -477,7 +479,7 @@ class ControllerCoreTest {
         create(topic("b", 750));
 
         // When
-        TopicResult offsets = run(new ControllerRequest.CreateInternalTopic(InternalTopic.CONSUMER_OFFSETS));
+        TopicResult offsets = run(new ControllerRequest.CreateInternalTopic(InternalTopic.CONSUMER_OFFSETS.topic()));
 
         // Then
         assertThat(offsets.error()).isEqualTo(ErrorCode.NONE);
@@ -509,6 +511,11 @@ class ControllerCoreTest {
 
     /** Everything goes but the key "bad". */
     static final class Rules implements ConfigRules {
+        @Override
+        public InternalTopics internalTopics() {
+            return InternalTopics.with(List.of(ShareGroups.TOPIC));
+        }
+
         @Override
         public Outcome newTopic(Map<String, String> configs) {
             return configs.containsKey("bad")

@@ -47,7 +47,7 @@ class RacksTest {
         // When
         create("orders", 12, 3);
         create("users", 12, 2);
-        run(new ControllerRequest.CreateInternalTopic(InternalTopic.CONSUMER_OFFSETS));
+        run(new ControllerRequest.CreateInternalTopic(InternalTopic.CONSUMER_OFFSETS.topic()));
         run(new ControllerRequest.CreatePartitions(List.of(new NewPartitions("orders", 18, List.of())), false));
 
         // Then

@@ -8,8 +8,8 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.Cluster;
 import com.typesafe.config.ConfigFactory;
-import io.sluice.cluster.NodeConfigs;
 import io.sluice.cluster.membership.ClusterDoor.RefusedException;
+import io.sluice.cluster.node.AkkaConfigs;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -225,7 +225,7 @@ class ClusterDoorTest {
                 Behaviors.empty(),
                 "sluice",
                 ConfigFactory.parseMap(Map.of("akka.coordinated-shutdown.run-by-actor-system-terminate", "off"))
-                        .withFallback(NodeConfigs.several(broker, VOTERS, port)));
+                        .withFallback(AkkaConfigs.several(broker, VOTERS, port)));
         systems.add(system);
         return system;
     }

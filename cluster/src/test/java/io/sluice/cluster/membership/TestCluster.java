@@ -7,7 +7,7 @@ import akka.cluster.Cluster;
 import akka.cluster.MemberStatus;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import io.sluice.cluster.NodeConfigs;
+import io.sluice.cluster.node.AkkaConfigs;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +47,7 @@ public final class TestCluster implements AutoCloseable {
     /** One more broker; does not wait. */
     public ActorSystem<Void> add(int broker, List<Integer> voters, Config own) {
         Config config = own.withFallback(ConfigFactory.parseMap(PATIENT))
-                .withFallback(NodeConfigs.several(broker, voters))
+                .withFallback(AkkaConfigs.several(broker, voters))
                 .resolve();
         ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "sluice", config);
         Cluster.get(system)

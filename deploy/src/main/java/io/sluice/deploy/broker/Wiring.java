@@ -7,11 +7,13 @@ import io.sluice.cluster.NodeOptions;
 import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.config.ClusterSettings.HostPort;
 import io.sluice.cluster.config.Listener;
+import io.sluice.cluster.share.ShareGroups;
 import io.sluice.http.server.HttpOptions;
 import io.sluice.kafka.replica.ReplicaFetchLimits;
 import io.sluice.kafka.replica.ReplicaFetcher;
 import io.sluice.kafka.server.ListenerOptions;
 import java.time.InstantSource;
+import java.util.List;
 
 /** Hands each part of the broker the settings that it acts on. */
 final class Wiring {
@@ -23,7 +25,8 @@ final class Wiring {
                 .withAdvertised(first.host().isEmpty() ? "127.0.0.1" : first.host(), first.port())
                 .withReplicaFetches(ReplicaFetcher.factory(ReplicaFetchLimits.of(settings), metrics))
                 .withMetrics(metrics)
-                .withClock(clock);
+                .withClock(clock)
+                .withServices(List.of(ShareGroups.SERVICE));
     }
 
     static ListenerOptions listeners(BrokerSettings settings, MeterRegistry metrics, InstantSource clock) {

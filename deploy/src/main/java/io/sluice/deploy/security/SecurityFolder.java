@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.deploy.security;
 
-import io.sluice.cluster.OwnerOnly;
 import io.sluice.cluster.config.SavedText;
+import io.sluice.cluster.directory.OwnerOnly;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

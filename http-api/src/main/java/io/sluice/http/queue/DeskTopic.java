@@ -8,6 +8,7 @@ import io.sluice.actors.subscription.PartitionName;
 import io.sluice.actors.subscription.RangeReader;
 import io.sluice.actors.subscription.SubscriptionException;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
+import io.sluice.cluster.share.ShareGroups;
 import io.sluice.log.ErrorCode;
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -209,7 +210,8 @@ final class DeskTopic {
     }
 
     private void await(Partition partition) {
-        partition.awaiting = queues.node.shareAccess().ask(new ShareRequest.Await(partition.key), AWAIT_MS);
+        partition.awaiting =
+                queues.node.service(ShareGroups.class).access().ask(new ShareRequest.Await(partition.key), AWAIT_MS);
         desk.on(partition.awaiting, answer -> {
             if (answer.error() == ErrorCode.NONE) {
                 ready(partition);

@@ -13,6 +13,7 @@ import io.sluice.cluster.config.GroupConfig;
 import io.sluice.cluster.config.GroupConfigs;
 import io.sluice.cluster.metadata.ClusterFeature;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
+import io.sluice.cluster.share.ShareGroups;
 import io.sluice.http.route.Problem;
 import io.sluice.log.ErrorCode;
 import java.util.List;
@@ -117,7 +118,7 @@ public final class Queues {
     }
 
     <R extends ShareResponse> CompletableFuture<R> ask(ShareRequest<R> request) {
-        return node.shareAccess().ask(request, TIMEOUT_MS);
+        return node.service(ShareGroups.class).access().ask(request, TIMEOUT_MS);
     }
 
     /** Explains why an acknowledgement failed. */

@@ -66,7 +66,7 @@ public final class TopicRoutes implements Routes {
         this.node = node;
         this.executor = executor;
         this.bodies = bodies;
-        this.rules = new TopicRules(node.settings());
+        this.rules = new TopicRules(node.settings(), node.internalTopics());
         this.descriptions = new TopicDescriptions(node);
         this.leaders = new LeaderDetails(others);
         this.topics = new TopicList(node, descriptions, leaders);

@@ -6,7 +6,7 @@ import io.sluice.cluster.config.ConfigChanges;
 import io.sluice.cluster.metadata.Controller.ConfigOp;
 import io.sluice.cluster.metadata.Controller.NewTopic;
 import io.sluice.cluster.metadata.Controller.Operation;
-import io.sluice.cluster.metadata.InternalTopic;
+import io.sluice.cluster.metadata.InternalTopics;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.cluster.metadata.TopicNames;
@@ -25,8 +25,10 @@ final class TopicRules {
 
     private final BrokerSettings settings;
     private final ConfigChanges configs;
+    private final InternalTopics internalTopics;
 
-    TopicRules(BrokerSettings settings) {
+    TopicRules(BrokerSettings settings, InternalTopics internalTopics) {
+        this.internalTopics = internalTopics;
         this.settings = settings;
         this.configs = new ConfigChanges(settings);
     }
@@ -100,12 +102,7 @@ final class TopicRules {
         return Problem.of(ProblemKind.FORBIDDEN, sentence).asException();
     }
 
-    private static boolean isReserved(String name) {
-        for (InternalTopic topic : InternalTopic.values()) {
-            if (topic.topic().equals(name)) {
-                return true;
-            }
-        }
-        return false;
+    private boolean isReserved(String name) {
+        return internalTopics.named(name).isPresent();
     }
 }

@@ -4,7 +4,7 @@ package io.sluice.http.auth;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.cluster.config.BrokerSettings;
-import io.sluice.cluster.security.Security;
+import io.sluice.testing.node.OpenSecurity;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -19,7 +19,7 @@ class LoginMethodTest {
                         "SCRAM-SHA-256",
                         LoginMethod.SETTING,
                         setting)),
-                Security.open());
+                OpenSecurity.create());
     }
 
     @Test

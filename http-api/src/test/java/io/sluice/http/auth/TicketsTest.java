@@ -8,6 +8,7 @@ import io.sluice.cluster.security.Identity;
 import io.sluice.cluster.security.Principal;
 import io.sluice.cluster.security.Security;
 import io.sluice.cluster.security.Session;
+import io.sluice.testing.node.OpenSecurity;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,7 +21,7 @@ class TicketsTest {
     private static final Session PEER = Session.anonymous(InetAddress.getLoopbackAddress(), "http");
 
     private final AtomicLong nowMs = new AtomicLong(1_000);
-    private final Security security = Security.open();
+    private final Security security = OpenSecurity.create();
     private final Tickets tickets = tickets(security);
 
     private Tickets tickets(Security signer) {
@@ -49,7 +50,7 @@ class TicketsTest {
             altered[i] ^= 1;
             assertInvalid(Base64.getUrlEncoder().encodeToString(altered));
         }
-        assertInvalid(tickets(Security.open()).issue(ANN));
+        assertInvalid(tickets(OpenSecurity.create()).issue(ANN));
         assertInvalid("made up");
         assertInvalid("");
     }

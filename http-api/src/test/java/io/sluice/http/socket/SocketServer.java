@@ -11,7 +11,6 @@ import akka.japi.function.Function;
 import com.typesafe.config.ConfigFactory;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.actors.subscription.Subscriptions;
-import io.sluice.cluster.security.Security;
 import io.sluice.http.auth.OriginRule;
 import io.sluice.http.auth.Tickets;
 import io.sluice.http.route.Answers;
@@ -19,6 +18,7 @@ import io.sluice.http.route.Caller;
 import io.sluice.http.route.Exchange;
 import io.sluice.http.route.ProblemException;
 import io.sluice.http.testing.OpenCaller;
+import io.sluice.testing.node.OpenSecurity;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,7 +35,7 @@ final class SocketServer implements AutoCloseable {
     private final ServerBinding binding;
     final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     final Sockets sockets;
-    final Tickets tickets = new Tickets(Security.open(), 10, Duration.ofSeconds(30), InstantSource.system());
+    final Tickets tickets = new Tickets(OpenSecurity.create(), 10, Duration.ofSeconds(30), InstantSource.system());
     volatile boolean needsTicket;
     volatile Caller client = new OpenCaller();
 

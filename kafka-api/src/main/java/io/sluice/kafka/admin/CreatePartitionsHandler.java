@@ -3,7 +3,6 @@ package io.sluice.kafka.admin;
 
 import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.Controller.NewPartitions;
-import io.sluice.cluster.metadata.InternalTopic;
 import io.sluice.kafka.api.ApiHandler;
 import io.sluice.kafka.api.HandlerServices;
 import io.sluice.kafka.api.RequestContext;
@@ -85,7 +84,7 @@ final class CreatePartitionsHandler implements ApiHandler<CreatePartitionsReques
     }
 
     private CreatePartitionsTopicResult refused(CreatePartitionsTopic topic) {
-        if (InternalTopic.inUse(topic.name(), node.metadata()).isPresent()) {
+        if (node.internalTopics().inUse(topic.name(), node.metadata()).isPresent()) {
             return result(
                     topic.name(),
                     ErrorCode.INVALID_PARTITIONS,

@@ -3,7 +3,6 @@ package io.sluice.kafka.admin;
 
 import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.Controller.TopicResult;
-import io.sluice.cluster.metadata.InternalTopic;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.kafka.api.ApiHandler;
@@ -111,7 +110,7 @@ final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequestData, D
                     ? refused(topic, ErrorCode.UNKNOWN_TOPIC_ID, "No topic has this id")
                     : refused(topic, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "The topic does not exist");
         }
-        if (InternalTopic.inUse(info.get().name(), image).isPresent()) {
+        if (node.internalTopics().inUse(info.get().name(), image).isPresent()) {
             return refused(topic, ErrorCode.INVALID_REQUEST, "Internal topics can't be deleted");
         }
         return ResponseEntries.deletableTopicResult()

@@ -38,7 +38,8 @@ final class TopicCreator {
         List<CompletableFuture<?>> stages = new ArrayList<>();
         List<NewTopic> topics = new ArrayList<>();
         for (String name : names) {
-            InternalTopic internal = InternalTopic.inUse(name, node.metadata()).orElse(null);
+            InternalTopic internal =
+                    node.internalTopics().inUse(name, node.metadata()).orElse(null);
             if (internal != null) {
                 stages.add(node.controller().internalTopic(internal, TIMEOUT_MS).toCompletableFuture());
             } else if (topics.size() == node.settings().autoCreateTopicsRequestMax()) {

@@ -40,11 +40,9 @@ public final class CoordinatorTopic {
     /** The partition that stores a group or a transactional id. */
     public int partitionOf(String key, TopicInfo topic) {
         int partitions = topic.partitions().size();
-        return switch (internal) {
-            case CONSUMER_OFFSETS ->
-                GroupPlacement.of(node.metadata().placesGroupsLikeKafka()).partitionOf(key, partitions);
-            case TRANSACTION_STATE, SHARE_GROUP_STATE -> TransactionCoordinators.partitionOf(key, partitions);
-        };
+        return internal.equals(InternalTopic.CONSUMER_OFFSETS)
+                ? GroupPlacement.of(node.metadata().placesGroupsLikeKafka()).partitionOf(key, partitions)
+                : TransactionCoordinators.partitionOf(key, partitions);
     }
 
     /** The topic; empty if it could not be made. */

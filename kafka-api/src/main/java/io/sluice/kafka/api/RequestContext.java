@@ -4,7 +4,6 @@ package io.sluice.kafka.api;
 import io.netty.channel.EventLoop;
 import io.sluice.cluster.security.Session;
 import io.sluice.cluster.security.acl.Access;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 
 /**
@@ -19,18 +18,6 @@ import java.net.InetSocketAddress;
  */
 public record RequestContext(
         short apiKey, short apiVersion, int correlationId, String clientId, ConnectionInfo connection, Access access) {
-
-    /** A request of an anonymous client to a broker without an authorizer. */
-    public RequestContext(
-            short apiKey, short apiVersion, int correlationId, String clientId, ConnectionInfo connection) {
-        this(
-                apiKey,
-                apiVersion,
-                correlationId,
-                clientId,
-                connection,
-                Access.unrestricted(Session.anonymous(InetAddress.getLoopbackAddress(), connection.listener())));
-    }
 
     public Session session() {
         return access.session();

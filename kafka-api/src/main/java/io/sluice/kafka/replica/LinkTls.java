@@ -4,7 +4,7 @@ package io.sluice.kafka.replica;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.handler.ssl.SslHandler;
 import io.sluice.actors.replication.ReplicaFetches;
-import io.sluice.cluster.TlsPeers;
+import io.sluice.cluster.replication.TlsPeers;
 import io.sluice.cluster.tls.TlsSource;
 import io.sluice.kafka.tls.TlsEngines;
 import java.net.InetSocketAddress;

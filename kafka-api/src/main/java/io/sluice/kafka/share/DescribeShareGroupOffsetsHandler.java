@@ -10,6 +10,7 @@ import io.sluice.actors.share.ShareResponse;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.share.ShareConfigs;
+import io.sluice.cluster.share.ShareGroups;
 import io.sluice.kafka.api.ApiHandler;
 import io.sluice.kafka.api.RequestContext;
 import io.sluice.kafka.api.TopicIds;
@@ -121,7 +122,7 @@ record DescribeShareGroupOffsetsHandler(Node node)
     }
 
     private CompletableFuture<ShareResponse.Described> progress(ShareKey key) {
-        return node.shareAccess().ask(new ShareRequest.Describe(key), TIMEOUT_MS);
+        return node.service(ShareGroups.class).access().ask(new ShareRequest.Describe(key), TIMEOUT_MS);
     }
 
     private static List<DescribeShareGroupOffsetsRequestTopic> allTopics(

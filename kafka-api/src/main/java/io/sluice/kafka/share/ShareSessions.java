@@ -7,6 +7,7 @@ import io.sluice.cluster.Node;
 import io.sluice.cluster.security.acl.Operation;
 import io.sluice.cluster.security.acl.Resource;
 import io.sluice.cluster.share.ShareConfigs;
+import io.sluice.cluster.share.ShareGroups;
 import io.sluice.kafka.api.ConnectionStates;
 import io.sluice.kafka.api.HandlerServices;
 import io.sluice.kafka.api.RequestContext;
@@ -49,8 +50,8 @@ final class ShareSessions {
         } else if (!context.access().check(action, Operation.READ, Resource.group(group))) {
             throw new RefusedException(
                     ErrorCode.GROUP_AUTHORIZATION_FAILED, "Not authorized to read the group " + group + ".");
-        } else if (disabled.isPresent() || node.sharePartitions().isEmpty()) {
-            throw new RefusedException(ErrorCode.UNSUPPORTED_VERSION, disabled.orElse(null));
+        } else if (disabled.isPresent()) {
+            throw new RefusedException(ErrorCode.UNSUPPORTED_VERSION, disabled.get());
         } else if (member == null || member.isEmpty() || member.length() > MAX_MEMBER_ID_LENGTH) {
             throw new RefusedException(
                     ErrorCode.INVALID_REQUEST, "The member id must have 1 to " + MAX_MEMBER_ID_LENGTH + " characters.");
@@ -69,8 +70,8 @@ final class ShareSessions {
                     "The broker already has " + maxSessions + " share sessions (" + LIMIT + ").");
         }
         OfConnection connection = context.connection().states().of(this, OfConnection::new);
-        ShareSession session =
-                new ShareSession(id, UUID.randomUUID(), node.sharePartitions().orElseThrow(), connection.opened);
+        ShareSession session = new ShareSession(
+                id, UUID.randomUUID(), node.service(ShareGroups.class).partitions(), connection.opened);
         connection.opened.add(session);
         sessions.put(id, session);
         return session;

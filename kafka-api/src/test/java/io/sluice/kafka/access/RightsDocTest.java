@@ -16,8 +16,7 @@ class RightsDocTest {
                         .formatted(GeneratedTables.apiName(rule), rule.key, needs(rule), rule.note))
                 .collect(Collectors.joining());
 
-        GeneratedTables.check(
-                "rights.md", Map.of("rights by API", "| API | needs | notes |\n|---|---|---|\n" + rows));
+        GeneratedTables.check("rights.md", Map.of("rights by API", "| API | needs | notes |\n|---|---|---|\n" + rows));
     }
 
     private static String needs(ApiRule rule) {

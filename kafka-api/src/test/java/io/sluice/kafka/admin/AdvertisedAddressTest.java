@@ -9,6 +9,7 @@ import io.sluice.kafka.api.AdvertisedAddress;
 import io.sluice.kafka.api.AdvertisedAddress.HostPort;
 import io.sluice.kafka.api.RequestContext;
 import io.sluice.kafka.api.RequestContext.ConnectionInfo;
+import io.sluice.testing.node.OpenSecurity;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -19,7 +20,8 @@ import org.junit.jupiter.api.Test;
 class AdvertisedAddressTest {
     private static RequestContext reached(String address) throws Exception {
         InetSocketAddress here = new InetSocketAddress(InetAddress.getByName(address), 9092);
-        return new RequestContext((short) 3, (short) 12, 1, "c", new ConnectionInfo("1", here, here, null));
+        return new RequestContext(
+                (short) 3, (short) 12, 1, "c", new ConnectionInfo("1", here, here, null), OpenSecurity.access());
     }
 
     @Test

@@ -20,6 +20,7 @@ import io.sluice.kafka.testing.FakeSlice;
 import io.sluice.log.AbortedTransaction;
 import io.sluice.log.ErrorCode;
 import io.sluice.log.LogView.EpochEnd;
+import io.sluice.testing.node.OpenSecurity;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -84,7 +85,7 @@ class FetchCodecTest {
         OPEN_SLICES.set(0);
         List<PartitionRead> reads = randomReads(random, version);
         FetchResponseData expected = expected(reads, version, 99);
-        RequestContext context = new RequestContext((short) 1, version, 4711, null, CONNECTION);
+        RequestContext context = new RequestContext((short) 1, version, 4711, null, CONNECTION, OpenSecurity.access());
         Captured output = new Captured();
 
         // When

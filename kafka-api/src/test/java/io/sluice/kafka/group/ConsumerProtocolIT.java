@@ -9,7 +9,8 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.actors.group.GroupRequest.DescribeEpochGroup;
 import io.sluice.cluster.group.GroupLags;
-import io.sluice.cluster.group.ShareLags;
+import io.sluice.cluster.share.ShareGroups;
+import io.sluice.cluster.share.ShareLags;
 import io.sluice.kafka.testing.RawClient;
 import io.sluice.log.ErrorCode;
 import java.io.IOException;
@@ -302,7 +303,11 @@ class ConsumerProtocolIT {
         var meters = new SimpleMeterRegistry();
         var node = broker.node();
         ShareLags lags = new ShareLags(
-                node.groups(), node.shareAccess(), node::metadata, meters, new GroupLags.Limits(10, 90_000));
+                node.groups(),
+                node.service(ShareGroups.class).access(),
+                node::metadata,
+                meters,
+                new GroupLags.Limits(10, 90_000));
         Callable<List<Double>> published = () -> {
             lags.look();
             return meters.find("sluice.share.lag").tag("group", name).gauges().stream()

@@ -9,6 +9,7 @@ import io.sluice.kafka.api.ApiHandler;
 import io.sluice.kafka.api.HandlerServices;
 import io.sluice.kafka.api.RequestContext;
 import io.sluice.kafka.testing.FakeNode;
+import io.sluice.testing.node.OpenSecurity;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.Map;
@@ -41,7 +42,8 @@ final class GroupApis {
                 1,
                 "client",
                 new RequestContext.ConnectionInfo(
-                        "c", new InetSocketAddress("127.0.0.2", 1234), new InetSocketAddress("127.0.0.1", 9092), null));
+                        "c", new InetSocketAddress("127.0.0.2", 1234), new InetSocketAddress("127.0.0.1", 9092), null),
+                OpenSecurity.access());
         ApiHandler<ApiMessage, ApiMessage> handler = (ApiHandler<ApiMessage, ApiMessage>) apis.get((short) apiKey);
         ApiMessage decoded = over(request, type.newRequest(), version);
         ApiMessage response =

@@ -19,6 +19,7 @@ import io.sluice.kafka.testing.Batches;
 import io.sluice.kafka.testing.FakeNode;
 import io.sluice.log.AppendResult.RecordError;
 import io.sluice.log.ErrorCode;
+import io.sluice.testing.node.OpenSecurity;
 import java.nio.ByteBuffer;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -119,7 +120,7 @@ class ProduceCodecTest {
         // Given
         Random random = new Random(seed);
         List<ProduceCall.Topic> topics = randomAnswer(random);
-        RequestContext context = new RequestContext((short) 0, version, 4711, null, CONNECTION);
+        RequestContext context = new RequestContext((short) 0, version, 4711, null, CONNECTION, OpenSecurity.access());
         CurrentLeaders leaders = new CurrentLeaders(SERVICES, context);
         topics.forEach(topic -> topic.partitions().stream()
                 .filter(partition -> partition.newLeader != null)

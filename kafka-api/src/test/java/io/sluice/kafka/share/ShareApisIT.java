@@ -12,6 +12,7 @@ import io.sluice.actors.share.Acknowledgement;
 import io.sluice.actors.share.AcquiredRange;
 import io.sluice.actors.share.ShareKey;
 import io.sluice.actors.share.ShareRequest;
+import io.sluice.cluster.share.ShareGroups;
 import io.sluice.kafka.testing.Cluster;
 import io.sluice.log.ErrorCode;
 import io.sluice.log.batch.Batch;
@@ -252,7 +253,12 @@ class ShareApisIT {
             queue.produce(partition, 200);
             var load =
                     new ShareRequest.Await(new ShareKey(queue.name, queue.key().topicId(), partition));
-            cluster.member(1).node().shareAccess().ask(load, 90_000).get();
+            cluster.member(1)
+                    .node()
+                    .service(ShareGroups.class)
+                    .access()
+                    .ask(load, 90_000)
+                    .get();
         }
         int[] deliveries = new int[3];
 

@@ -9,6 +9,7 @@ import io.sluice.actors.share.AcquiredRange;
 import io.sluice.actors.share.ShareRequest;
 import io.sluice.actors.share.ShareResponse;
 import io.sluice.actors.share.core.StateRange;
+import io.sluice.cluster.share.ShareGroups;
 import io.sluice.kafka.testing.Cluster;
 import io.sluice.log.ErrorCode;
 import java.nio.file.Path;
@@ -78,7 +79,8 @@ class ShareClusterIT {
     @Test
     void anotherNodeWaitsAcquiresAndAcknowledges() throws Exception {
         queue.withDeadLetters().createDeadLetterTopic(other.id(), true);
-        var available = other.node().shareAccess().ask(new ShareRequest.Await(queue.key()), 90_000);
+        var available =
+                other.node().service(ShareGroups.class).access().ask(new ShareRequest.Await(queue.key()), 90_000);
         queue.produce(0, 10);
         assertThat(available.get()).isEqualTo(ShareResponse.Done.OK);
         assertThat(acquire(6)).containsExactly(new AcquiredRange(0, 5, 1));
@@ -127,7 +129,11 @@ class ShareClusterIT {
 
     private <R extends ShareResponse> R ask(ShareRequest<R> request) {
         return await().until(
-                        () -> other.node().shareAccess().ask(request, 30_000).get(),
+                        () -> other.node()
+                                .service(ShareGroups.class)
+                                .access()
+                                .ask(request, 30_000)
+                                .get(),
                         response -> !response.isRetriable());
     }
 }

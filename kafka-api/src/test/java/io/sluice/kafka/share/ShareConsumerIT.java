@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 import io.sluice.actors.share.ShareAccess;
 import io.sluice.actors.share.ShareRequest;
 import io.sluice.actors.subscription.StoredBatches;
+import io.sluice.cluster.share.ShareGroups;
 import io.sluice.kafka.testing.Cluster;
 import io.sluice.log.LogView;
 import io.sluice.log.batch.Records;
@@ -244,7 +245,7 @@ class ShareConsumerIT {
     }
 
     private void pollUntilStartIs(KafkaShareConsumer<String, String> consumer, long offset) throws Exception {
-        ShareAccess access = cluster.member(1).node().shareAccess();
+        ShareAccess access = cluster.member(1).node().service(ShareGroups.class).access();
         while (access.ask(new ShareRequest.Describe(queue.key()), 90_000).get().startOffset() != offset) {
             assertThat(consumer.poll(POLL)).isEmpty();
         }

@@ -11,6 +11,7 @@ import io.sluice.actors.share.ShareKey;
 import io.sluice.actors.share.ShareRequest;
 import io.sluice.actors.share.state.StateCoordinators;
 import io.sluice.cluster.SluiceNode;
+import io.sluice.cluster.share.ShareGroups;
 import io.sluice.kafka.testing.Cluster;
 import io.sluice.log.ErrorCode;
 import java.io.IOException;
@@ -80,7 +81,7 @@ class ShareLimitsIT {
 
     @Test
     void eachLimitNamesItsSettingAndIsCounted() throws Exception {
-        ShareAccess access = cluster.member(1).node().shareAccess();
+        ShareAccess access = cluster.member(1).node().service(ShareGroups.class).access();
         var waiting = access.ask(new ShareRequest.Await(queue.key()), 90_000);
         var other =
                 new ShareRequest.Acquire(new ShareKey("other", queue.key().topicId(), 0), UUID.randomUUID(), 1, 1, 0);

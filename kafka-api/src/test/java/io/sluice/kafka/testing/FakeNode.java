@@ -1,22 +1,41 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.testing;
 
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.sluice.actors.group.GroupAccess;
 import io.sluice.actors.group.GroupCoordinators;
 import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.actors.replication.LinkKeys;
 import io.sluice.actors.replication.ReplicaSource;
+import io.sluice.actors.subscription.SubscriptionEngine;
+import io.sluice.actors.subscription.Subscriptions;
+import io.sluice.actors.transaction.TransactionAccess;
 import io.sluice.actors.transaction.TransactionCoordinators;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.config.BrokerSettings;
+import io.sluice.cluster.group.Backlogs;
 import io.sluice.cluster.metadata.Controller;
+import io.sluice.cluster.metadata.InternalTopics;
 import io.sluice.cluster.metadata.MetadataImage.BrokerInfo;
 import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
+import io.sluice.cluster.metadata.MetadataLevels;
+import io.sluice.cluster.quota.QuotaRules;
+import io.sluice.cluster.quota.QuotaSettings;
+import io.sluice.cluster.quota.Quotas;
+import io.sluice.cluster.security.Security;
+import io.sluice.cluster.security.port.Exposure;
+import io.sluice.cluster.share.ShareGroups;
+import io.sluice.cluster.tls.TlsSource;
+import io.sluice.cluster.transaction.MarkerWriter;
 import io.sluice.log.ErrorCode;
+import io.sluice.testing.node.OpenSecurity;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
@@ -204,5 +223,90 @@ public class FakeNode implements Node {
     @Override
     public CompletionStage<Quorum> quorum(int timeoutMs) {
         return CompletableFuture.completedFuture(quorum);
+    }
+
+    @Override
+    public boolean isReady() {
+        return true;
+    }
+
+    @Override
+    public GroupAccess groupAccess() {
+        return GroupAccess.NONE;
+    }
+
+    @Override
+    public TransactionAccess transactionAccess() {
+        return TransactionAccess.NONE;
+    }
+
+    @Override
+    public MarkerWriter markers() {
+        return (marker, reply) -> reply.accept(ErrorCode.NOT_LEADER_OR_FOLLOWER);
+    }
+
+    @Override
+    public Backlogs backlogs() {
+        return Backlogs.OF_NOTHING;
+    }
+
+    @Override
+    public Subscriptions subscriptions() {
+        return SubscriptionEngine.ofNothing();
+    }
+
+    @Override
+    public MetadataLevels levels() {
+        return MetadataLevels.KNOWN;
+    }
+
+    @Override
+    public Security security() {
+        return OpenSecurity.create();
+    }
+
+    @Override
+    public Quotas quotas() {
+        return new Quotas(() -> QuotaRules.EMPTY, QuotaSettings.of(settings), () -> 0, new SimpleMeterRegistry());
+    }
+
+    @Override
+    public TlsSource tls(String listener) {
+        throw new IllegalArgumentException("this node has no TLS listener " + listener);
+    }
+
+    @Override
+    public <T> T service(Class<T> type) {
+        throw new IllegalStateException("this node has no services");
+    }
+
+    @Override
+    public InternalTopics internalTopics() {
+        return InternalTopics.with(List.of(ShareGroups.TOPIC));
+    }
+
+    @Override
+    public boolean servesHttps(int broker) {
+        return false;
+    }
+
+    @Override
+    public Exposure exposure() {
+        return Exposure.NONE;
+    }
+
+    @Override
+    public Optional<InetSocketAddress> httpAddress() {
+        return Optional.empty();
+    }
+
+    @Override
+    public Map<Integer, InetSocketAddress> httpAddresses() {
+        return Map.of();
+    }
+
+    @Override
+    public Map<Integer, InetSocketAddress> lastHttpAddresses() {
+        return Map.of();
     }
 }

@@ -6,6 +6,7 @@ import io.sluice.actors.partition.DataWaiter;
 import io.sluice.actors.partition.InSync;
 import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.actors.partition.TopicPartition;
+import io.sluice.log.AbortedTransaction;
 import io.sluice.log.AppendOrigin;
 import io.sluice.log.AppendResult;
 import io.sluice.log.ErrorCode;
@@ -371,6 +372,16 @@ public final class FakePartition implements PartitionHandle, AutoCloseable {
         @Override
         public int epochAt(long offset) {
             return leaderEpoch;
+        }
+
+        @Override
+        public long oldestTransactionStartMs() {
+            return -1;
+        }
+
+        @Override
+        public List<AbortedTransaction> abortedTransactions(long from, long to) {
+            return List.of();
         }
     }
 }

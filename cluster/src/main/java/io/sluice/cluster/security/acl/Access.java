@@ -34,7 +34,7 @@ public final class Access {
         this.cache = unrestricted ? null : new Cached[CACHE_SLOTS];
     }
 
-    /** Allows everything. For code that runs without a node. */
+    /** Allows everything. For code inside the broker that acts for no client. */
     public static Access unrestricted(Session session) {
         return new Access(
                 session, Authorizer.DISABLED, new AuditLog(new CompositeMeterRegistry(), InstantSource.system()));

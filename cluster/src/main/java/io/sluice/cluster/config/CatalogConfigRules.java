@@ -1,0 +1,106 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.cluster.config;
+
+import io.sluice.cluster.metadata.ConfigRules;
+import io.sluice.cluster.metadata.Controller;
+import io.sluice.cluster.metadata.InternalTopic;
+import io.sluice.cluster.metadata.InternalTopics;
+import io.sluice.cluster.metadata.MetadataImage;
+import io.sluice.log.LogConfig;
+import java.util.HashMap;
+import java.util.Map;
+
+/** The catalogue's rules, as the controller asks for them. */
+public final class CatalogConfigRules implements ConfigRules {
+    private final BrokerSettings settings;
+    private final ConfigChanges changes;
+    private final TopicConfigs topicConfigs;
+    private final InternalTopics internalTopics;
+
+    public CatalogConfigRules(BrokerSettings settings, InternalTopics internalTopics) {
+        this(settings, new ConfigChanges(settings), new TopicConfigs(settings), internalTopics);
+    }
+
+    private CatalogConfigRules(
+            BrokerSettings settings, ConfigChanges changes, TopicConfigs topicConfigs, InternalTopics internalTopics) {
+        this.settings = settings;
+        this.changes = changes;
+        this.topicConfigs = topicConfigs;
+        this.internalTopics = internalTopics;
+    }
+
+    @Override
+    public ConfigRules in(MetadataImage image) {
+        return new CatalogConfigRules(settings, changes.in(image), topicConfigs, internalTopics);
+    }
+
+    @Override
+    public Outcome newTopic(Map<String, String> configs) {
+        return outcome(changes.newTopic(configs));
+    }
+
+    @Override
+    public Outcome change(Map<String, String> current, Controller.ConfigChange change) {
+        return outcome(
+                switch (change.type()) {
+                    case TOPIC -> changes.topic(current, change.replaceAll(), change.ops());
+                    case BROKER -> changes.broker(current, change.replaceAll(), change.ops());
+                    case GROUP -> changes.group(current, change.replaceAll(), change.ops());
+                });
+    }
+
+    @Override
+    public LogConfig logConfig(MetadataImage image, Map<String, String> topic) {
+        return topicConfigs.effective(image, topic);
+    }
+
+    @Override
+    public int defaultPartitions() {
+        return settings.defaultPartitions();
+    }
+
+    @Override
+    public int defaultReplicationFactor() {
+        return settings.defaultReplicationFactor();
+    }
+
+    @Override
+    public InternalTopics internalTopics() {
+        return internalTopics;
+    }
+
+    @Override
+    public int replicationFactor(InternalTopic topic) {
+        return settings.intValue(topic.settingsPrefix() + "replication.factor");
+    }
+
+    @Override
+    public int partitions(InternalTopic topic) {
+        return settings.intValue(topic.settingsPrefix() + "num.partitions");
+    }
+
+    @Override
+    public Map<String, String> configs(InternalTopic topic) {
+        Map<String, String> configs = new HashMap<>(topic.configs());
+        configs.put("segment.bytes", String.valueOf(settings.intValue(topic.settingsPrefix() + "segment.bytes")));
+        String minIsr = topic.settingsPrefix() + "min.isr";
+        if (ConfigCatalog.BROKER.find(minIsr).isPresent()) {
+            configs.put("min.insync.replicas", String.valueOf(settings.intValue(minIsr)));
+        }
+        return configs;
+    }
+
+    @Override
+    public int rebalanceMovesMax() {
+        return settings.intValue("sluice.rebalance.moves.max");
+    }
+
+    @Override
+    public int entriesMax() {
+        return settings.intValue("sluice.metadata.entries.max");
+    }
+
+    private static Outcome outcome(ConfigChanges.Outcome of) {
+        return new Outcome(of.error(), of.message(), of.configs());
+    }
+}

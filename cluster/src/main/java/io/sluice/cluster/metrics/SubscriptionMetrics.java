@@ -1,0 +1,81 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.cluster.metrics;
+
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tag;
+import io.sluice.actors.subscription.SubscriptionMeters;
+import java.util.List;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
+
+/** Binds what subscriptions count to metrics; the names are in {@code docs/reference/metrics.md}. */
+public final class SubscriptionMetrics {
+    private final MeterRegistry registry;
+    private final List<Tag> tags;
+
+    private SubscriptionMetrics(MeterRegistry registry, int nodeId) {
+        this.registry = registry;
+        this.tags = List.of(Tag.of("node", Integer.toString(nodeId)));
+    }
+
+    public static void bind(SubscriptionMeters meters, MeterRegistry registry, int nodeId) {
+        SubscriptionMetrics metrics = new SubscriptionMetrics(registry, nodeId);
+        metrics.gauge("subscriptions", "active subscriptions", meters.active::get);
+        metrics.counter(
+                "subscriptions.refused",
+                "subscriptions refused because too many were active (sluice.subscriptions.max)",
+                meters.refused);
+        metrics.counter("subscriptions.failed", "subscriptions that ended with an error", meters.failed);
+        metrics.counter("subscription.records", "records delivered to subscribers", meters.records);
+        metrics.gauge(
+                "subscription.buffer.bytes",
+                "memory used by records waiting for subscribers",
+                meters.bufferedBytes::get);
+        metrics.counter(
+                "subscription.pauses",
+                "times that reading paused because a buffer was full (sluice.subscription.buffer.bytes)",
+                meters.pauses);
+        metrics.counter("subscription.records.dropped", "records skipped for slow subscribers", meters.dropped);
+        metrics.counter(
+                "subscription.slow.closed",
+                "subscriptions closed because the subscriber was too slow (sluice.subscription.slow.ms)",
+                meters.slowClosed);
+        metrics.counter(
+                "subscription.gaps.deleted",
+                "gaps reported because records were deleted before they were read",
+                meters.deletedGaps);
+        metrics.counter(
+                "subscription.lookups",
+                "times that a subscription had to find a partition again after it moved",
+                meters.lookups);
+        metrics.counter(
+                "subscription.shared.hits",
+                "reads served from records that another subscription had read or was reading",
+                meters.sharedHits);
+        metrics.counter("subscription.shared.misses", "reads from the log", meters.sharedMisses);
+        metrics.gauge(
+                "subscription.shared.bytes",
+                "memory used by decoded batches that are kept for other subscriptions",
+                meters.sharedBytes::get);
+        metrics.counter(
+                "subscription.shared.evicted",
+                "decoded batches removed to make room for others (sluice.subscription.shared.bytes)",
+                meters.sharedEvictions);
+    }
+
+    private void counter(String name, String description, LongAdder adder) {
+        FunctionCounter.builder("sluice." + name, adder, LongAdder::sum)
+                .description(description)
+                .tags(tags)
+                .register(registry);
+    }
+
+    private void gauge(String name, String description, Supplier<Number> value) {
+        Gauge.builder("sluice." + name, value)
+                .description(description)
+                .tags(tags)
+                .register(registry);
+    }
+}

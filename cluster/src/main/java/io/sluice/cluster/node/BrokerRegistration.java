@@ -1,0 +1,98 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.cluster.node;
+
+import io.sluice.cluster.StartupException;
+import io.sluice.cluster.config.BrokerSettings;
+import io.sluice.cluster.controller.ControllerRequest;
+import io.sluice.cluster.metadata.ClusterImage;
+import io.sluice.cluster.metadata.MetadataImage;
+import io.sluice.cluster.metadata.MetadataImage.Endpoint;
+import io.sluice.cluster.metadata.MetadataLevels;
+import io.sluice.log.ErrorCode;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+
+/** Registers this broker and its listeners with the controller. */
+final class BrokerRegistration {
+    /** Of one attempt of several. */
+    private static final int ASK_TIMEOUT_MS = 10_000;
+
+    private static final long ASK_AGAIN_MS = 200;
+    private static final int REGISTER_TIMEOUT_MS = 30_000;
+
+    /** How often {@link #registerListeners} should run. */
+    static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
+
+    private final NodeParts parts;
+    private final BrokerSettings settings;
+    private final BooleanSupplier stopping;
+    private volatile List<Endpoint> endpoints = List.of();
+
+    BrokerRegistration(NodeParts parts, BooleanSupplier stopping) {
+        this.parts = parts;
+        this.settings = parts.options.settings();
+        this.stopping = stopping;
+    }
+
+    CompletionStage<Void> advertise(List<Endpoint> clients) {
+        endpoints = List.copyOf(clients);
+        return askUntilAnswered(registration(), REGISTER_TIMEOUT_MS).thenAccept(error -> {
+            if (error == ErrorCode.UNSUPPORTED_VERSION) {
+                throw new StartupException("could not register this broker: "
+                        + parts.options.levels().against(MetadataLevels.of(parts.images.image())));
+            } else if (error != ErrorCode.NONE) {
+                throw StartupException.refused("could not register this broker", error);
+            }
+        });
+    }
+
+    private ControllerRequest.RegisterBroker registration() {
+        Endpoint first = endpoints.get(0);
+        return new ControllerRequest.RegisterBroker(
+                settings.nodeId(),
+                first.host(),
+                first.port(),
+                settings.rack().orElse(null),
+                parts.directory.directoryId(),
+                parts.options.levels(),
+                hasListeners(parts.images.image()) ? endpoints : List.of());
+    }
+
+    private static boolean hasListeners(MetadataImage image) {
+        return MetadataLevels.of(image) >= MetadataLevels.LISTENERS;
+    }
+
+    /** The cluster's level may have risen since this broker was registered. */
+    void registerListeners() {
+        ClusterImage image = parts.images.image();
+        MetadataImage.BrokerInfo registered = image.brokers().get(settings.nodeId());
+        if (hasListeners(image) && registered != null && !registered.endpoints().equals(endpoints)) {
+            parts.controllerClient.ask(registration(), (int) CHECK_INTERVAL.toMillis());
+        }
+    }
+
+    /**
+     * Asks the controller, and again while there is none, or another one by now: a cluster that begins may change its mind. For requests that
+     * may be done twice.
+     */
+    CompletionStage<ErrorCode> askUntilAnswered(ControllerRequest<ErrorCode> request, long timeoutMs) {
+        return askUntil(request, parts.options.clock().millis() + timeoutMs);
+    }
+
+    private CompletionStage<ErrorCode> askUntil(ControllerRequest<ErrorCode> request, long untilMs) {
+        return parts.controllerClient.ask(request, ASK_TIMEOUT_MS).thenCompose(error -> {
+            boolean passing = error == ErrorCode.NOT_CONTROLLER || error == ErrorCode.REQUEST_TIMED_OUT;
+            if (!passing || stopping.getAsBoolean() || parts.options.clock().millis() >= untilMs) {
+                return CompletableFuture.completedFuture(error);
+            }
+            Executor later = CompletableFuture.delayedExecutor(ASK_AGAIN_MS, TimeUnit.MILLISECONDS, parts.background);
+            return CompletableFuture.supplyAsync(() -> askUntil(request, untilMs), later)
+                    .thenCompose(again -> again);
+        });
+    }
+}

@@ -1,0 +1,394 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.cluster.node;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.DispatcherSelector;
+import io.sluice.actors.BoundedExecutor;
+import io.sluice.actors.DispatcherNames;
+import io.sluice.actors.Limits;
+import io.sluice.actors.group.GroupCoordinators;
+import io.sluice.actors.partition.FilePartitionStore;
+import io.sluice.actors.partition.PartitionCommand;
+import io.sluice.actors.partition.PartitionContext;
+import io.sluice.actors.partition.PartitionHandle;
+import io.sluice.actors.partition.PartitionMeters;
+import io.sluice.actors.partition.TopicPartition;
+import io.sluice.actors.replication.ReplicaKey;
+import io.sluice.actors.replication.ReplicaStateKeeper;
+import io.sluice.actors.share.ShareStates;
+import io.sluice.actors.subscription.PartitionDirectory;
+import io.sluice.actors.subscription.SubscriptionEngine;
+import io.sluice.actors.subscription.SubscriptionMeters;
+import io.sluice.actors.subscription.Subscriptions;
+import io.sluice.actors.transaction.TransactionCoordinators;
+import io.sluice.cluster.NodeOptions;
+import io.sluice.cluster.config.BrokerSettings;
+import io.sluice.cluster.config.CatalogConfigRules;
+import io.sluice.cluster.config.ConfigResolver;
+import io.sluice.cluster.config.SecuritySettings;
+import io.sluice.cluster.controller.ControllerAccess;
+import io.sluice.cluster.controller.ControllerActor;
+import io.sluice.cluster.controller.ControllerClient;
+import io.sluice.cluster.controller.ControllerCore;
+import io.sluice.cluster.controller.ControllerDirectory;
+import io.sluice.cluster.controller.ControllerRelay;
+import io.sluice.cluster.controller.ControllerRequest;
+import io.sluice.cluster.controller.PartitionLimits;
+import io.sluice.cluster.directory.BootId;
+import io.sluice.cluster.directory.DataDirectory;
+import io.sluice.cluster.group.DeferredShareStates;
+import io.sluice.cluster.group.NodeGroups;
+import io.sluice.cluster.leadership.LeaderWaits;
+import io.sluice.cluster.leadership.PreferredElections;
+import io.sluice.cluster.membership.Leaderships;
+import io.sluice.cluster.membership.Peers;
+import io.sluice.cluster.membership.RelayMeters;
+import io.sluice.cluster.membership.ReplicaRouter;
+import io.sluice.cluster.membership.SnapshotCourier;
+import io.sluice.cluster.metadata.ClusterImage;
+import io.sluice.cluster.metadata.ConfigRules;
+import io.sluice.cluster.metadata.MetadataBatches;
+import io.sluice.cluster.metadata.MetadataImage;
+import io.sluice.cluster.metadata.MetadataLogConfig;
+import io.sluice.cluster.metadata.MetadataPublisher;
+import io.sluice.cluster.metadata.MetadataReplayer;
+import io.sluice.cluster.metadata.MetadataSnapshots;
+import io.sluice.cluster.metadata.TopicNames;
+import io.sluice.cluster.metrics.TopicMeters;
+import io.sluice.cluster.quota.QuotaSettings;
+import io.sluice.cluster.quota.Quotas;
+import io.sluice.cluster.replication.MissingReplicas;
+import io.sluice.cluster.replication.ReplicaReporter;
+import io.sluice.cluster.replication.ReplicaTransport;
+import io.sluice.cluster.security.FirstUsers;
+import io.sluice.cluster.security.Security;
+import io.sluice.cluster.security.Users;
+import io.sluice.cluster.security.port.NodePorts;
+import io.sluice.cluster.service.ServiceContext;
+import io.sluice.cluster.sharding.EntityIds;
+import io.sluice.cluster.sharding.LocalPartitions;
+import io.sluice.cluster.sharding.LocalReplicas;
+import io.sluice.cluster.sharding.PartitionFolders;
+import io.sluice.cluster.sharding.PartitionKeeper;
+import io.sluice.cluster.sharding.PartitionSharding;
+import io.sluice.cluster.sharding.ReplicaHome;
+import io.sluice.cluster.transaction.LocalMarkers;
+import io.sluice.cluster.transaction.NodeTransactions;
+import io.sluice.log.ErrorCode;
+import io.sluice.log.LogContext;
+import io.sluice.log.LogLimits;
+import io.sluice.log.file.NioLogFiles;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The parts of one node, put together. */
+final class NodeParts {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeParts.class);
+    private static final int CONFIRM_TIMEOUT_MS = 10_000;
+
+    final NodeOptions options;
+    final DataDirectory directory;
+    final ActorSystem<?> system;
+    final NodePorts ports;
+    final Security security;
+    final Quotas quotas;
+    final Executor background;
+    final Limits limits;
+    final PartitionLimits partitionLimits;
+    final TopicMeters topicMeters;
+    final PartitionMeters meters;
+    final RelayMeters controllerRelayMeters = new RelayMeters();
+    final SubscriptionMeters subscriptionMeters = new SubscriptionMeters();
+    final LocalPartitions partitions = new LocalPartitions();
+    final MetadataPublisher images = new MetadataPublisher();
+    final ControllerDirectory controllers = new ControllerDirectory();
+    final Leaderships leaderships = new Leaderships();
+    final Peers peers;
+    final ReplicaTransport replicas;
+    final ActorRef<ReplicaRouter.Command> router;
+    final ConfigRules rules;
+    final MetadataBatches batches;
+    final PartitionFolders folders;
+    final MetadataSnapshots snapshots;
+    final ReplicaStateKeeper states;
+    final LogContext logs;
+    final NodeServices services = new NodeServices();
+    final ServiceContext context;
+    final NodeGroups groups;
+    final NodeTransactions transactions;
+    final PartitionContext partitionContext;
+    final LocalReplicas localReplicas;
+    final PartitionSharding sharding;
+    final PartitionKeeper keeper;
+    final ControllerClient controllerClient;
+    final ReplicaReporter reporter;
+    final MissingReplicas missingReplicas;
+    final PreferredElections elections;
+    final LeaderWaits leaderWaits;
+
+    NodeParts(NodeOptions options, DataDirectory directory, ActorSystem<?> system, NodePorts ports) throws IOException {
+        BrokerSettings settings = options.settings();
+        this.options = options;
+        this.directory = directory;
+        this.system = system;
+        this.ports = ports;
+        this.security = new Security(settings, images::image, options.metrics(), options.clock());
+        this.quotas = new Quotas(
+                () -> security.image().quotas(),
+                QuotaSettings.of(settings),
+                () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
+                options.metrics());
+        this.background = system.dispatchers().lookup(DispatcherSelector.fromConfig(DispatcherNames.BACKGROUND));
+        this.limits = NodeLimits.of(settings);
+        this.topicMeters = new TopicMeters(options.metrics(), settings.intValue("sluice.metrics.topics.max"));
+        this.meters = new PartitionMeters(topicMeters::traffic);
+        this.partitionLimits = new PartitionLimits(limits.partitionsPerTopic(), limits.partitions());
+        this.rules = new CatalogConfigRules(settings, options.internalTopics());
+        this.batches = new MetadataBatches(options.clock());
+        this.folders = new PartitionFolders(directory.path());
+        this.states = ReplicaStateKeeper.open(directory.path().resolve("replica-state"), background);
+        this.peers = new Peers(settings.nodeId(), ports.profile());
+        ControllerAccess access = controllerAccess();
+        this.controllerClient = new ControllerClient(access, images, leaderships);
+        this.replicas = new ReplicaTransport(partitions, peers, ports, leaderships, this::seekLeader);
+        this.context = new ServiceContext(
+                options,
+                system,
+                peers,
+                leaderships,
+                images,
+                controllerClient,
+                partitions,
+                rules,
+                replicas::logs,
+                background);
+        this.transactions = new NodeTransactions(context, new LocalMarkers(partitions, this::groupCoordinators));
+        this.groups = new NodeGroups(
+                context, transactions.enroller, new DeferredShareStates(() -> services.find(ShareStates.class)));
+        this.logs = LogContext.of(new NioLogFiles(), options.clock(), background, logLimits(settings));
+        this.snapshots = MetadataSnapshots.open(
+                logs.files(), folders.folder(TopicNames.METADATA, EntityIds.METADATA_TOPIC_ID, 0));
+        this.partitionContext = partitionContext();
+        ReplicaHome home = new ReplicaHome(directory.directoryId(), BootId.read());
+        this.localReplicas = new LocalReplicas(system, partitionContext, home, partitions, folders, rules);
+        this.router = ReplicaRouter.start(system, peers, leaderships, replicas::deliver);
+        ActorRef<SnapshotCourier.Command> courier =
+                SnapshotCourier.start(system, peers, new SnapshotTransfers(snapshots));
+        snapshots.connect(
+                (broker, endOffsetMin, done) -> courier.tell(new SnapshotCourier.Fetch(broker, endOffsetMin, done)));
+        this.sharding = PartitionSharding.init(
+                system, partitions, images, settings.cluster().voters());
+        this.keeper = new PartitionKeeper(settings.nodeId(), sharding, localReplicas, partitions, rules, states);
+        replicas.connect(
+                router,
+                options.replicaFetches(),
+                directory::clusterId,
+                dynamic(settings, "follower.replication.throttled.rate"));
+        this.reporter = new ReplicaReporter(partitions, access, images::image, background);
+        this.missingReplicas = missingReplicas(access);
+        this.leaderWaits = new LeaderWaits(leaderships, Duration.ofMillis(settings.leaderWaitMaxMs()));
+        this.elections = new PreferredElections(leaderships, images::image, this::seekLeader);
+        listen();
+    }
+
+    private PartitionContext partitionContext() {
+        ControllerActor.Parts controller = new ControllerActor.Parts(
+                new ControllerCore(rules, partitionLimits, NodeParts::newTopicId, options.levels(), firstUsers()),
+                images,
+                controllers,
+                batches,
+                limits.controllerRequests(),
+                controllerRelayMeters,
+                this::liveBrokers);
+        // Only the controller itself and its directory send to it.
+        services.add(
+                TopicNames.METADATA,
+                leader -> Optional.of(ControllerActor.create(leader, controller).unsafeCast()));
+        services.add(GroupCoordinators.TOPIC, groups.coordinators);
+        services.add(TransactionCoordinators.TOPIC, transactions.coordinators);
+        return new PartitionContext(
+                        peers.self(),
+                        FilePartitionStore.opener(logs),
+                        states,
+                        replicas,
+                        partitions,
+                        services,
+                        limits,
+                        meters,
+                        background,
+                        new BoundedExecutor(background, limits.cleanerThreads()),
+                        options.clock())
+                .withEnroller(transactions.enroller);
+    }
+
+    /** Once the cluster exists, the file may be deleted. */
+    private Users firstUsers() {
+        SecuritySettings settings = options.settings().security();
+        if (directory.clusterId() == null) {
+            return FirstUsers.read(settings);
+        }
+        settings.bootstrapFile().ifPresent(file -> LOG.info("ignoring {}: the cluster exists already", file));
+        return Users.EMPTY;
+    }
+
+    private void listen() {
+        partitions.onInSync(reporter::learned);
+        peers.onGone(missingReplicas::gone);
+        peers.onJoin(missingReplicas::joined);
+        partitions.onLead(this::led);
+        partitions.onResign(this::resigned);
+        partitions.onConfirm(this::confirmSet);
+        partitions.onFailure((partition, reason) -> leaderships.failed(partition.topicId(), partition.partition()));
+        images.onChange(keeper);
+        images.onChange(reporter::changed);
+        images.onChange(this::forgetDeleted);
+    }
+
+    private MissingReplicas missingReplicas(ControllerAccess access) {
+        return new MissingReplicas(
+                peers,
+                partitions::tell,
+                access,
+                images::image,
+                options.clock(),
+                options.settings().intValue("sluice.replica.away.max.ms"));
+    }
+
+    /** Groups and transactions need each other, so markers look the group coordinators up when they are used. */
+    private GroupCoordinators groupCoordinators() {
+        return groups.coordinators;
+    }
+
+    /** A setting that may be changed while the broker runs. */
+    private LongSupplier dynamic(BrokerSettings settings, String key) {
+        ConfigResolver resolver = new ConfigResolver(settings);
+        return () -> Long.parseLong(resolver.brokerKey(images.image(), key).value());
+    }
+
+    private LogLimits logLimits(BrokerSettings settings) {
+        return new LogLimits(
+                settings.decompressedBatchMaxBytes(),
+                settings.intValue("sluice.log.open.segments.max"),
+                dynamic(settings, "producer.id.expiration.ms"),
+                settings.maxProducersPerPartition(),
+                settings.logCleanerDedupeBufferBytes() / Math.max(1, settings.logCleanerThreads()),
+                (long) Math.min(settings.doubleValue("log.cleaner.io.max.bytes.per.second"), Long.MAX_VALUE));
+    }
+
+    Subscriptions subscriptions(PartitionDirectory directory) {
+        return new SubscriptionEngine(
+                directory,
+                replicas.logs(),
+                groups.access,
+                NodeLimits.subscriptions(options.settings()),
+                subscriptionMeters,
+                system.dispatchers().lookup(DispatcherSelector.fromConfig(DispatcherNames.SUBSCRIPTION)));
+    }
+
+    private ControllerAccess controllerAccess() {
+        return ControllerRelay.start(
+                system,
+                new ControllerRelay.Parts(
+                        controllers,
+                        leaderships,
+                        peers,
+                        EntityIds.METADATA_TOPIC_ID,
+                        limits.controllerRequests(),
+                        controllerRelayMeters));
+    }
+
+    /** Starts the replica of the metadata. */
+    void startMetadata() {
+        localReplicas.startMetadata(options.settings().cluster().voters(), MetadataLogConfig.create(), snapshots);
+    }
+
+    /** The log loses its beginning when there is a snapshot more. */
+    MetadataReplayer.Snapshots snapshotting() {
+        return new MetadataReplayer.Snapshots(
+                snapshots,
+                options.settings().longValue("metadata.log.max.record.bytes.between.snapshots"),
+                () -> partitions.tell(EntityIds.METADATA_TOPIC_ID, 0, PartitionCommand.Maintain.INSTANCE),
+                background);
+    }
+
+    private void seekLeader(UUID topicId, int partition) {
+        keeper.seekLeader(images.image(), topicId, partition);
+    }
+
+    /** Brokers that are in the cluster now, this one too. */
+    Set<Integer> liveBrokers() {
+        Set<Integer> live = new TreeSet<>(peers.brokers());
+        live.add(peers.self());
+        return live;
+    }
+
+    /** The metadata's own set is in the configuration and never changes; of others the controller knows the newest. */
+    private void confirmSet(TopicPartition partition, int epoch, int version) {
+        PartitionCommand confirmed = new PartitionCommand.SetConfirmed(epoch);
+        if (partition.topicId().equals(EntityIds.METADATA_TOPIC_ID)) {
+            partitions.tell(partition.topicId(), partition.partition(), confirmed);
+            return;
+        }
+        controllerClient
+                .ask(
+                        new ControllerRequest.ConfirmSet(partition.topicId(), partition.partition(), version),
+                        CONFIRM_TIMEOUT_MS)
+                .thenAccept(error -> {
+                    if (error == ErrorCode.NONE) {
+                        partitions.tell(partition.topicId(), partition.partition(), confirmed);
+                    }
+                });
+    }
+
+    private void led(PartitionHandle handle) {
+        ReplicaKey key =
+                new ReplicaKey(handle.partition().topicId(), handle.partition().partition());
+        leaderships.led(key.topicId(), key.partition(), peers.self(), handle.leaderEpoch());
+        router.tell(new ReplicaRouter.Announce(key, handle.leaderEpoch(), true));
+    }
+
+    private void resigned(PartitionHandle handle) {
+        ReplicaKey key =
+                new ReplicaKey(handle.partition().topicId(), handle.partition().partition());
+        leaderships.left(key.topicId(), key.partition(), peers.self(), handle.leaderEpoch());
+        router.tell(new ReplicaRouter.Announce(key, handle.leaderEpoch(), false));
+    }
+
+    private void forgetDeleted(ClusterImage before, ClusterImage after) {
+        if (before.topics() == after.topics()) {
+            return;
+        }
+        List<MetadataImage.TopicInfo> deleted = before.topics().values().stream()
+                .filter(topic -> after.topic(topic.id()).isEmpty())
+                .toList();
+        if (!deleted.isEmpty()) {
+            deleted.forEach(topic -> leaderships.forget(topic.id()));
+            List<String> names =
+                    deleted.stream().map(MetadataImage.TopicInfo::name).toList();
+            groups.coordinators.topicsDeleted(names);
+            // The partitions of a topic that was created again count already.
+            topicMeters.forget(
+                    names.stream().filter(name -> after.topic(name).isEmpty()).toList());
+        }
+    }
+
+    /** Ids whose text begins with '-' are taken for options by command-line tools, and zero means none. */
+    private static UUID newTopicId() {
+        UUID id = UUID.randomUUID();
+        while (PartitionFolders.text(id).startsWith("-")) {
+            id = UUID.randomUUID();
+        }
+        return id;
+    }
+}

@@ -1,0 +1,53 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.cluster.node;
+
+import akka.actor.typed.Behavior;
+import io.sluice.actors.partition.LeaderService;
+import io.sluice.actors.partition.PartitionHandle;
+import io.sluice.cluster.Node;
+import io.sluice.cluster.service.Service;
+import io.sluice.cluster.service.ServiceContext;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** What runs at the leaders of this node's internal partitions. It is complete before any partition starts. Thread-safe. */
+final class NodeServices implements LeaderService {
+    private final Map<String, LeaderService> byTopic = new ConcurrentHashMap<>();
+    private final List<Service.Instance> instances = new CopyOnWriteArrayList<>();
+
+    void add(String topic, LeaderService service) {
+        if (byTopic.putIfAbsent(topic, service) != null) {
+            throw new IllegalArgumentException("two services use the topic " + topic);
+        }
+    }
+
+    /** Opens them in the given order, so that a service can use the earlier ones. */
+    void open(List<Service> services, Node node, ServiceContext context) {
+        for (Service service : services) {
+            Service.Instance instance = service.open(node, context);
+            add(service.topic().topic(), instance);
+            instances.add(instance);
+        }
+    }
+
+    void started(Service.Scheduler scheduler) {
+        instances.forEach(instance -> instance.started(scheduler));
+    }
+
+    <T> T find(Class<T> type) {
+        for (Service.Instance instance : instances) {
+            if (type.isInstance(instance)) {
+                return type.cast(instance);
+            }
+        }
+        throw new IllegalStateException("this node was opened without a service for " + type.getSimpleName());
+    }
+
+    @Override
+    public Optional<Behavior<Void>> at(PartitionHandle leader) {
+        return byTopic.getOrDefault(leader.partition().topic(), NONE).at(leader);
+    }
+}

@@ -1,0 +1,110 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.cluster.node;
+
+import akka.actor.Cancellable;
+import akka.actor.typed.ActorRef;
+import io.sluice.actors.partition.PartitionCommand;
+import io.sluice.actors.partition.PartitionHandle;
+import io.sluice.cluster.config.BrokerSettings;
+import io.sluice.cluster.group.Backlogs;
+import io.sluice.cluster.group.GroupLags;
+import io.sluice.cluster.metadata.ClusterImage;
+import io.sluice.cluster.metadata.MetadataImage;
+import io.sluice.cluster.security.port.Exposure;
+import io.sluice.cluster.security.port.NodePorts;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** The work that a running node does at intervals: retention, compaction, claims, reports and the lag of groups. */
+final class PeriodicTasks {
+    private static final Duration CLAIM_INTERVAL = Duration.ofSeconds(5);
+
+    private static final Duration REPLICAS_INTERVAL = Duration.ofMillis(500);
+
+    private final NodeParts parts;
+    private final BrokerSettings settings;
+    private final BrokerRegistration registration;
+    private final Backlogs backlogs;
+    private final List<Cancellable> tickers = new CopyOnWriteArrayList<>();
+
+    PeriodicTasks(NodeParts parts, BrokerRegistration registration, Backlogs backlogs) {
+        this.parts = parts;
+        this.settings = parts.options.settings();
+        this.registration = registration;
+        this.backlogs = backlogs;
+    }
+
+    void start() {
+        Duration maintenance = Duration.ofMillis(settings.logRetentionCheckIntervalMs());
+        every(maintenance, () -> parts.partitions.forEachReplica(PeriodicTasks::maintain));
+        every(CLAIM_INTERVAL, () -> parts.keeper.claimPreferred(parts.images.image()));
+        every(BrokerRegistration.CHECK_INTERVAL, registration::registerListeners);
+        every(REPLICAS_INTERVAL, () -> {
+            parts.reporter.report();
+            parts.missingReplicas.look();
+            parts.keeper.placeMissing(parts.images.image());
+        });
+        parts.keeper.removeReplicas(parts.images.image());
+        if (settings.logCleanerEnable()) {
+            every(Duration.ofMillis(settings.logCleanerBackoffMs()), this::compact);
+        }
+        watchGroups();
+        parts.services.started(this::every);
+    }
+
+    /** Starts before the other tasks: a node with an expired certificate can only join after it has loaded a new one. */
+    void watchPorts() {
+        if (parts.ports.exposure().level() == Exposure.Level.PUBLIC) {
+            every(NodePorts.REMINDER_INTERVAL, parts.ports::report);
+        }
+        long reloadMs = settings.longValue("sluice.tls.reload.interval.ms");
+        if (reloadMs > 0) {
+            parts.ports
+                    .allTls()
+                    .forEach(tls -> every(Duration.ofMillis(reloadMs), () -> parts.background.execute(tls::reload)));
+        }
+    }
+
+    private void watchGroups() {
+        GroupLags lags = new GroupLags(
+                parts.groups.coordinators,
+                backlogs,
+                parts.options.metrics(),
+                parts.options.clock(),
+                GroupLags.Limits.of(settings));
+        GroupLags.interval(settings).ifPresent(interval -> every(interval, lags::look));
+    }
+
+    void stop() {
+        tickers.forEach(Cancellable::cancel);
+    }
+
+    private void every(Duration interval, Runnable task) {
+        tickers.add(parts.system
+                .scheduler()
+                .scheduleWithFixedDelay(interval, interval, task, parts.system.executionContext()));
+    }
+
+    private void compact() {
+        ClusterImage image = parts.images.image();
+        for (MetadataImage.TopicInfo topic : image.topics().values()) {
+            if (parts.rules.logConfig(image, topic.configs()).compact()) {
+                parts.partitions.forEachReplica(topic.id(), PeriodicTasks::compact);
+            }
+        }
+    }
+
+    private static void compact(PartitionHandle handle, ActorRef<PartitionCommand> actor) {
+        if (handle.view().logEndOffset() > handle.view().logStartOffset()) {
+            actor.tell(PartitionCommand.Compact.INSTANCE);
+        }
+    }
+
+    /** A partition that never had data has nothing to maintain: thousands of those cost no message. */
+    private static void maintain(PartitionHandle handle, ActorRef<PartitionCommand> actor) {
+        if (handle.view().logEndOffset() > 0) {
+            actor.tell(PartitionCommand.Maintain.INSTANCE);
+        }
+    }
+}

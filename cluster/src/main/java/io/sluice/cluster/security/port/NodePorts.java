@@ -1,0 +1,91 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.cluster.security.port;
+
+import akka.actor.BootstrapSetup;
+import akka.actor.setup.ActorSystemSetup;
+import akka.remote.artery.tcp.SSLEngineProviderSetup;
+import com.typesafe.config.Config;
+import io.micrometer.core.instrument.Gauge;
+import io.sluice.cluster.NodeOptions;
+import io.sluice.cluster.config.ClusterSettings.HostPort;
+import io.sluice.cluster.config.ListenerSettings;
+import io.sluice.cluster.config.SecuritySettings;
+import io.sluice.cluster.membership.ClusterEngines;
+import io.sluice.cluster.membership.SecurityProfile;
+import io.sluice.cluster.tls.TlsSource;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** How the ports of a node are protected. It is created before any port is bound, so a bad certificate or a dangerous combination stops the start early. */
+public final class NodePorts {
+    public static final Duration REMINDER_INTERVAL = Duration.ofHours(1);
+
+    private static final Logger LOG = LoggerFactory.getLogger(NodePorts.class);
+
+    private final SecuritySettings settings;
+    private final Map<String, TlsSource> sources = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    private final Exposure exposure;
+
+    public NodePorts(NodeOptions options) {
+        settings = options.settings().security();
+        exposure = OpenPorts.check(
+                options.settings(), new HostPort(options.akkaHost(), options.akkaPort()), OpenPorts::ofThisMachine);
+        List<ListenerSettings> listeners = new ArrayList<>(settings.kafkaListeners());
+        listeners.add(settings.listener(SecuritySettings.HTTP));
+        listeners.add(settings.listener(SecuritySettings.CLUSTER));
+        for (ListenerSettings listener : listeners) {
+            if (listener.protocol().isTls()) {
+                sources.put(listener.name(), new TlsSource(listener, options.metrics(), options.clock()));
+            }
+        }
+        Gauge.builder("sluice.security.open", () -> exposure.level() == Exposure.Level.NONE ? 0 : 1)
+                .description("1 if a port is open to other machines without authentication")
+                .register(options.metrics());
+        report();
+    }
+
+    public Exposure exposure() {
+        return exposure;
+    }
+
+    /** Logs what is open. */
+    public void report() {
+        if (exposure.level() == Exposure.Level.PUBLIC) {
+            LOG.error("{}", exposure.message());
+        } else if (exposure.level() == Exposure.Level.NETWORK) {
+            LOG.warn("{}", exposure.message());
+        }
+    }
+
+    public TlsSource tls(String listener) {
+        TlsSource source = sources.get(listener);
+        if (source == null) {
+            throw new IllegalArgumentException("this node has no TLS listener " + listener);
+        }
+        return source;
+    }
+
+    public Collection<TlsSource> allTls() {
+        return sources.values();
+    }
+
+    public SecurityProfile profile() {
+        String links = settings.interBrokerListener();
+        return new SecurityProfile(sources.containsKey(links) ? links : "", settings.https(), settings.authorizes());
+    }
+
+    /** Akka's setup: its configuration, and the certificates of the cluster port. */
+    public ActorSystemSetup akkaSetup(Config config) {
+        ActorSystemSetup setup = ActorSystemSetup.create(BootstrapSetup.create(config));
+        return settings.clusterTls()
+                ? setup.withSetup(
+                        SSLEngineProviderSetup.create(system -> new ClusterEngines(tls(SecuritySettings.CLUSTER))))
+                : setup;
+    }
+}

@@ -1,0 +1,65 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.cluster.security.port;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.sluice.cluster.StartupException;
+import io.sluice.cluster.config.BrokerSettings;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The table of open ports in docs/guides/security.md. Nothing is bound. */
+class OpenPortsTest {
+    private static final String LOGIN = "sasl.enabled.mechanisms=PLAIN listeners=SASL_PLAINTEXT://:9092";
+    private static final String ACLS = " authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer";
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "node.id=1 | 203.0.113.7 | NONE | ''",
+                "sluice.http.listen=https://0.0.0.0:443 listener.name.http.ssl.client.auth=required | 10.0.0.7 | NONE | ''",
+                "listeners=PLAINTEXT://:9092 | 10.0.0.7 | NETWORK | kafka=0.0.0.0:9092",
+                "sluice.http.listen=0.0.0.0:80 | 100.64.0.7 | NETWORK | http=0.0.0.0:80",
+                "sluice.http.listen=0.0.0.0:80 | 2001:db8::7 | NETWORK | http=0.0.0.0:80",
+                "sluice.cluster.listen=10.0.0.7:2551 | 203.0.113.7 | NETWORK | cluster=10.0.0.7:2551",
+                "listeners=PLAINTEXT://:9092 | 203.0.113.7 | PUBLIC | kafka=0.0.0.0:9092 (203.0.113.7)",
+                "listeners=PLAINTEXT://:9092 sluice.security.open=kafka | 203.0.113.7 | NONE | ''",
+                LOGIN + " sluice.http.listen=0.0.0.0:80 | 203.0.113.7 | NONE | ''",
+                LOGIN + " sluice.cluster.listen=10.0.0.7:2551 sluice.security.open=cluster | 10.0.0.7 | NONE | ''",
+                LOGIN + ",PLAINTEXT://:9093 | 10.0.0.7 | NETWORK | kafka=0.0.0.0:9093",
+                LOGIN + ",PLAINTEXT://:9093" + ACLS + " | 10.0.0.7 | NONE | ''",
+                LOGIN + ",PLAINTEXT://:9093 super.users=User:ANONYMOUS" + ACLS
+                        + " | 10.0.0.7 | NETWORK | kafka=0.0.0.0:9093"
+            })
+    void openPortsAreReported(String settings, String ownAddress, Exposure.Level level, String open) {
+        Exposure exposure = check(settings, ownAddress);
+
+        assertThat(exposure.level()).isEqualTo(level);
+        assertThat(String.join(",", exposure.addresses())).isEqualTo(open);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "sluice.cluster.listen=10.0.0.7:2551, sluice.cluster.tls=true",
+        "sluice.http.listen=0.0.0.0:80 sluice.http.authentication=none, http=0.0.0.0:80"
+    })
+    void aPortThatBypassesTheLoginStopsTheStart(String settings, String message) {
+        assertThatThrownBy(() -> check(LOGIN + " " + settings, "10.0.0.7"))
+                .isInstanceOf(StartupException.class)
+                .hasMessageContainingAll(message, "sluice.security.open");
+    }
+
+    private static Exposure check(String text, String ownAddress) {
+        BrokerSettings settings = BrokerSettings.parse(Stream.of(text.split(" "))
+                .map(pair -> pair.split("=", 2))
+                .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1])));
+        return OpenPorts.check(
+                settings,
+                settings.cluster().listen(),
+                host -> OpenPorts.ofThisMachine(host.equals("0.0.0.0") ? ownAddress : host));
+    }
+}
