@@ -82,7 +82,7 @@ public final class Subscribe {
         return changed;
     }
 
-    /** Which records are sent: an expression of docs/reference/websocket.md, evaluated on the node. */
+    /** Which records are sent: an expression of docs/reference/filters.md, evaluated on the node. */
     public Subscribe filter(String expression) {
         Subscribe changed = new Subscribe(this);
         changed.filter = Objects.requireNonNull(expression, "expression");

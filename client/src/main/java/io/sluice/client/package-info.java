@@ -14,5 +14,8 @@
  * }</pre>
  *
  * Both cores are told what happened and say what is to be done; everything that waits, connects or runs on a thread is outside of them.
+ *
+ * <p>The public types of this package are part of Sluice's Java API, and keep their names and signatures. The only other part is
+ * {@code io.sluice.deploy.testing}, with the types that its documented methods use. All other classes of Sluice are internal.
  */
 package io.sluice.client;

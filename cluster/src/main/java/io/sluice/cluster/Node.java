@@ -14,6 +14,7 @@ import io.sluice.cluster.metadata.Controller;
 import io.sluice.cluster.metadata.InternalTopics;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataLevels;
+import io.sluice.cluster.produce.RecordProducer;
 import io.sluice.cluster.quota.Quotas;
 import io.sluice.cluster.security.Security;
 import io.sluice.cluster.security.port.Exposure;
@@ -90,6 +91,9 @@ public interface Node {
 
     /** How much partitions have behind offsets, whoever leads them. */
     Backlogs backlogs();
+
+    /** Writes records, wherever their partitions are led. */
+    RecordProducer producer();
 
     /** Partitions as backpressured streams. */
     Subscriptions subscriptions();

@@ -4,6 +4,7 @@ package io.sluice.cluster;
 import akka.actor.typed.ActorSystem;
 import io.sluice.cluster.metadata.MetadataImage.Endpoint;
 import io.sluice.cluster.node.NodeStart;
+import io.sluice.cluster.produce.Leaders;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -62,6 +63,9 @@ public interface SluiceNode extends Node {
 
     /** Tells the other nodes where this one serves HTTP, as clients reach it. */
     void servesHttp(Address address);
+
+    /** Gives the producer a way to leaders whose release takes no appends over the broker link. */
+    void reachOlderLeaders(Leaders.Older older);
 
     /** What the node runs on, for protocols that are made of Akka themselves. It is gone when the node has stopped. */
     ActorSystem<?> actorSystem();

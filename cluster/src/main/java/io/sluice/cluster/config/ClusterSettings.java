@@ -150,4 +150,14 @@ public record ClusterSettings(
     public boolean hasSeeds() {
         return !seeds.isEmpty() || discovery.isPresent();
     }
+
+    /** Whether a listener with this host listens on all addresses. */
+    public static boolean isWildcard(String host) {
+        return host.isEmpty() || host.equals("0.0.0.0") || host.equals("::");
+    }
+
+    /** A listener on all addresses is reached where the cluster's own traffic goes, which by default is the loopback address. */
+    public String reachable(String host) {
+        return isWildcard(host) ? listen().host() : host;
+    }
 }

@@ -7,7 +7,7 @@ package io.sluice.cluster.config;
  */
 public final class ConfigCatalog {
     public static final ConfigKeys TOPIC = ConfigKeys.load("topic.keys");
-    public static final ConfigKeys BROKER = ConfigKeys.load("broker.keys", "sluice.keys");
+    public static final ConfigKeys BROKER = ConfigKeys.load("broker.keys", "sluice.keys", ConfigKeys.OF_MODULES);
     public static final ConfigKeys GROUP = ConfigKeys.load("group.keys");
 
     private ConfigCatalog() {}

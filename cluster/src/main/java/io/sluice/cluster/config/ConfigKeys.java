@@ -4,14 +4,19 @@ package io.sluice.cluster.config;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The keys of one kind of resource, by name. They are written down as tables beside this class, one line a key:
@@ -21,9 +26,13 @@ import java.util.TreeMap;
  * name            | type | default (null: none) | allowed | flags | falls back to | meaning
  * </pre>
  *
- * Flags: {@code dynamic} may be changed while running, {@code acts} or {@code unsupported} (see {@link Effect}), {@code hidden}.
+ * Any other module adds its broker settings with a table {@value #OF_MODULES}.
+ *
+ * <p>Flags: {@code dynamic} may be changed while running, {@code acts} or {@code unsupported} (see {@link Effect}), {@code hidden}.
  */
 public final class ConfigKeys {
+    static final String OF_MODULES = "META-INF/sluice/broker.keys";
+
     private static final int COLUMNS = 7;
 
     private final Map<String, ConfigKey> byName;
@@ -32,13 +41,16 @@ public final class ConfigKeys {
         this.byName = Collections.unmodifiableMap(byName);
     }
 
-    static ConfigKeys load(String... tables) {
+    /** @param names of tables beside this class, or {@link #OF_MODULES} */
+    static ConfigKeys load(String... names) {
         Map<String, ConfigKey> keys = new TreeMap<>();
-        for (String table : tables) {
+        Set<String> rows = new HashSet<>();
+        for (URL table : Stream.of(names).flatMap(ConfigKeys::tables).toList()) {
             for (String line : lines(table)) {
                 if (!line.isBlank() && !line.startsWith("#")) {
                     ConfigKey key = parse(table, line);
-                    if (keys.put(key.name(), key) != null) {
+                    // A jar may be on the class path twice.
+                    if (rows.add(line) && keys.put(key.name(), key) != null) {
                         throw new IllegalStateException(table + ": " + key.name() + " appears twice");
                     }
                 }
@@ -47,18 +59,22 @@ public final class ConfigKeys {
         return new ConfigKeys(keys);
     }
 
-    private static List<String> lines(String table) {
-        try (InputStream in = ConfigKeys.class.getResourceAsStream(table)) {
-            if (in == null) {
-                throw new IllegalStateException("the table " + table + " is missing from the class path");
-            }
+    private static Stream<URL> tables(String name) {
+        return name.equals(OF_MODULES)
+                ? ConfigKeys.class.getClassLoader().resources(name)
+                : Stream.of(Objects.requireNonNull(
+                        ConfigKeys.class.getResource(name), "the table " + name + " is missing from the class path"));
+    }
+
+    private static List<String> lines(URL table) {
+        try (InputStream in = table.openStream()) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private static ConfigKey parse(String table, String line) {
+    private static ConfigKey parse(URL table, String line) {
         String[] columns = line.split("\\|", -1);
         if (columns.length != COLUMNS) {
             throw new IllegalStateException(

@@ -25,12 +25,16 @@ public final class Peers {
     /** Role of broker n is this and n. */
     public static final String ROLE_PREFIX = "broker-";
 
+    /** The Akka role of a node that takes appends over the broker link. Older releases close the connection. */
+    public static final String APPENDS_ROLE = "link-appends";
+
     private final int self;
     private final PeerTrust trust;
     private final Map<Integer, UniqueAddress> present = new ConcurrentHashMap<>();
     private final Map<Integer, InetSocketAddress> listening = new ConcurrentHashMap<>();
     private final Map<Integer, InetSocketAddress> serving = new ConcurrentHashMap<>();
     private final Map<Integer, InetSocketAddress> served = new ConcurrentHashMap<>();
+    private final Set<Integer> withoutAppends = ConcurrentHashMap.newKeySet();
     private final List<IntConsumer> joinListeners = new CopyOnWriteArrayList<>();
     private final List<IntConsumer> goneListeners = new CopyOnWriteArrayList<>();
 
@@ -85,6 +89,11 @@ public final class Peers {
         return present.containsKey(broker);
     }
 
+    /** Whether the broker's latest process has joined without {@link #APPENDS_ROLE}. */
+    public boolean predatesAppends(int broker) {
+        return withoutAppends.contains(broker);
+    }
+
     public Set<Integer> brokers() {
         return Set.copyOf(present.keySet());
     }
@@ -128,6 +137,11 @@ public final class Peers {
                 goneListeners.forEach(listener -> listener.accept(id));
             }
         } else if (!address.equals(present.put(id, address))) {
+            if (event.member().hasRole(APPENDS_ROLE)) {
+                withoutAppends.remove(id);
+            } else {
+                withoutAppends.add(id);
+            }
             trust.joined(id, event.member().hasRole(PeerTrust.ROLE));
             joinListeners.forEach(listener -> listener.accept(id));
         }

@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigFactory;
 import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.config.ClusterSettings;
 import io.sluice.cluster.membership.PeerTrust;
+import io.sluice.cluster.membership.Peers;
 import io.sluice.cluster.sharding.ReplicaAllocationStrategy;
 import java.time.Duration;
 import java.util.List;
@@ -28,7 +29,11 @@ final class AkkaConfig {
                 "akka.remote.artery.transport",
                 settings.security().clusterTls() ? "tls-tcp" : "tcp",
                 "akka.cluster.roles",
-                List.of("broker", PeerTrust.ROLE, ReplicaAllocationStrategy.ROLE_PREFIX + settings.nodeId())));
+                List.of(
+                        "broker",
+                        PeerTrust.ROLE,
+                        Peers.APPENDS_ROLE,
+                        ReplicaAllocationStrategy.ROLE_PREFIX + settings.nodeId())));
         return (settings.cluster().hasSeeds() ? own.withFallback(several(settings, loader)) : own)
                 .withFallback(ConfigFactory.parseResources(loader, "sluice-node.conf"))
                 .withFallback(ConfigFactory.defaultReference(loader))

@@ -26,6 +26,8 @@ import io.sluice.cluster.metadata.InternalTopics;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.Endpoint;
 import io.sluice.cluster.metadata.MetadataLevels;
+import io.sluice.cluster.produce.Leaders;
+import io.sluice.cluster.produce.RecordProducer;
 import io.sluice.cluster.quota.Quotas;
 import io.sluice.cluster.security.Security;
 import io.sluice.cluster.security.port.Exposure;
@@ -62,6 +64,8 @@ final class RunningNode implements SluiceNode {
     private final NodePartitions directory;
     private final Subscriptions subscriptions;
     private final Backlogs backlogs;
+    private final Leaders leaders;
+    private final RecordProducer producer;
     private volatile boolean started;
     private volatile InetSocketAddress http;
 
@@ -70,6 +74,9 @@ final class RunningNode implements SluiceNode {
         this.directory = new NodePartitions(this, parts.images);
         this.subscriptions = parts.subscriptions(directory);
         this.backlogs = new Backlogs(directory, parts.replicas.logs(), parts.background);
+        this.leaders = new Leaders(
+                this, parts.replicas.appends(), parts.peers::predatesAppends, parts.system.executionContext());
+        this.producer = new RecordProducer(this, leaders, parts.options.clock());
         this.registration = new BrokerRegistration(parts, stopping::get);
         this.tasks = new PeriodicTasks(parts, registration, backlogs);
         ClusterMetrics.bind(this, parts);
@@ -233,6 +240,16 @@ final class RunningNode implements SluiceNode {
     @Override
     public Subscriptions subscriptions() {
         return subscriptions;
+    }
+
+    @Override
+    public RecordProducer producer() {
+        return producer;
+    }
+
+    @Override
+    public void reachOlderLeaders(Leaders.Older older) {
+        leaders.reachOlder(older);
     }
 
     @Override

@@ -16,6 +16,7 @@ import io.sluice.actors.replication.ReplicaSource;
 import io.sluice.cluster.membership.Leaderships;
 import io.sluice.cluster.membership.Peers;
 import io.sluice.cluster.membership.ReplicaRouter;
+import io.sluice.cluster.produce.RemoteAppends;
 import io.sluice.cluster.security.port.NodePorts;
 import io.sluice.cluster.sharding.LocalPartitions;
 import io.sluice.cluster.tls.TlsSource;
@@ -83,6 +84,11 @@ public final class ReplicaTransport implements ReplicaLink, ReplicaSource {
     /** What other brokers lead. After {@link #connect}. */
     public RemoteLogs logs() {
         return fetches.logs();
+    }
+
+    /** The link to other brokers takes appends too, unless this node is alone. After {@link #connect}. */
+    public RemoteAppends appends() {
+        return fetches instanceof RemoteAppends link ? link : RemoteAppends.NONE;
     }
 
     // Out

@@ -29,6 +29,9 @@ import io.sluice.cluster.relay.RelayLink;
 import io.sluice.cluster.relay.RequestRelay;
 import io.sluice.cluster.service.Service;
 import io.sluice.cluster.service.ServiceContext;
+import io.sluice.cluster.share.queue.QueueService;
+import io.sluice.cluster.share.queue.Queues;
+import io.sluice.cluster.share.queue.Timers;
 import io.sluice.cluster.transaction.DeletionCheck;
 import io.sluice.log.ErrorCode;
 import java.time.InstantSource;
@@ -40,7 +43,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
 /** Share groups on one node: the share partitions that it leads, and the coordinators of their state. Members are the group coordinator's. Thread-safe. */
-public final class ShareGroups implements Service.Instance, ShareStates {
+public final class ShareGroups implements Service.Instance, ShareStates, QueueService {
     public static final InternalTopic TOPIC = new InternalTopic(
             StateCoordinators.TOPIC,
             MetadataLevels.GROUP_PROTOCOLS,
@@ -73,6 +76,7 @@ public final class ShareGroups implements Service.Instance, ShareStates {
     private final SharePartitions partitions;
     private final ShareAccess access;
     private final ShareStates states;
+    private final Queues queues;
     private final Node node;
     private final ServiceContext context;
     private final BrokerSettings settings;
@@ -118,6 +122,12 @@ public final class ShareGroups implements Service.Instance, ShareStates {
                         clock));
         this.access = new ShareRelay(partitions, context.leaderships(), context.images()::image, link("share"));
         this.states = new StateChanges(stored, access);
+        this.queues = new Queues(node, access, context.options().metrics(), Timers.of(context.system()));
+    }
+
+    @Override
+    public Queues queues() {
+        return queues;
     }
 
     /** The share partitions of the whole cluster. */

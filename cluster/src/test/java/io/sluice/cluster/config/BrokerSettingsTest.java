@@ -62,7 +62,6 @@ class BrokerSettingsTest {
                 "listeners | OUT://h:9093 | listeners=OUT://h:9093: listener.security.protocol.map has no protocol for OUT",
                 "advertised.listeners | PLAINTEXT://0.0.0.0:9092 | advertised.listeners=PLAINTEXT://0.0.0.0:9092: must be an address that clients can connect to",
                 "sasl.kerberos.service.name | kafka | sasl.kerberos.service.name: Kerberos; not supported",
-                "sluice.websocket.origins | https://a.example/app | sluice.websocket.origins=https://a.example/app: must be a list of origins like https://example.org or http://example.org:3000 (scheme, host and port, no path), null or *",
                 "log.dirs | /a,/b | log.dirs=/a,/b: must name exactly one directory",
                 "group.min.session.timeout.ms | 1900000 | group.min.session.timeout.ms=1900000: must not be larger than group.max.session.timeout.ms=1800000",
             })

@@ -9,38 +9,33 @@ import io.sluice.cluster.Node;
 import io.sluice.cluster.SluiceNode;
 import io.sluice.cluster.StartupException;
 import io.sluice.cluster.config.BrokerSettings;
-import io.sluice.cluster.config.ClusterSettings.HostPort;
 import io.sluice.cluster.config.Listener;
 import io.sluice.cluster.metadata.MetadataImage.Endpoint;
-import io.sluice.http.forward.OtherNodes;
-import io.sluice.http.record.PartitionFinder;
-import io.sluice.http.record.RecordProducer;
-import io.sluice.http.server.HttpServer;
+import io.sluice.cluster.service.Protocol;
+import io.sluice.http.server.HttpProtocol;
 import io.sluice.kafka.server.KafkaListener;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A running broker. Starting and closing block until done, so neither is for an actor or an event loop. */
 public final class Broker implements AutoCloseable {
-    /** WebSockets that were sent away have so long to go on at other nodes before leaders change. */
-    private static final long GO_ON_ELSEWHERE_MS = 500;
-
     private static final Logger LOG = LoggerFactory.getLogger(Broker.class);
 
     private final SluiceNode node;
     private final PrometheusMeterRegistry metrics;
     private KafkaListener kafka;
-    private HttpServer http;
+    private final Map<String, Protocol.Server> servers = new LinkedHashMap<>();
     private ProcessMetrics process;
     private final HealthFile health;
     private final Optional<RewrittenFile> counts;
@@ -63,16 +58,20 @@ public final class Broker implements AutoCloseable {
 
     /**
      * Starts a node and its listeners; what it returns serves. The listeners come first: other nodes' replicas fetch from here through them
-     * before there is any metadata, and clients are turned away until the node has all it needs. HTTP starts beside the node's way into the cluster: probes
-     * are answered while it waits there, and it costs the start no time. A node that is declared dead meanwhile, as may happen on a very busy machine,
+     * before there is any metadata, and clients are turned away until the node has all it needs. The other protocols start beside the node's way into the cluster: probes
+     * are answered while it waits there, and they cost the start no time. A node that is declared dead meanwhile, as may happen on a very busy machine,
      * is closed with all that it holds, and another one begins anew.
      *
      * @throws StartupException in one line: what is in the way and what to do
      */
     public static Broker start(BrokerSettings settings) {
+        return start(settings, Wiring.STANDARD);
+    }
+
+    static Broker start(BrokerSettings settings, Wiring wiring) {
         while (true) {
             try {
-                return startOnce(settings);
+                return startOnce(settings, wiring);
             } catch (StartupException failed) {
                 if (!failed.isPassing()) {
                     throw failed;
@@ -82,15 +81,18 @@ public final class Broker implements AutoCloseable {
         }
     }
 
-    private static Broker startOnce(BrokerSettings settings) {
+    private static Broker startOnce(BrokerSettings settings, Wiring wiring) {
         PrometheusMeterRegistry metrics = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         Broker broker =
-                new Broker(SluiceNode.open(Wiring.node(settings, metrics, InstantSource.system())), settings, metrics);
+                new Broker(SluiceNode.open(wiring.node(settings, metrics, InstantSource.system())), settings, metrics);
         try {
             broker.listen(settings);
-            probeHttp(settings);
+            List<Protocol> protocols = wiring.protocols(metrics, InstantSource.system()).stream()
+                    .filter(protocol -> protocol.isEnabled(settings))
+                    .toList();
+            protocols.forEach(protocol -> protocol.checkAddress(settings));
             CompletionStage<Void> entered = broker.enter(settings);
-            broker.serveHttp(settings, entered);
+            protocols.forEach(protocol -> broker.serve(protocol, entered));
             broker.process = new ProcessMetrics(metrics, settings.dataDirectory());
             await(entered);
             broker.health.refresh();
@@ -138,19 +140,16 @@ public final class Broker implements AutoCloseable {
             return new SluiceNode.Address(told.host(), told.port());
         }
         return new SluiceNode.Address(
-                reachable(listener.host(), settings), kafka.address(name).getPort());
+                settings.cluster().reachable(listener.host()),
+                kafka.address(name).getPort());
     }
 
     private Endpoint advertised(Listener listener, BrokerSettings settings) {
         int port = kafka.address(listener.name()).getPort();
         return settings.advertised(listener.name())
                 .map(told -> new Endpoint(listener.name(), told.host(), told.port() == 0 ? port : told.port()))
-                .orElseGet(() -> new Endpoint(listener.name(), reachable(listener.host(), settings), port));
-    }
-
-    /** What listens everywhere is where the cluster's own traffic goes, which by default is the loopback address. */
-    private static String reachable(String host, BrokerSettings settings) {
-        return isWildcard(host) ? settings.cluster().listen().host() : host;
+                .orElseGet(
+                        () -> new Endpoint(listener.name(), settings.cluster().reachable(listener.host()), port));
     }
 
     private static void await(CompletionStage<Void> entered) {
@@ -161,57 +160,14 @@ public final class Broker implements AutoCloseable {
         }
     }
 
-    /** A port in use is found out before the node enters a cluster. */
-    private static void probeHttp(BrokerSettings settings) {
-        if (settings.http().isPresent()) {
-            HostPort address = settings.http().get();
-            try {
-                HttpServer.probe(address.host(), address.port());
-            } catch (IOException e) {
-                throw inUse(e);
-            }
-        }
-    }
-
     /** @param entered fails where the node could not enter, and so has stopped */
-    private void serveHttp(BrokerSettings settings, CompletionStage<Void> entered) {
-        if (settings.http().isPresent()) {
-            try {
-                http = HttpServer.start(
-                        node, Wiring.http(settings.http().get(), settings, metrics, InstantSource.system()));
-                node.servesHttp(advertisedHttp(settings));
-            } catch (IOException e) {
-                throw inUse(e);
-            } catch (IllegalStateException stopped) {
-                await(entered);
-                throw stopped;
-            }
+    private void serve(Protocol protocol, CompletionStage<Void> entered) {
+        try {
+            servers.put(protocol.name(), protocol.start(node));
+        } catch (IllegalStateException stopped) {
+            await(entered);
+            throw stopped;
         }
-    }
-
-    /** What clients of other nodes are told when those stop. */
-    private SluiceNode.Address advertisedHttp(BrokerSettings settings) {
-        if (settings.httpAdvertised().isPresent()) {
-            HostPort advertised = settings.httpAdvertised().get();
-            return new SluiceNode.Address(advertised.host(), advertised.port());
-        }
-        String host = settings.http().orElseThrow().host();
-        Optional<String> clients =
-                settings.advertised(settings.listeners().get(0).name()).map(Listener::host);
-        return new SluiceNode.Address(
-                isWildcard(host) ? clients.orElseGet(() -> reachable(host, settings)) : host,
-                http.address().getPort());
-    }
-
-    private static StartupException inUse(IOException e) {
-        return new StartupException(
-                e.getMessage()
-                        + ": is another broker running there? Choose another address with --http HOST:PORT, or turn HTTP off with --http none",
-                e);
-    }
-
-    private static boolean isWildcard(String host) {
-        return host.isEmpty() || host.equals("0.0.0.0") || host.equals("::");
     }
 
     /** What protocols see of the node. */
@@ -222,12 +178,6 @@ public final class Broker implements AutoCloseable {
     /** What the node runs on; for streams inside this JVM. */
     public ActorSystem<?> actorSystem() {
         return node.actorSystem();
-    }
-
-    /** Writes to partitions from inside this JVM; those that other nodes lead get their records over HTTP. */
-    public RecordProducer producer() {
-        OtherNodes others = new OtherNodes(node, node.actorSystem(), metrics);
-        return new RecordProducer(node, new PartitionFinder(node, others), InstantSource.system());
     }
 
     /** Every meter of this broker. */
@@ -252,7 +202,7 @@ public final class Broker implements AutoCloseable {
 
     /** The same for HTTP; empty if it is not served. */
     public Optional<String> http() {
-        return Optional.ofNullable(http).map(server -> reachable(server.address()));
+        return Optional.ofNullable(servers.get(HttpProtocol.NAME)).map(server -> reachable(server.address()));
     }
 
     private static String reachable(InetSocketAddress bound) {
@@ -268,7 +218,7 @@ public final class Broker implements AutoCloseable {
     }
 
     /**
-     * Sends WebSockets to other brokers, has those lead, closes the connections of Kafka and HTTP, then the logs, cleanly. When it returns no thread, file or
+     * Sends clients to other brokers, has those lead, closes the connections of all protocols, then the logs, cleanly. When it returns no thread, file or
      * port of the broker is left.
      */
     @Override
@@ -277,19 +227,12 @@ public final class Broker implements AutoCloseable {
             return;
         }
         closed = true;
-        if (http != null && http.sendSocketsAway()) {
-            // nothing else to do for the other nodes meanwhile: leaders that change take all of a small machine
-            new CompletableFuture<Void>()
-                    .completeOnTimeout(null, GO_ON_ELSEWHERE_MS, TimeUnit.MILLISECONDS)
-                    .join();
-        }
+        servers.values().forEach(Protocol.Server::drain);
         node.handOver().toCompletableFuture().join();
         if (kafka != null) {
             kafka.close();
         }
-        if (http != null) {
-            http.close();
-        }
+        servers.values().forEach(Protocol.Server::close);
         node.stop().toCompletableFuture().join();
         health.close();
         counts.ifPresent(RewrittenFile::close);

@@ -12,10 +12,17 @@ import io.sluice.actors.subscription.SubscriptionControl;
 import io.sluice.actors.subscription.SubscriptionRequest;
 import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.config.SettingsSource;
+import io.sluice.cluster.produce.ProduceException;
+import io.sluice.cluster.produce.ProducerRecord;
+import io.sluice.cluster.produce.ProducerStream;
+import io.sluice.cluster.produce.RecordProducer;
+import io.sluice.cluster.security.Session;
+import io.sluice.cluster.security.acl.Access;
 import io.sluice.deploy.broker.Broker;
 import io.sluice.http.record.NewRecord;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.URI;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -50,11 +57,9 @@ public final class SluiceBroker implements AutoCloseable {
     private final Broker broker;
     private final Path dataDirectory;
     private final boolean deleteData;
-    private final RecordAppender appender;
 
     private SluiceBroker(Broker broker, Path dataDirectory, boolean deleteData) {
         this.broker = broker;
-        this.appender = new RecordAppender(broker.producer(), broker.actorSystem(), InstantSource.system());
         this.dataDirectory = dataDirectory;
         this.deleteData = deleteData;
     }
@@ -125,7 +130,17 @@ public final class SluiceBroker implements AutoCloseable {
      * record being there twice; what it refuses for good fails the stream with an {@link AppendException}.
      */
     public Flow<NewRecord, Appended, NotUsed> appending(String topic) {
-        return appender.flow(topic);
+        RecordProducer producer = broker.node().producer();
+        Access access = Access.unrestricted(Session.anonymous(InetAddress.getLoopbackAddress(), "in-process"));
+        return Flow.of(NewRecord.class)
+                .map(ProducerRecord.class::cast)
+                .via(ProducerStream.flow(
+                        producer,
+                        () -> producer.writable(access, "append", topic),
+                        broker.actorSystem(),
+                        InstantSource.system()))
+                .map(result -> new Appended(topic, result.partition(), result.offset()))
+                .mapError(ProduceException.class, AppendException::new);
     }
 
     /** The same as a sink; it completes with the number of records when all of them were appended. */

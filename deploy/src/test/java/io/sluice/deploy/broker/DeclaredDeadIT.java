@@ -43,7 +43,7 @@ class DeclaredDeadIT {
         List<Integer> ports = ReservedPorts.next(NODES);
         BrokerSettings first = settings(1, ports);
         SimpleMeterRegistry meters = new SimpleMeterRegistry();
-        SluiceNode one = SluiceNode.open(Wiring.node(first, meters, InstantSource.system()));
+        SluiceNode one = SluiceNode.open(Wiring.STANDARD.node(first, meters, InstantSource.system()));
         try (KafkaListener listener =
                 KafkaListener.start(one, Wiring.listeners(first, meters, InstantSource.system()))) {
             SluiceNode.Address address =

@@ -10,6 +10,7 @@ import akka.stream.javadsl.SinkQueueWithCancel;
 import akka.stream.javadsl.Source;
 import io.sluice.actors.subscription.StartPosition;
 import io.sluice.actors.subscription.SubscriptionRequest;
+import io.sluice.cluster.produce.ProducerStream;
 import io.sluice.http.record.NewRecord;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -155,7 +156,7 @@ class SluiceBrokerAppendIT {
         // Given
         topic("orders", 1, Map.of());
         AtomicInteger given = new AtomicInteger();
-        int inABatch = RecordAppender.BATCH_BYTES_MAX / 1_000;
+        int inABatch = ProducerStream.BATCH_BYTES_MAX / 1_000;
 
         // When
         SinkQueueWithCancel<Appended> acknowledgements = Source.fromPublisher(endless(given))

@@ -43,11 +43,6 @@ public final class ClusterRoutes implements Routes {
         this.details = new NodeDetails(node, others, clock);
     }
 
-    /** Routes that ask no other node, so they give details of this node only. */
-    public ClusterRoutes(Node node, Executor executor) {
-        this(node, null, executor, InstantSource.system());
-    }
-
     @Override
     public List<Endpoint> endpoints() {
         return List.of(

@@ -58,7 +58,6 @@ final class NodeDetails {
     private final long startedMs;
     private final ConfigResolver resolver;
 
-    /** @param others null if no other node is asked */
     NodeDetails(Node node, OtherNodes others, InstantSource clock) {
         this.node = node;
         this.others = others;
@@ -131,7 +130,7 @@ final class NodeDetails {
     CompletableFuture<Void> complete(Map<Integer, Map<String, Object>> entries) {
         List<CompletableFuture<?>> answers = new ArrayList<>();
         for (int broker : node.liveBrokers()) {
-            if (others != null && entries.containsKey(broker) && others.knows(broker)) {
+            if (entries.containsKey(broker) && others.knows(broker)) {
                 answers.add(ask(broker).thenAccept(details -> add(details, entries.get(broker))));
             }
         }

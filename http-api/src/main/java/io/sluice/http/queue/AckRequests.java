@@ -12,6 +12,8 @@ import io.sluice.actors.subscription.PartitionName;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.cluster.security.acl.Operation;
 import io.sluice.cluster.security.acl.Resource;
+import io.sluice.cluster.share.queue.Ack;
+import io.sluice.cluster.share.queue.Queues;
 import io.sluice.http.forward.OtherNodes;
 import io.sluice.http.record.PartitionFinder;
 import io.sluice.http.route.Answers;
@@ -74,7 +76,7 @@ final class AckRequests {
                                             .map(range -> List.of(range.first(), range.last()))
                                             .toList()));
                         },
-                        queues.timers);
+                        queues.timers());
     }
 
     private static Ack ack(JsonBody body) {

@@ -3,6 +3,7 @@ package io.sluice.http.queue;
 
 import akka.util.ByteString;
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.sluice.cluster.share.queue.Deliveries;
 import io.sluice.http.record.Encoding;
 import io.sluice.http.record.RecordWriter;
 import io.sluice.http.route.Exchange;

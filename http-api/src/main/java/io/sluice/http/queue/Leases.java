@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.queue;
 
+import akka.actor.typed.ActorSystem;
 import akka.http.javadsl.model.ContentTypes;
 import akka.http.javadsl.model.HttpEntities;
 import akka.http.javadsl.model.HttpResponse;
@@ -9,7 +10,11 @@ import akka.stream.javadsl.Source;
 import akka.util.ByteString;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.actors.share.ShareRequest;
+import io.sluice.cluster.Node;
 import io.sluice.cluster.quota.QuotaType;
+import io.sluice.cluster.share.queue.Deliveries;
+import io.sluice.cluster.share.queue.Queues;
+import io.sluice.cluster.share.queue.Worker;
 import io.sluice.http.route.Exchange;
 import io.sluice.http.route.JsonBody;
 import io.sluice.http.route.MemoryBudget;
@@ -26,11 +31,15 @@ final class Leases {
     /** The desk stays in the group between two leases. */
     private static final int KEEP_MS = 30_000;
 
+    private final Node node;
+    private final ActorSystem<?> system;
     private final Queues queues;
     private final MemoryBudget memory;
     private final SharedKillSwitch end;
 
-    Leases(Queues queues, MemoryBudget memory, SharedKillSwitch end) {
+    Leases(Node node, ActorSystem<?> system, Queues queues, MemoryBudget memory, SharedKillSwitch end) {
+        this.node = node;
+        this.system = system;
         this.queues = queues;
         this.memory = memory;
         this.end = end;
@@ -41,7 +50,7 @@ final class Leases {
         List<String> topics = topics(body.node("topics"));
         int max = body.number("max", 1, 1, Worker.MAX_RECORDS);
         int lockMs = body.number("lock", ShareRequest.GROUP_LOCK, 1, Integer.MAX_VALUE);
-        int waitMax = (int) Math.min(queues.node.settings().longValue("sluice.http.wait.max.ms"), Integer.MAX_VALUE);
+        int waitMax = (int) Math.min(node.settings().longValue("sluice.http.wait.max.ms"), Integer.MAX_VALUE);
         int waitMs = body.number("wait", Math.min(DEFAULT_WAIT_MS, waitMax), 0, waitMax);
         DeliveryJson json = DeliveryJson.of(exchange);
         QueueRoutes.requireRead(exchange, topics);
@@ -73,7 +82,7 @@ final class Leases {
         Source.completionStage(taking.handle((found, failure) -> true))
                 .takeWithin(Duration.ofMillis(Math.max(waitMs, Queues.RETRY_MS)))
                 .via(end.flow())
-                .run(queues.system)
+                .run(system)
                 .whenComplete((done, failure) -> worker.interrupt());
         return taking;
     }

@@ -11,9 +11,11 @@ import io.sluice.actors.share.ShareKey;
 import io.sluice.actors.share.ShareRequest;
 import io.sluice.actors.share.ShareResponse;
 import io.sluice.actors.subscription.PartitionName;
+import io.sluice.cluster.Node;
 import io.sluice.cluster.config.GroupConfig;
 import io.sluice.cluster.security.acl.Operation;
 import io.sluice.cluster.security.acl.Resource;
+import io.sluice.cluster.share.queue.Queues;
 import io.sluice.http.route.Answers;
 import io.sluice.http.route.Caller;
 import io.sluice.http.route.ErrorProblems;
@@ -32,22 +34,23 @@ import java.util.concurrent.CompletionStage;
 
 /** Describes a queue: its settings, and how many records wait, are in delivery or have failed. */
 final class QueueDescriptions {
+    private final Node node;
     private final Queues queues;
 
-    QueueDescriptions(Queues queues) {
+    QueueDescriptions(Node node, Queues queues) {
+        this.node = node;
         this.queues = queues;
     }
 
     CompletionStage<HttpResponse> describe(Exchange exchange) {
         String group = exchange.path("group");
         // Asking would create the topic of the coordinators.
-        if (queues.node.metadata().topic(GroupCoordinators.TOPIC).isEmpty() || !queues.isAvailable()) {
+        if (node.metadata().topic(GroupCoordinators.TOPIC).isEmpty() || !queues.isAvailable()) {
             throw unknown(group);
         }
-        return queues.node
-                .groupAccess()
+        return node.groupAccess()
                 .ask(new GroupRequest.DescribeEpochGroup(group, GroupType.SHARE), Queues.TIMEOUT_MS)
-                .thenComposeAsync(described -> describe(exchange.caller(), group, described), queues.timers);
+                .thenComposeAsync(described -> describe(exchange.caller(), group, described), queues.timers());
     }
 
     private CompletionStage<HttpResponse> describe(
@@ -72,8 +75,7 @@ final class QueueDescriptions {
             queue.put("deadLetterTopic", deadLetters);
         }
         Map<PartitionName, CompletableFuture<ShareResponse.Described>> answers = new TreeMap<>();
-        described.initialized().forEach((id, partition) -> queues.node
-                .metadata()
+        described.initialized().forEach((id, partition) -> node.metadata()
                 .topic(id)
                 .filter(topic -> caller.may(Operation.DESCRIBE, Resource.topic(topic.name())))
                 .ifPresent(topic -> answers.put(
@@ -95,7 +97,7 @@ final class QueueDescriptions {
                             queue.putArray("partitions").addAll(partitions);
                             return Answers.json(queue);
                         },
-                        queues.timers);
+                        queues.timers());
     }
 
     private static ObjectNode partition(PartitionName name, ShareResponse.Described state) {

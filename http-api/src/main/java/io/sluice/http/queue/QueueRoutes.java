@@ -6,20 +6,21 @@ import akka.http.javadsl.model.HttpResponse;
 import akka.util.ByteString;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.actors.subscription.SubscriptionException;
+import io.sluice.cluster.Node;
 import io.sluice.cluster.security.acl.Operation;
 import io.sluice.cluster.security.acl.Resource;
-import io.sluice.http.forward.OtherNodes;
-import io.sluice.http.record.RecordProducer;
+import io.sluice.cluster.share.queue.QueueService;
+import io.sluice.cluster.share.queue.Queues;
 import io.sluice.http.route.Bodies;
 import io.sluice.http.route.Endpoint;
 import io.sluice.http.route.Exchange;
 import io.sluice.http.route.Json;
 import io.sluice.http.route.JsonBody;
-import io.sluice.http.route.MemoryBudget;
 import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemKind;
 import io.sluice.http.route.Right;
 import io.sluice.http.route.Routes;
+import io.sluice.http.service.HttpServices;
 import io.sluice.http.stream.StreamProblems;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -29,29 +30,25 @@ import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /** {@code /v1/queues/{group}}: work queues for clients without a WebSocket, and for operators. */
-public final class QueueRoutes implements Routes {
+final class QueueRoutes implements Routes {
     private static final String QUEUE = "/v1/queues/{group}";
 
-    private final Queues queues;
+    private final QueueDescriptions descriptions;
     private final Bodies bodies;
     private final Leases leases;
     private final QueueStreams streams;
     private final AckRequests acks;
     private final Redrive redrive;
 
-    public QueueRoutes(
-            Queues queues,
-            Bodies bodies,
-            MemoryBudget memory,
-            OtherNodes others,
-            RecordProducer producer,
-            QueueStreams streams) {
-        this.queues = queues;
-        this.bodies = bodies;
-        this.leases = new Leases(queues, memory, streams.end);
-        this.streams = streams;
-        this.acks = new AckRequests(queues, streams, others);
-        this.redrive = new Redrive(queues, producer);
+    QueueRoutes(HttpServices http) {
+        Node node = http.node();
+        Queues queues = node.service(QueueService.class).queues();
+        this.bodies = http.bodies();
+        this.descriptions = new QueueDescriptions(node, queues);
+        this.leases = new Leases(node, http.system(), queues, http.memory(), http.streams());
+        this.streams = new QueueStreams(node, queues, http.origins(), http.heartbeat(), http.streams());
+        this.acks = new AckRequests(queues, streams, http.others());
+        this.redrive = new Redrive(node, queues);
     }
 
     @Override
@@ -63,7 +60,7 @@ public final class QueueRoutes implements Routes {
                         HttpMethods.GET,
                         QUEUE,
                         Right.onGroup(Operation.DESCRIBE).and(Right.inHandler("topics without DESCRIBE are left out")),
-                        new QueueDescriptions(queues)::describe),
+                        descriptions::describe),
                 Endpoint.of(HttpMethods.POST, QUEUE + "/lease", work, withBody(leases::lease))
                         .with("key", "value"),
                 Endpoint.of(HttpMethods.POST, QUEUE + "/acks", work, withBody(acks::acknowledge)),

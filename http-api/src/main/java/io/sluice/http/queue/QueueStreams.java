@@ -15,8 +15,12 @@ import akka.stream.SharedKillSwitch;
 import akka.stream.javadsl.Source;
 import akka.util.ByteString;
 import io.sluice.actors.share.ShareRequest;
+import io.sluice.cluster.Node;
 import io.sluice.cluster.quota.QuotaType;
 import io.sluice.cluster.security.acl.Operation;
+import io.sluice.cluster.share.queue.Deliveries;
+import io.sluice.cluster.share.queue.Queues;
+import io.sluice.cluster.share.queue.Worker;
 import io.sluice.http.auth.OriginRule;
 import io.sluice.http.route.Exchange;
 import io.sluice.http.route.Json;
@@ -35,10 +39,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** A queue as server-sent events. The worker acknowledges with separate requests, and the end of the stream releases the rest. */
-public final class QueueStreams {
+final class QueueStreams {
     private static final ByteString OPENING = ByteString.fromString("retry: 500\n\n");
     private static final ByteString COMMENT = ByteString.fromString(":\n\n");
 
+    private final Node node;
     private final Queues queues;
     private final Duration heartbeat;
     private final OriginRule origins;
@@ -49,7 +54,8 @@ public final class QueueStreams {
      * @param heartbeat how often an idle stream sends a comment
      * @param end ends all streams when the node stops
      */
-    public QueueStreams(Queues queues, OriginRule origins, Duration heartbeat, SharedKillSwitch end) {
+    QueueStreams(Node node, Queues queues, OriginRule origins, Duration heartbeat, SharedKillSwitch end) {
+        this.node = node;
         this.queues = queues;
         this.heartbeat = heartbeat;
         this.end = end;
@@ -66,12 +72,12 @@ public final class QueueStreams {
                 .orElseThrow(() -> Problem.of(ProblemKind.BAD_PARAMETER, "The parameter topics is missing.")
                         .asException())
                 .split(",", -1));
-        StreamWindow window = new StreamWindow((int) exchange.query("max", 1, 1, Worker.MAX_RECORDS), queues.timers);
+        StreamWindow window = new StreamWindow((int) exchange.query("max", 1, 1, Worker.MAX_RECORDS), queues.timers());
         DeliveryJson json = DeliveryJson.of(exchange);
         QueueRoutes.requireRead(exchange, topics);
 
         Worker worker = queues.open(exchange.path("group"), topics, false);
-        LeaseId lease = new LeaseId(worker.owner(), queues.node.id());
+        LeaseId lease = new LeaseId(worker.owner(), node.id());
         windows.put(worker.owner(), window);
         CompletableFuture<Void> over = new CompletableFuture<>();
         Runnable forget = exchange.peer().onClose(() -> over.complete(null));

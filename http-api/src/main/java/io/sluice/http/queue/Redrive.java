@@ -4,15 +4,18 @@ package io.sluice.http.queue;
 import akka.http.javadsl.model.HttpResponse;
 import akka.util.ByteString;
 import io.sluice.actors.subscription.PartitionName;
+import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
+import io.sluice.cluster.produce.Acks;
+import io.sluice.cluster.produce.ProduceRequest;
+import io.sluice.cluster.produce.RecordProducer;
+import io.sluice.cluster.produce.RecordResult;
 import io.sluice.cluster.quota.QuotaType;
 import io.sluice.cluster.security.acl.Operation;
 import io.sluice.cluster.security.acl.Resource;
-import io.sluice.http.record.Acks;
+import io.sluice.cluster.share.queue.Queues;
 import io.sluice.http.record.NewRecord;
 import io.sluice.http.record.PartitionFinder;
-import io.sluice.http.record.Production;
-import io.sluice.http.record.RecordProducer;
 import io.sluice.http.route.Answers;
 import io.sluice.http.route.Caller;
 import io.sluice.http.route.Exchange;
@@ -37,11 +40,13 @@ final class Redrive {
     private static final String HEADERS = "__dlq.errors.";
 
     private final Queues queues;
+    private final Node node;
     private final RecordProducer producer;
 
-    Redrive(Queues queues, RecordProducer producer) {
+    Redrive(Node node, Queues queues) {
         this.queues = queues;
-        this.producer = producer;
+        this.node = node;
+        this.producer = node.producer();
     }
 
     CompletionStage<HttpResponse> redrive(Exchange exchange, ByteString bytes) {
@@ -71,7 +76,7 @@ final class Redrive {
                     .asException();
         }
         caller.require(Operation.READ, Resource.topic(name));
-        TopicInfo source = producer.writable(caller, name);
+        TopicInfo source = producer.writable(caller.access(), caller.action(), name);
         int partition = Integer.parseInt(header(letter, "partition"));
         CompletionStage<Record> original = letter.key() != null || letter.value() != null
                 ? CompletableFuture.completedFuture(letter)
@@ -88,11 +93,11 @@ final class Redrive {
                 .toList();
         NewRecord copy = new NewRecord(partition, NewRecord.NOW, bytes(record.key()), bytes(record.value()), headers);
         caller.charge(QuotaType.PRODUCE, copy.sizeMax());
-        Production production = producer.production(topic, List.of(copy), null);
+        ProduceRequest production = producer.prepare(topic, List.of(copy), null);
         return production.send(Acks.ALL, Queues.TIMEOUT_MS).thenApply(nothing -> {
-            Production.Placed placed = production.placed().get(0);
-            if (placed.problem() != null) {
-                throw placed.problem().asException();
+            RecordResult placed = production.results().get(0);
+            if (placed.failure() != null) {
+                throw placed.failure();
             }
             caller.changed(
                     "sent a dead letter back to " + topic.name() + "-" + partition + " at offset " + placed.offset());
@@ -107,17 +112,13 @@ final class Redrive {
     private CompletionStage<Record> read(TopicInfo topic, int partition, long offset) {
         PartitionFinder.info(topic, partition);
         PartitionName name = new PartitionName(topic.name(), partition);
-        return queues.node
-                .subscriptions()
-                .reader(topic.id(), name)
-                .batchAt(offset)
-                .thenApply(batch -> batch.records().stream()
-                        .filter(record -> record.offset() == offset)
-                        .findFirst()
-                        .orElseThrow(() -> Problem.of(
-                                        ProblemKind.OFFSET_OUT_OF_RANGE,
-                                        "The record at offset " + offset + " of " + name + " no longer exists.")
-                                .asException()));
+        return node.subscriptions().reader(topic.id(), name).batchAt(offset).thenApply(batch -> batch.records().stream()
+                .filter(record -> record.offset() == offset)
+                .findFirst()
+                .orElseThrow(() -> Problem.of(
+                                ProblemKind.OFFSET_OUT_OF_RANGE,
+                                "The record at offset " + offset + " of " + name + " no longer exists.")
+                        .asException()));
     }
 
     private static String header(Record letter, String name) {

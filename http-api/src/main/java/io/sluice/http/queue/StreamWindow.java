@@ -3,6 +3,9 @@ package io.sluice.http.queue;
 
 import io.sluice.actors.share.Acknowledgement;
 import io.sluice.actors.subscription.PartitionName;
+import io.sluice.cluster.share.queue.Ack;
+import io.sluice.cluster.share.queue.Deliveries;
+import io.sluice.cluster.share.queue.Timers;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;

@@ -8,6 +8,12 @@ import akka.http.javadsl.model.HttpResponse;
 import akka.util.ByteString;
 import io.sluice.actors.partition.Enrolment;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
+import io.sluice.cluster.produce.Acks;
+import io.sluice.cluster.produce.AppendOutcome;
+import io.sluice.cluster.produce.IdempotentBatches;
+import io.sluice.cluster.produce.PartitionSink;
+import io.sluice.cluster.produce.RecordProducer;
+import io.sluice.cluster.produce.TransactionalProducer;
 import io.sluice.cluster.quota.QuotaType;
 import io.sluice.cluster.security.acl.Operation;
 import io.sluice.cluster.security.acl.Resource;
@@ -30,7 +36,7 @@ import java.util.concurrent.CompletionStage;
 
 /**
  * {@code POST /v1/topics/{topic}/partitions/{partition}/batches}: record batches as the log keeps them, for one partition, whose leader must be here. This
- * is how nodes pass records on to each other; they are checked as those of any client are.
+ * is also how nodes of older releases forward records; they are checked as those of any client are.
  */
 public final class BatchRoutes implements Routes {
     static final String TYPE = "application/vnd.sluice.batches";
@@ -63,13 +69,13 @@ public final class BatchRoutes implements Routes {
 
     private CompletionStage<HttpResponse> append(Exchange exchange, ByteString body) {
         JsonBody.mediaType(exchange, TYPE);
-        Acks acks = Acks.of(exchange);
+        Acks acks = ProduceRoutes.acks(exchange);
         int timeoutMs = (int) exchange.query("timeout", TIMEOUT_MS, 0, TIMEOUT_MAX_MS);
         Caller caller = exchange.caller();
         exchange.query("writer").ifPresent(writer -> caller.require(Operation.WRITE, Resource.transactionalId(writer)));
         caller.requireQuota(QuotaType.PRODUCE);
         caller.charge(QuotaType.PRODUCE, body.size());
-        TopicInfo topic = producer.writable(caller, exchange.path("topic"));
+        TopicInfo topic = producer.writable(caller.access(), caller.action(), exchange.path("topic"));
         int partition = exchange.pathNumber("partition", ProblemKind.UNKNOWN_PARTITION);
         ByteBuffer batches = ByteBuffer.wrap(body.toArray());
         Enrolment enrolment = exchange.query("writer")
@@ -77,7 +83,7 @@ public final class BatchRoutes implements Routes {
                 .orElse(null);
         if (enrolment == null
                 && !caller.access().isUnrestricted()
-                && NamedBatches.split(batches).stream().anyMatch(BatchRoutes::isTransactional)) {
+                && IdempotentBatches.split(batches).stream().anyMatch(BatchRoutes::isTransactional)) {
             throw Problem.of(ProblemKind.FORBIDDEN, "Batches of a transaction need the parameter writer.")
                     .asException();
         }
@@ -88,7 +94,7 @@ public final class BatchRoutes implements Routes {
 
     /** The coordinator vouches for one producer and epoch, so all batches must have the same. */
     private static Enrolment enrolment(String writer, ByteBuffer batches) {
-        List<ByteBuffer> each = NamedBatches.split(batches);
+        List<ByteBuffer> each = IdempotentBatches.split(batches);
         boolean oneTransaction = !each.isEmpty()
                 && each.stream()
                         .allMatch(batch -> isTransactional(batch)
@@ -106,21 +112,26 @@ public final class BatchRoutes implements Routes {
         return batch.remaining() >= BatchHeader.SIZE && BatchHeader.isTransactional(batch, 0);
     }
 
-    private static HttpResponse answer(Acks acks, Written written) {
-        if (written.problem() != null) {
-            throw written.problem().asException();
+    private static HttpResponse answer(Acks acks, AppendOutcome written) {
+        if (written.failure() != null) {
+            throw written.failure();
         } else if (acks == Acks.NONE) {
             return Answers.json(ACCEPTED, Map.of());
         }
         Map<String, Object> answer = new LinkedHashMap<>();
         answer.put("offset", written.baseOffset());
-        answer.put("again", written.again());
+        answer.put("again", written.duplicate());
         if (!written.batches().isEmpty()) {
             answer.put(
                     "batches",
                     written.batches().stream()
                             .map(batch -> Map.of(
-                                    "records", batch.records(), "offset", batch.baseOffset(), "again", batch.again()))
+                                    "records",
+                                    batch.records(),
+                                    "offset",
+                                    batch.baseOffset(),
+                                    "again",
+                                    batch.duplicate()))
                             .toList());
         }
         return Answers.json(answer);

@@ -7,6 +7,8 @@ import akka.stream.Materializer;
 import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.Source;
 import akka.util.ByteString;
+import io.sluice.cluster.produce.ProduceException;
+import io.sluice.cluster.produce.ProduceRequest;
 import io.sluice.http.route.JsonBody;
 import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemException;
@@ -46,13 +48,13 @@ final class LineProduction {
     interface Writer {
         List<NewRecord> parse(byte[] lines, int firstIndex);
 
-        Production begin(List<NewRecord> records);
+        ProduceRequest begin(List<NewRecord> records);
 
-        CompletionStage<Void> send(Production production);
+        CompletionStage<Void> send(ProduceRequest production);
     }
 
     /** Some of the records, with what became of them; empty behind a problem. */
-    record Piece(Production production) {
+    record Piece(ProduceRequest production) {
         static final Piece NOTHING = new Piece(null);
     }
 
@@ -117,6 +119,9 @@ final class LineProduction {
         } catch (ProblemException told) {
             problem.compareAndSet(null, told.problem());
             return Piece.NOTHING;
+        } catch (ProduceException refused) {
+            problem.compareAndSet(null, ProduceProblems.of(refused));
+            return Piece.NOTHING;
         }
     }
 
@@ -129,8 +134,8 @@ final class LineProduction {
             if (failure != null) {
                 throw new CompletionException(failure);
             }
-            piece.production().problem().ifPresent(first -> problem.compareAndSet(null, first));
-            return piece.production().results();
+            piece.production().failure().ifPresent(first -> problem.compareAndSet(null, ProduceProblems.of(first)));
+            return ProduceResults.of(piece.production());
         });
     }
 

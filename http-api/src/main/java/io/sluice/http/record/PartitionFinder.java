@@ -11,7 +11,6 @@ import io.sluice.http.route.Exchange;
 import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemException;
 import io.sluice.http.route.ProblemKind;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 
@@ -77,24 +76,6 @@ public final class PartitionFinder {
             throw elsewhere(topic, info, "and only its leader takes records");
         }
         return leader;
-    }
-
-    /** The leader of a partition, here or where it can be reached. */
-    PartitionSink sink(TopicInfo topic, int partition) {
-        info(topic, partition);
-        PartitionHandle leader = node.leader(topic.id(), partition);
-        int broker = node.leadership(topic.id(), partition).brokerId();
-        return leader == null && broker >= 0 && others.knows(broker)
-                ? PartitionSink.of(others, broker, topic.name(), partition)
-                : PartitionSink.of(led(topic, partition));
-    }
-
-    /** Partitions of a topic that are led here. */
-    List<Integer> ledHere(TopicInfo topic) {
-        return topic.partitions().stream()
-                .map(PartitionInfo::partition)
-                .filter(partition -> node.leader(topic.id(), partition) != null)
-                .toList();
     }
 
     /** A partition that must exist. */

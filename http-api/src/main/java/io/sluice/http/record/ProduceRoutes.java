@@ -10,6 +10,10 @@ import akka.http.javadsl.model.HttpResponse;
 import akka.stream.javadsl.Source;
 import akka.util.ByteString;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
+import io.sluice.cluster.produce.Acks;
+import io.sluice.cluster.produce.IdempotentProducer;
+import io.sluice.cluster.produce.ProduceRequest;
+import io.sluice.cluster.produce.RecordProducer;
 import io.sluice.cluster.quota.QuotaType;
 import io.sluice.cluster.security.acl.Operation;
 import io.sluice.cluster.security.acl.Resource;
@@ -82,12 +86,13 @@ public final class ProduceRoutes implements Routes {
     }
 
     /** What a request asks for. */
-    private record Query(boolean lines, Acks acks, BodyForm form, int timeoutMs, NamedProducer named, Results results) {
+    private record Query(
+            boolean lines, Acks acks, BodyForm form, int timeoutMs, IdempotentProducer named, Results results) {
         static Query of(Exchange exchange) {
             boolean lines =
                     JsonBody.mediaType(exchange, JSON, ProduceRoutes.LINES).equals(ProduceRoutes.LINES);
-            Acks acks = Acks.of(exchange);
-            NamedProducer named = ProduceRoutes.named(exchange);
+            Acks acks = ProduceRoutes.acks(exchange);
+            IdempotentProducer named = ProduceRoutes.named(exchange);
             Query query = new Query(
                     lines,
                     acks,
@@ -103,6 +108,10 @@ public final class ProduceRoutes implements Routes {
                                         + ") and producers without a name.")
                         .asException();
             }
+            if (named != null && acks != Acks.ALL) {
+                throw Problem.of(ProblemKind.BAD_PARAMETER, "Records of a named producer need acks=all.")
+                        .asException();
+            }
             return query;
         }
 
@@ -114,7 +123,8 @@ public final class ProduceRoutes implements Routes {
     private CompletionStage<HttpResponse> produce(Exchange exchange) {
         Query query = Query.of(exchange);
         exchange.caller().requireQuota(QuotaType.PRODUCE);
-        TopicInfo topic = producer.writable(exchange.caller(), exchange.path("topic"));
+        TopicInfo topic =
+                producer.writable(exchange.caller().access(), exchange.caller().action(), exchange.path("topic"));
         return query.isStreamed()
                 ? stream(exchange, topic, query)
                 : bodies.whole(exchange, body -> produce(exchange, topic, query, body));
@@ -134,12 +144,12 @@ public final class ProduceRoutes implements Routes {
                     }
 
                     @Override
-                    public Production begin(List<NewRecord> records) {
-                        return producer.production(topic, records, query.named());
+                    public ProduceRequest begin(List<NewRecord> records) {
+                        return producer.prepare(topic, records, query.named());
                     }
 
                     @Override
-                    public CompletionStage<Void> send(Production piece) {
+                    public CompletionStage<Void> send(ProduceRequest piece) {
                         return piece.send(query.acks(), query.timeoutMs());
                     }
                 },
@@ -187,7 +197,7 @@ public final class ProduceRoutes implements Routes {
         exchange.caller().charge(QuotaType.PRODUCE, body.size());
         // Parsing and building take their time, and are not for a thread that others wait for.
         return CompletableFuture.supplyAsync(
-                        () -> producer.production(
+                        () -> producer.prepare(
                                 topic,
                                 RecordBodies.parse(TextDecoder.utf8(exchange, body), query.lines(), query.form()),
                                 query.named()),
@@ -196,23 +206,40 @@ public final class ProduceRoutes implements Routes {
                     CompletionStage<Void> sent = production.send(query.acks(), query.timeoutMs());
                     return query.acks() == Acks.NONE
                             ? CompletableFuture.completedFuture(Answers.nothing(ACCEPTED))
-                            : sent.thenApplyAsync(all -> Answers.json(production.outcome()), blocking);
+                            : sent.thenApplyAsync(all -> Answers.json(ProduceResults.answer(production)), blocking);
                 })
                 .whenComplete((response, failure) -> hold.close());
     }
 
     /** @return null if the records have no numbers */
-    private static NamedProducer named(Exchange exchange) {
+    private static IdempotentProducer named(Exchange exchange) {
         boolean hasName = exchange.query("producer").isPresent();
         if (hasName != exchange.query("sequence").isPresent()) {
             throw Problem.of(ProblemKind.BAD_PARAMETER, "The parameters producer and sequence go together.")
                     .asException();
         }
-        return hasName
-                ? new NamedProducer(
-                                exchange.query("producer").get(),
-                                exchange.query("sequence", 0, 0, NamedProducer.SEQUENCE_MAX))
-                        .ownedBy(exchange.caller().identity().principal())
-                : null;
+        if (!hasName) {
+            return null;
+        }
+        try {
+            return new IdempotentProducer(
+                    exchange.query("producer").get(),
+                    exchange.query("sequence", 0, 0, IdempotentProducer.SEQUENCE_MAX),
+                    exchange.caller().identity().principal());
+        } catch (IllegalArgumentException invalid) {
+            throw Problem.of(ProblemKind.BAD_PARAMETER, invalid.getMessage()).asException();
+        }
+    }
+
+    static Acks acks(Exchange exchange) {
+        String text = exchange.query("acks").orElse("all");
+        Acks acks = Acks.of(text);
+        if (acks == null) {
+            throw Problem.of(
+                            ProblemKind.BAD_PARAMETER,
+                            "The parameter acks is " + Problem.quoted(text) + ", it must be all, 1 or 0.")
+                    .asException();
+        }
+        return acks;
     }
 }

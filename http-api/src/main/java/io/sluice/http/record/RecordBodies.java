@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.BinaryNode;
 import com.fasterxml.jackson.databind.node.JsonNodeType;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.sluice.cluster.produce.TopicRecord;
 import io.sluice.http.route.Json;
 import io.sluice.http.route.JsonBody;
 import io.sluice.http.route.Problem;

@@ -53,12 +53,7 @@ public interface Caller {
     /** Throws a 403 problem if the right is missing. Call it before the resource is looked up. */
     default void require(Operation operation, Resource resource) {
         if (!access().check(action(), operation, resource)) {
-            throw Problem.of(
-                            ProblemKind.FORBIDDEN,
-                            identity().principal() + " needs the right " + operation + " on the "
-                                    + resource.type().label()
-                                    + (resource.equals(Resource.CLUSTER) ? "" : " " + Problem.quoted(resource.name()))
-                                    + ".")
+            throw Problem.of(ProblemKind.FORBIDDEN, access().denial(operation, resource))
                     .asException();
         }
     }

@@ -3,7 +3,6 @@ package io.sluice.http.route;
 
 import akka.http.javadsl.model.HttpMethod;
 import akka.http.javadsl.model.HttpResponse;
-import io.sluice.cluster.security.acl.Operation;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
@@ -22,16 +21,6 @@ public record Endpoint(HttpMethod method, PathTemplate path, List<String> query,
          * as such.
          */
         CompletionStage<HttpResponse> handle(Exchange exchange);
-    }
-
-    /** For a handler that checks no rights: it needs a login and ALTER on the cluster, the right to grant every other one. */
-    public Endpoint(HttpMethod method, PathTemplate path, List<String> query, Handler handler) {
-        this(method, path, query, Right.onCluster(Operation.ALTER), handler);
-    }
-
-    /** An endpoint that needs a login and ALTER on the cluster, where the node has logins and ACLs. */
-    public static Endpoint of(HttpMethod method, String path, Handler handler) {
-        return new Endpoint(method, PathTemplate.of(path), List.of(), handler);
     }
 
     public static Endpoint of(HttpMethod method, String path, Right right, Handler handler) {

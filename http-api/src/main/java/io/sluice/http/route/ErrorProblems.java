@@ -17,6 +17,9 @@ public final class ErrorProblems {
             Map.entry(ErrorCode.INVALID_CONFIG, ProblemKind.BAD_CONFIG),
             Map.entry(ErrorCode.INVALID_REQUEST, ProblemKind.BAD_BODY),
             Map.entry(ErrorCode.POLICY_VIOLATION, ProblemKind.FORBIDDEN),
+            Map.entry(ErrorCode.TOPIC_AUTHORIZATION_FAILED, ProblemKind.FORBIDDEN),
+            Map.entry(ErrorCode.GROUP_AUTHORIZATION_FAILED, ProblemKind.FORBIDDEN),
+            Map.entry(ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED, ProblemKind.FORBIDDEN),
             Map.entry(ErrorCode.TOPIC_DELETION_DISABLED, ProblemKind.FORBIDDEN),
             Map.entry(ErrorCode.REQUEST_TIMED_OUT, ProblemKind.TIMED_OUT),
             Map.entry(ErrorCode.MESSAGE_TOO_LARGE, ProblemKind.TOO_LARGE),
@@ -53,7 +56,11 @@ public final class ErrorProblems {
     /** @param message of the layer below; null if it has none */
     public static Problem of(ErrorCode error, String message) {
         String detail = message == null || message.isBlank() ? "The broker answered " + error : message;
-        return Problem.of(KINDS.getOrDefault(error, ProblemKind.INTERNAL), sentence(detail));
+        return Problem.of(kind(error), sentence(detail));
+    }
+
+    public static ProblemKind kind(ErrorCode error) {
+        return KINDS.getOrDefault(error, ProblemKind.INTERNAL);
     }
 
     /** With a capital, but where it begins with the name of a key; and with a full stop. */

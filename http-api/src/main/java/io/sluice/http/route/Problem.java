@@ -2,6 +2,7 @@
 package io.sluice.http.route;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.sluice.cluster.security.UserText;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -27,16 +28,13 @@ public record Problem(ProblemKind kind, String detail, Map<String, Object> more)
 
     private static final Set<String> MEMBERS = Set.of("type", "title", "status", "detail", "instance");
 
-    private static final int QUOTED_LENGTH_MAX = 100;
-
     public static Problem of(ProblemKind kind, String detail) {
         return new Problem(kind, detail, Map.of());
     }
 
     /** Something that came from outside, for a sentence: in quotes, cut where it is long, and without control characters. */
     public static String quoted(String text) {
-        String cut = text.length() <= QUOTED_LENGTH_MAX ? text : text.substring(0, QUOTED_LENGTH_MAX) + "...";
-        return "\"" + cut.replaceAll("\\p{Cntrl}", "?") + "\"";
+        return UserText.quoted(text);
     }
 
     /** A document that another node has sent; empty if it is none. */

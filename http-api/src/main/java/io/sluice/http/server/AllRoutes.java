@@ -2,6 +2,10 @@
 package io.sluice.http.server;
 
 import io.sluice.cluster.Node;
+import io.sluice.cluster.produce.RecordProducer;
+import io.sluice.cluster.produce.Transactions;
+import io.sluice.cluster.share.queue.QueueService;
+import io.sluice.cluster.share.queue.Queues;
 import io.sluice.http.auth.SessionRoutes;
 import io.sluice.http.auth.TicketRoutes;
 import io.sluice.http.cluster.ClusterRoutes;
@@ -10,48 +14,47 @@ import io.sluice.http.group.GroupRoutes;
 import io.sluice.http.openapi.OpenApiRoutes;
 import io.sluice.http.operate.HealthRoutes;
 import io.sluice.http.operate.MetricsRoutes;
-import io.sluice.http.queue.QueueRoutes;
-import io.sluice.http.queue.QueueStreams;
-import io.sluice.http.queue.Queues;
 import io.sluice.http.record.BatchRoutes;
 import io.sluice.http.record.PartitionEnds;
 import io.sluice.http.record.PartitionFinder;
 import io.sluice.http.record.ProduceRoutes;
 import io.sluice.http.record.ReadRoutes;
-import io.sluice.http.record.RecordProducer;
 import io.sluice.http.route.Endpoint;
 import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemKind;
 import io.sluice.http.route.Routes;
+import io.sluice.http.service.HttpApi;
+import io.sluice.http.service.HttpServices;
 import io.sluice.http.socket.SocketHandshake;
 import io.sluice.http.socket.WebSocketRoute;
 import io.sluice.http.stream.StreamRoutes;
 import io.sluice.http.topic.TopicRoutes;
 import io.sluice.http.transaction.TransactionRoutes;
-import io.sluice.http.transaction.Transactions;
 import io.sluice.http.web.ConsoleRoutes;
 import io.sluice.http.web.ScriptRoutes;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The table of all routes. To add a resource: a class of routes, and a line here. */
+/** The table of all routes. A service adds its own with an {@link HttpApi}. */
 final class AllRoutes {
     private AllRoutes() {}
 
-    static List<Endpoint> of(HttpServices services) {
-        return Stream.concat(always(services), served(services).map(endpoint -> whenReady(services.node(), endpoint)))
+    static List<Endpoint> of(HttpServices services, List<HttpApi> apis) {
+        Stream<Endpoint> served =
+                Stream.concat(served(services), apis.stream().flatMap(api -> endpoints(api.routes(services))));
+        return Stream.concat(always(services, apis), served.map(endpoint -> whenReady(services.node(), endpoint)))
                 .toList();
     }
 
     /** What needs no cluster. */
-    private static Stream<Endpoint> always(HttpServices services) {
+    private static Stream<Endpoint> always(HttpServices services, List<HttpApi> apis) {
         return endpoints(
                 new HealthRoutes(services.health()),
                 new MetricsRoutes(
                         services.meters(),
                         services.blocking(),
                         services.node().settings().security().isOpen("metrics")),
-                new OpenApiRoutes(),
+                new OpenApiRoutes(apis),
                 new SessionRoutes(services.node(), services.logins(), services.bodies()),
                 new TicketRoutes(services.tickets()),
                 new ScriptRoutes(),
@@ -63,8 +66,8 @@ final class AllRoutes {
         OtherNodes others = services.others();
         PartitionFinder finder = new PartitionFinder(node, others);
         PartitionEnds ends = new PartitionEnds(node, finder, others, services.blocking());
-        RecordProducer producer = new RecordProducer(node, finder, services.clock());
-        Queues queues = new Queues(node, services.system(), services.meters());
+        RecordProducer producer = node.producer();
+        Queues queues = node.service(QueueService.class).queues();
         SocketHandshake handshake = new SocketHandshake(services.sockets(), services.origins());
         return endpoints(
                 new TopicRoutes(node, others, ends, services.bodies(), services.blocking()),
@@ -72,26 +75,17 @@ final class AllRoutes {
                 new ProduceRoutes(producer, services.bodies(), services.memory(), services.blocking()),
                 new BatchRoutes(finder, producer, services.bodies()),
                 new TransactionRoutes(
-                        new Transactions(
-                                node,
-                                finder,
-                                producer,
-                                services.clock(),
-                                work -> services.system().executionContext().execute(work),
-                                services.meters()),
+                        node,
+                        new Transactions(node, services.clock(), work -> services.system()
+                                .executionContext()
+                                .execute(work)),
                         services.bodies(),
                         services.memory(),
-                        services.blocking()),
+                        services.blocking(),
+                        services.meters()),
                 new StreamRoutes(
                         node::subscriptions, others, services.system(), services.heartbeat(), services.streams()),
                 new GroupRoutes(node, finder, others, ends, services.bodies(), services.clock()),
-                new QueueRoutes(
-                        queues,
-                        services.bodies(),
-                        services.memory(),
-                        others,
-                        producer,
-                        new QueueStreams(queues, services.origins(), services.heartbeat(), services.streams())),
                 new ClusterRoutes(node, others, services.blocking(), services.clock()),
                 new WebSocketRoute(
                         handshake, services.sockets(), node::subscriptions, queues, producer, services.memory()));

@@ -3,8 +3,10 @@ package io.sluice.http.server;
 
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.sluice.cluster.config.BrokerSettings;
+import io.sluice.http.service.HttpApi;
 import io.sluice.http.socket.SocketOptions;
 import java.time.InstantSource;
+import java.util.List;
 
 /**
  * How to serve HTTP.
@@ -14,6 +16,7 @@ import java.time.InstantSource;
  * @param sockets limits of WebSockets
  * @param clock the time
  * @param meters counted into, and what {@code /metrics} shows
+ * @param apis the routes of services
  */
 public record HttpOptions(
         String host,
@@ -21,15 +24,26 @@ public record HttpOptions(
         HttpLimits limits,
         SocketOptions sockets,
         InstantSource clock,
-        PrometheusMeterRegistry meters) {
+        PrometheusMeterRegistry meters,
+        List<HttpApi> apis) {
 
     /** What a broker's settings say, at an address. */
     public static HttpOptions of(BrokerSettings settings, String host, int port, PrometheusMeterRegistry meters) {
         return new HttpOptions(
-                host, port, HttpLimits.of(settings), SocketOptions.of(settings), InstantSource.system(), meters);
+                host,
+                port,
+                HttpLimits.of(settings),
+                SocketOptions.of(settings),
+                InstantSource.system(),
+                meters,
+                List.of());
     }
 
     public HttpOptions withClock(InstantSource other) {
-        return new HttpOptions(host, port, limits, sockets, other, meters);
+        return new HttpOptions(host, port, limits, sockets, other, meters, apis);
+    }
+
+    public HttpOptions withApis(List<HttpApi> all) {
+        return new HttpOptions(host, port, limits, sockets, clock, meters, all);
     }
 }

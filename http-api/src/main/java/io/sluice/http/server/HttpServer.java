@@ -14,14 +14,17 @@ import io.sluice.cluster.Health;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.SluiceNode;
 import io.sluice.cluster.metadata.MetadataImage.BrokerInfo;
+import io.sluice.cluster.service.Protocol;
 import io.sluice.http.auth.Logins;
 import io.sluice.http.auth.OriginRule;
 import io.sluice.http.auth.Proxies;
 import io.sluice.http.auth.Tickets;
 import io.sluice.http.forward.OtherNodes;
+import io.sluice.http.record.OlderLeaders;
 import io.sluice.http.record.Waits;
 import io.sluice.http.route.Bodies;
 import io.sluice.http.route.MemoryBudget;
+import io.sluice.http.service.HttpServices;
 import io.sluice.http.socket.Sockets;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -46,7 +49,7 @@ import org.slf4j.LoggerFactory;
  * Serves HTTP until closed. It runs on the node's own actor system: streams on its default dispatcher, which is for short work, and whatever reads files
  * on a few threads of its own.
  */
-public final class HttpServer implements AutoCloseable {
+public final class HttpServer implements Protocol.Server {
     private static final Logger LOG = LoggerFactory.getLogger(HttpServer.class);
 
     /** Work that reads files and waits for a thread, at most; more is answered with 503. */
@@ -60,6 +63,9 @@ public final class HttpServer implements AutoCloseable {
 
     /** Of a stream, within the time after which a connection on which nothing moves is closed. */
     private static final int HEARTBEATS = 3;
+
+    /** WebSockets that were sent away have so long to go on at other nodes before leaders change. */
+    private static final long GO_ON_ELSEWHERE_MS = 500;
 
     private static final long CLOSE_TIMEOUT_SECONDS = 10;
 
@@ -95,6 +101,7 @@ public final class HttpServer implements AutoCloseable {
      * @throws IllegalStateException if the node stops meanwhile
      */
     public static HttpServer start(SluiceNode node, HttpOptions options) throws IOException {
+        node.reachOlderLeaders(new OlderLeaders(new OtherNodes(node, node.actorSystem(), options.meters())));
         return start(node, node.actorSystem(), node::health, options);
     }
 
@@ -154,7 +161,8 @@ public final class HttpServer implements AutoCloseable {
                     blocking,
                     options.clock(),
                     options.meters());
-            Router router = new Router(AllRoutes.of(services), metrics, hosts(node), pages, logins, bodies::discard);
+            Router router = new Router(
+                    AllRoutes.of(services, options.apis()), metrics, hosts(node), pages, logins, bodies::discard);
             Admission admission = new Admission(limits, metrics, proxies::contains, node.quotas()::admitConnection);
             CompletableFuture<HttpListener> listener = HttpListener.bind(
                             system,
@@ -282,6 +290,7 @@ public final class HttpServer implements AutoCloseable {
     }
 
     /** Where clients reach this server. */
+    @Override
     public InetSocketAddress address() {
         return listener.address();
     }
@@ -296,6 +305,16 @@ public final class HttpServer implements AutoCloseable {
         boolean any = sockets.count() > 0;
         var unused = sockets.stop("the node stops", others.get());
         return any;
+    }
+
+    @Override
+    public void drain() {
+        if (sendSocketsAway()) {
+            // nothing else to do for the other nodes meanwhile: leaders that change take all of a small machine
+            new CompletableFuture<Void>()
+                    .completeOnTimeout(null, GO_ON_ELSEWHERE_MS, TimeUnit.MILLISECONDS)
+                    .join();
+        }
     }
 
     /** Stops listening, lets requests that are being answered end, closes all connections, and waits until that is done. */

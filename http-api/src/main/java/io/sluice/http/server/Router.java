@@ -9,8 +9,10 @@ import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.headers.RawHeader;
 import akka.http.scaladsl.model.IllegalUriException;
 import akka.japi.Pair;
+import io.sluice.cluster.produce.ProduceException;
 import io.sluice.cluster.quota.QuotaType;
 import io.sluice.http.auth.Authenticator;
+import io.sluice.http.record.ProduceProblems;
 import io.sluice.http.route.Answers;
 import io.sluice.http.route.Endpoint;
 import io.sluice.http.route.Exchange;
@@ -202,6 +204,9 @@ final class Router {
         }
         if (cause instanceof ProblemException told) {
             return Answers.problem(told.problem(), path);
+        }
+        if (cause instanceof ProduceException refused) {
+            return Answers.problem(ProduceProblems.of(refused), path);
         }
         if (cause instanceof RejectedExecutionException) {
             return Answers.problem(

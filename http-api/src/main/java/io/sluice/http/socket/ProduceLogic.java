@@ -4,10 +4,13 @@ package io.sluice.http.socket;
 import akka.stream.FlowShape;
 import akka.stream.stage.AsyncCallback;
 import akka.util.ByteString;
+import io.sluice.cluster.produce.IdempotentProducer;
+import io.sluice.cluster.produce.ProduceException;
+import io.sluice.cluster.produce.ProduceRequest;
+import io.sluice.cluster.produce.RecordProducer;
+import io.sluice.cluster.produce.RecordResult;
 import io.sluice.cluster.quota.QuotaType;
-import io.sluice.http.record.NamedProducer;
-import io.sluice.http.record.Production;
-import io.sluice.http.record.RecordProducer;
+import io.sluice.http.record.ProduceProblems;
 import io.sluice.http.route.Caller;
 import io.sluice.http.route.MemoryBudget;
 import io.sluice.http.route.Peer;
@@ -131,11 +134,11 @@ final class ProduceLogic extends GuardedLogic {
         MemoryBudget.Hold hold = null;
         try {
             hold = memory.hold((long) MESSAGE_FACTOR * frame.sizeBytes(), PARTITIONS);
-            NamedProducer named = frame.producer() == null
+            IdempotentProducer named = frame.producer() == null
                     ? null
                     : frame.producer().ownedBy(caller().identity().principal());
-            Production production =
-                    producer.production(producer.writable(caller(), frame.topic()), frame.records(), named);
+            ProduceRequest production = producer.prepare(
+                    producer.writable(caller().access(), caller().action(), frame.topic()), frame.records(), named);
             MemoryBudget.Hold held = hold;
             production.send(frame.acks(), TIMEOUT_MS).whenComplete((done, failure) -> {
                 held.close();
@@ -149,21 +152,23 @@ final class ProduceLogic extends GuardedLogic {
         }
     }
 
-    private static ProduceOutcome outcome(Production production) {
-        Problem first = null;
+    private static ProduceOutcome outcome(ProduceRequest production) {
+        ProduceException first = null;
         List<ServerFrame.Placed> records = new ArrayList<>();
-        for (Production.Placed placed : production.placed()) {
-            Problem problem = placed.problem();
-            first = first == null ? problem : first;
+        for (RecordResult result : production.results()) {
+            ProduceException failure = result.failure();
+            first = first == null ? failure : first;
             records.add(new ServerFrame.Placed(
-                    placed.partition(),
-                    placed.offset(),
-                    placed.again(),
-                    problem == null ? null : problem.kind().name()));
+                    result.partition(),
+                    result.offset(),
+                    result.duplicate(),
+                    failure == null ? null : ProduceProblems.kind(failure).name()));
         }
-        return first == null
-                ? ProduceOutcome.written(records)
-                : new ProduceOutcome(first.kind().name(), first.detail(), records);
+        if (first == null) {
+            return ProduceOutcome.written(records);
+        }
+        Problem problem = ProduceProblems.of(first);
+        return new ProduceOutcome(problem.kind().name(), problem.detail(), records);
     }
 
     private static ProduceOutcome failed(Throwable failure) {
@@ -172,6 +177,10 @@ final class ProduceLogic extends GuardedLogic {
         if (cause instanceof ProblemException told) {
             return ProduceOutcome.refused(
                     told.problem().kind().name(), told.problem().detail());
+        }
+        if (cause instanceof ProduceException refused) {
+            Problem problem = ProduceProblems.of(refused);
+            return ProduceOutcome.refused(problem.kind().name(), problem.detail());
         }
         LOG.error("producing failed", cause);
         return ProduceOutcome.refused(ProblemKind.INTERNAL.name(), "internal error; see the node's log");

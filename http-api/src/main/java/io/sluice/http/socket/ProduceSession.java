@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.socket;
 
-import io.sluice.http.record.Acks;
-import io.sluice.http.record.NamedProducer;
+import io.sluice.cluster.produce.Acks;
+import io.sluice.cluster.produce.IdempotentProducer;
 import io.sluice.http.socket.frame.FrameError;
 import io.sluice.http.socket.frame.FrameException;
 import io.sluice.http.socket.frame.ProduceFrame;
@@ -132,7 +132,7 @@ final class ProduceSession {
         endIfDone();
     }
 
-    private void next(NamedProducer producer, boolean failed) {
+    private void next(IdempotentProducer producer, boolean failed) {
         Line line = lines.get(producer.name());
         line.writing = false;
         if (failed) {

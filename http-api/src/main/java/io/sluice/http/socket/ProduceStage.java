@@ -8,7 +8,7 @@ import akka.stream.Outlet;
 import akka.stream.stage.GraphStage;
 import akka.stream.stage.GraphStageLogic;
 import akka.util.ByteString;
-import io.sluice.http.record.RecordProducer;
+import io.sluice.cluster.produce.RecordProducer;
 import io.sluice.http.route.Caller;
 import io.sluice.http.route.MemoryBudget;
 import io.sluice.http.socket.frame.FrameCodec;

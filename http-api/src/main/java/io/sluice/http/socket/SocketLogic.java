@@ -14,7 +14,7 @@ import io.sluice.actors.subscription.Subscriptions;
 import io.sluice.cluster.quota.QuotaType;
 import io.sluice.cluster.security.acl.Operation;
 import io.sluice.cluster.security.acl.Resource;
-import io.sluice.http.queue.Queues;
+import io.sluice.cluster.share.queue.Queues;
 import io.sluice.http.route.Caller;
 import io.sluice.http.route.ProblemException;
 import io.sluice.http.socket.frame.ClientFrame;

@@ -7,9 +7,9 @@ import io.sluice.actors.subscription.Positions;
 import io.sluice.actors.subscription.SlowReaderPolicy;
 import io.sluice.actors.subscription.SubscriptionException;
 import io.sluice.actors.subscription.TopicSelection;
-import io.sluice.http.queue.Deliveries;
-import io.sluice.http.queue.Queues;
-import io.sluice.http.queue.Worker;
+import io.sluice.cluster.share.queue.Deliveries;
+import io.sluice.cluster.share.queue.Queues;
+import io.sluice.cluster.share.queue.Worker;
 import io.sluice.http.socket.frame.ClientFrame;
 import io.sluice.http.socket.frame.FrameError;
 import io.sluice.http.socket.frame.From;
@@ -70,7 +70,6 @@ final class SocketQueues {
     private final Queue<PendingAck> acks = new ArrayDeque<>(0);
 
     /**
-     * @param queues null if the route has none
      * @param socket runs a task on the socket's thread
      */
     SocketQueues(Queues queues, Consumer<ServerFrame> out, Executor socket) {
@@ -89,10 +88,6 @@ final class SocketQueues {
 
     void subscribe(ClientFrame.Subscribe frame, From.Share from) {
         try {
-            if (queues == null) {
-                throw new SubscriptionException(
-                        SubscriptionException.Code.INVALID_REQUEST, "this server has no queues");
-            }
             // A record that a worker skipped would come back until its delivery count was used up.
             if (frame.filter() != null
                     || frame.policy() != SlowReaderPolicy.PAUSE

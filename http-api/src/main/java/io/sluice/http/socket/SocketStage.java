@@ -9,7 +9,7 @@ import akka.stream.stage.GraphStage;
 import akka.stream.stage.GraphStageLogic;
 import akka.util.ByteString;
 import io.sluice.actors.subscription.Subscriptions;
-import io.sluice.http.queue.Queues;
+import io.sluice.cluster.share.queue.Queues;
 import io.sluice.http.route.Caller;
 import io.sluice.http.socket.frame.FrameCodec;
 

@@ -3,9 +3,9 @@ package io.sluice.http.socket;
 
 import akka.http.javadsl.model.HttpMethods;
 import io.sluice.actors.subscription.Subscriptions;
+import io.sluice.cluster.produce.RecordProducer;
+import io.sluice.cluster.share.queue.Queues;
 import io.sluice.http.auth.Tickets;
-import io.sluice.http.queue.Queues;
-import io.sluice.http.record.RecordProducer;
 import io.sluice.http.route.Endpoint;
 import io.sluice.http.route.MemoryBudget;
 import io.sluice.http.route.Right;
@@ -39,16 +39,6 @@ public final class WebSocketRoute implements Routes {
         this.queues = queues;
         this.producer = producer;
         this.memory = memory;
-    }
-
-    /** Routes without work queues: a subscription to one is answered with an error. */
-    public WebSocketRoute(
-            SocketHandshake handshake,
-            Sockets sockets,
-            Supplier<Subscriptions> subscriptions,
-            RecordProducer producer,
-            MemoryBudget memory) {
-        this(handshake, sockets, subscriptions, null, producer, memory);
     }
 
     @Override

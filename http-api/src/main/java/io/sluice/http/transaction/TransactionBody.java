@@ -7,10 +7,11 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sluice.actors.group.GroupRequest.PartitionKey;
+import io.sluice.cluster.produce.TopicRecord;
+import io.sluice.cluster.produce.Transaction;
+import io.sluice.cluster.produce.TransactionalProducer;
 import io.sluice.http.record.BodyForm;
 import io.sluice.http.record.RecordBodies;
-import io.sluice.http.record.TopicRecord;
-import io.sluice.http.record.TransactionalProducer;
 import io.sluice.http.route.Json;
 import io.sluice.http.route.JsonBody;
 import io.sluice.http.route.Problem;
@@ -81,6 +82,10 @@ record TransactionBody(
                 records,
                 grouped ? name(body, "group") : null,
                 positions);
+    }
+
+    Transaction transaction() {
+        return new Transaction(records, group, positions);
     }
 
     /** The name of a writer or a group. */

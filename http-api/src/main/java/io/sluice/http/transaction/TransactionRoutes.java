@@ -4,11 +4,12 @@ package io.sluice.http.transaction;
 import akka.http.javadsl.model.HttpMethods;
 import akka.http.javadsl.model.HttpResponse;
 import akka.util.ByteString;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.sluice.cluster.Node;
+import io.sluice.cluster.produce.TransactionOutcome;
+import io.sluice.cluster.produce.Transactions;
 import io.sluice.cluster.quota.QuotaType;
-import io.sluice.cluster.security.acl.Operation;
-import io.sluice.cluster.security.acl.Resource;
 import io.sluice.http.record.BodyForm;
-import io.sluice.http.record.TopicRecord;
 import io.sluice.http.route.Answers;
 import io.sluice.http.route.Bodies;
 import io.sluice.http.route.Caller;
@@ -36,13 +37,26 @@ public final class TransactionRoutes implements Routes {
     /** A transaction continues if its client disconnects, so its memory must stay counted. */
     private static final Peer NEVER_CLOSES = action -> () -> {};
 
+    /** Transactions without a writer reuse one transactional id for each node and slot, so their number is bounded. */
+    private static final String RESERVED_PREFIX = "__http-";
+
+    private final int nodeId;
     private final Transactions transactions;
+    private final Slots slots;
     private final Bodies bodies;
     private final MemoryBudget memory;
     private final Executor blocking;
 
-    public TransactionRoutes(Transactions transactions, Bodies bodies, MemoryBudget memory, Executor blocking) {
+    public TransactionRoutes(
+            Node node,
+            Transactions transactions,
+            Bodies bodies,
+            MemoryBudget memory,
+            Executor blocking,
+            MeterRegistry meters) {
+        this.nodeId = node.id();
         this.transactions = transactions;
+        this.slots = new Slots(node.settings().intValue(Slots.SETTING), meters);
         this.bodies = bodies;
         this.memory = memory;
         this.blocking = blocking;
@@ -72,18 +86,19 @@ public final class TransactionRoutes implements Routes {
         String group = body.has("group") ? TransactionBody.name(body, "group") : null;
         String name = TransactionBody.name(body, "name");
         Caller caller = exchange.caller();
-        caller.require(Operation.WRITE, Resource.transactionalId(name));
-        if (group != null) {
-            caller.require(Operation.DESCRIBE, Resource.group(group));
+        int timeoutMs = timeoutMs(exchange);
+        if (name.startsWith(RESERVED_PREFIX)) {
+            throw JsonBody.bad("Names that start with " + RESERVED_PREFIX + " are reserved for the nodes.");
         }
-        return transactions.open(name, group, timeoutMs(exchange)).thenApply(writer -> opened(caller, writer));
+        return slots.run(slot -> transactions.open(caller.access(), caller.action(), name, group, timeoutMs))
+                .thenApply(TransactionRoutes::opened);
     }
 
-    private static HttpResponse opened(Caller caller, Transactions.Opened writer) {
+    private static HttpResponse opened(Transactions.Opened writer) {
         Map<String, Map<Integer, Long>> positions = new TreeMap<>();
         writer.offsets().forEach((key, committed) -> {
             // Kafka's clients may commit -1, which means that there is no offset.
-            if (committed.offset() >= 0 && caller.may(Operation.DESCRIBE, Resource.topic(key.topic()))) {
+            if (committed.offset() >= 0) {
                 positions
                         .computeIfAbsent(key.topic(), topic -> new TreeMap<>())
                         .put(key.partition(), committed.offset());
@@ -107,40 +122,20 @@ public final class TransactionRoutes implements Routes {
         return CompletableFuture.completedFuture(bytes)
                 .thenApplyAsync(
                         text -> TransactionBody.parse(TextDecoder.utf8(exchange, text), form), caller.timed(blocking))
-                .thenApply(body -> authorized(caller, body))
-                .thenCompose(
-                        body -> transactions.commit(body, timeoutMs).thenApply(committed -> committed(body, committed)))
+                .thenCompose(body ->
+                        commit(caller, body, timeoutMs).thenApply(outcome -> TransactionAnswers.of(body, outcome)))
                 .whenComplete((response, failure) -> hold.close());
     }
 
-    /** All rights are checked before the transaction begins, so a refusal does not use up the token. */
-    private static TransactionBody authorized(Caller caller, TransactionBody body) {
-        if (body.writer() != null) {
-            caller.require(
-                    Operation.WRITE, Resource.transactionalId(body.writer().transactionalId()));
-        }
-        if (body.group() != null) {
-            caller.require(Operation.READ, Resource.group(body.group()));
-        }
-        body.positions().keySet().forEach(key -> caller.require(Operation.READ, Resource.topic(key.topic())));
-        body.records().stream()
-                .map(TopicRecord::topic)
-                .distinct()
-                .forEach(topic -> caller.require(Operation.WRITE, Resource.topic(topic)));
-        return body;
-    }
-
-    private static HttpResponse committed(TransactionBody body, Attempt.Committed committed) {
-        Map<String, Object> answer = new LinkedHashMap<>();
-        if (body.writer() != null) {
-            answer.put("token", WriterToken.of(committed.next()));
-        }
-        if (committed.results() == null) {
-            answer.put("duplicate", true);
-        } else {
-            answer.put("results", committed.results());
-        }
-        return Answers.json(answer);
+    private CompletableFuture<TransactionOutcome> commit(Caller caller, TransactionBody body, int timeoutMs) {
+        return slots.run(slot -> body.writer() != null
+                ? transactions.commit(caller.access(), caller.action(), body.writer(), body.transaction(), timeoutMs)
+                : transactions.commitOnce(
+                        caller.access(),
+                        caller.action(),
+                        RESERVED_PREFIX + nodeId + "-" + slot,
+                        body.transaction(),
+                        timeoutMs));
     }
 
     private static int timeoutMs(Exchange exchange) {

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.transaction;
 
-import io.sluice.http.record.TransactionalProducer;
+import io.sluice.cluster.produce.TransactionalProducer;
 import io.sluice.http.route.JsonBody;
 import io.sluice.http.route.ProblemException;
 import java.nio.ByteBuffer;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.group;
 
-import static io.sluice.http.testing.Stubs.stub;
+import static io.sluice.testing.Stubs.stub;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.http.javadsl.model.HttpRequest;

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.actors.share.Acknowledgement;
 import io.sluice.actors.subscription.PartitionName;
+import io.sluice.cluster.share.queue.Ack;
+import io.sluice.cluster.share.queue.Deliveries;
+import io.sluice.cluster.share.queue.Timers;
 import io.sluice.http.socket.frame.Frames;
 import java.util.List;
 import org.junit.jupiter.api.Test;

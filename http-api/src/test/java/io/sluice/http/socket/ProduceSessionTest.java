@@ -3,8 +3,8 @@ package io.sluice.http.socket;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.http.record.Acks;
-import io.sluice.http.record.NamedProducer;
+import io.sluice.cluster.produce.Acks;
+import io.sluice.cluster.produce.IdempotentProducer;
 import io.sluice.http.record.NewRecord;
 import io.sluice.http.socket.frame.FrameException;
 import io.sluice.http.socket.frame.ProduceFrame;
@@ -32,7 +32,8 @@ class ProduceSessionTest {
     }
 
     private static ProduceFrame named(String id, String producer, long sequence) {
-        return new ProduceFrame(id, "orders", Acks.ALL, new NamedProducer(producer, sequence), RECORDS, FRAME_BYTES);
+        return new ProduceFrame(
+                id, "orders", Acks.ALL, new IdempotentProducer(producer, sequence), RECORDS, FRAME_BYTES);
     }
 
     private List<String> taken() {

@@ -72,7 +72,7 @@ final class OpenApiSchemas {
 
     private static JsonNode file() {
         try {
-            JsonNode file = Json.MAPPER.readTree(OpenApiRoutes.file());
+            JsonNode file = Json.MAPPER.readTree(new OpenApiRoutes(Web.APIS).file());
             file.findParents("allOf").forEach(schema -> merge((ObjectNode) schema, file));
             forbidOtherMembers(file);
             return file;

@@ -7,9 +7,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.sluice.cluster.SluiceNode;
+import io.sluice.http.queue.QueueApi;
 import io.sluice.http.route.Json;
 import io.sluice.http.server.HttpOptions;
 import io.sluice.http.server.HttpServer;
+import io.sluice.http.service.HttpApi;
 import io.sluice.testing.Patience;
 import io.sluice.testing.node.Nodes;
 import java.io.IOException;
@@ -25,6 +27,8 @@ import java.util.Map;
 
 /** One whole node with HTTP in front of it, and a client. */
 public final class Web implements AutoCloseable {
+    public static final List<HttpApi> APIS = List.of(new QueueApi());
+
     public final PrometheusMeterRegistry meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     public final SluiceNode node;
     public final HttpServer server;
@@ -35,7 +39,8 @@ public final class Web implements AutoCloseable {
 
     private Web(Path data, Map<String, String> settings) throws Exception {
         node = Nodes.start(Nodes.options(data, settings).withMetrics(meters));
-        server = HttpServer.start(node, HttpOptions.of(node.settings(), "127.0.0.1", 0, meters));
+        server = HttpServer.start(
+                node, HttpOptions.of(node.settings(), "127.0.0.1", 0, meters).withApis(APIS));
     }
 
     public static Web start(Path data, Map<String, String> settings) throws Exception {

@@ -8,19 +8,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.sluice.actors.group.GroupPlacement;
 import io.sluice.actors.transaction.TransactionAccess;
 import io.sluice.actors.transaction.TransactionRequest;
 import io.sluice.actors.transaction.TransactionResponse;
+import io.sluice.cluster.Node;
+import io.sluice.cluster.produce.Transactions;
 import io.sluice.http.record.BodyForm;
 import io.sluice.http.record.Encoding;
-import io.sluice.http.record.PartitionFinder;
-import io.sluice.http.record.RecordProducer;
-import io.sluice.http.record.TransactionalProducer;
 import io.sluice.http.route.Json;
 import io.sluice.http.testing.NodeScript;
 import io.sluice.http.testing.Web;
+import io.sluice.testing.node.OpenSecurity;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -121,26 +121,8 @@ class TransactionsIT {
         return values;
     }
 
-    private Writes writes(TransactionalProducer producer) {
-        PartitionFinder finder = new PartitionFinder(web.node, null);
-        TransactionBody body = TransactionBody.parse(
-                object(WORK).getBytes(StandardCharsets.UTF_8), new BodyForm(false, Encoding.UTF8, Encoding.UTF8));
-        return new Writes(
-                body,
-                producer,
-                finder,
-                GroupPlacement.of(web.node.metadata().placesGroupsLikeKafka()),
-                new RecordProducer(web.node, finder, InstantSource.system()),
-                Runnable::run);
-    }
-
-    private static Coordinators coordinators(TransactionAccess access) {
-        return new Coordinators(access, web.node.groupAccess(), InstantSource.system(), Runnable::run, TIMEOUT_MS);
-    }
-
     /** Runs an attempt on a node that freezes just before the commit. Completing {@code thaw} lets it continue. */
-    private CompletableFuture<Attempt.Committed> freezeBeforeCommit(JsonNode previous, CompletableFuture<Void> thaw)
-            throws Exception {
+    private CompletableFuture<?> freezeBeforeCommit(JsonNode previous, CompletableFuture<Void> thaw) throws Exception {
         CompletableFuture<Void> frozen = new CompletableFuture<>();
         TransactionAccess freezing = new TransactionAccess() {
             @Override
@@ -154,10 +136,17 @@ class TransactionsIT {
                 return web.node.transactionAccess().ask(request, timeoutMs);
             }
         };
-        TransactionalProducer producer =
-                WriterToken.parse(previous.path("token").asText());
-        CompletableFuture<Attempt.Committed> attempt = new Attempt(coordinators(freezing), producer, true)
-                .run(CompletableFuture.completedFuture(writes(producer)));
+        Node node = (Node) Proxy.newProxyInstance(
+                Node.class.getClassLoader(),
+                new Class<?>[] {Node.class},
+                (proxy, method, arguments) ->
+                        method.getName().equals("transactionAccess") ? freezing : method.invoke(web.node, arguments));
+        TransactionBody body = TransactionBody.parse(
+                object("'token': " + previous.get("token") + ", " + WORK).getBytes(StandardCharsets.UTF_8),
+                new BodyForm(false, Encoding.UTF8, Encoding.UTF8));
+        CompletableFuture<?> attempt = new Transactions(node, InstantSource.system(), Runnable::run)
+                .commit(OpenSecurity.access(), "test", body.writer(), body.transaction(), TIMEOUT_MS)
+                .thenApply(outcome -> TransactionAnswers.of(body, outcome));
         frozen.get();
         return attempt;
     }
@@ -189,7 +178,7 @@ class TransactionsIT {
     void aRetryAbortsAnUnfinishedAttemptWhichCannotCommitLater() throws Exception {
         JsonNode writer = open();
         CompletableFuture<Void> thaw = new CompletableFuture<>();
-        CompletableFuture<Attempt.Committed> first = freezeBeforeCommit(writer, thaw);
+        CompletableFuture<?> first = freezeBeforeCommit(writer, thaw);
 
         JsonNode aborted = problem(commit(writer, WORK), 503, "transaction-aborted");
 
@@ -205,7 +194,7 @@ class TransactionsIT {
     void aNewWriterFencesTheOldOneInTheMiddleOfATransaction() throws Exception {
         JsonNode zombie = open();
         CompletableFuture<Void> thaw = new CompletableFuture<>();
-        CompletableFuture<Attempt.Committed> attempt = freezeBeforeCommit(zombie, thaw);
+        CompletableFuture<?> attempt = freezeBeforeCommit(zombie, thaw);
 
         JsonNode successor = open();
 
@@ -229,7 +218,7 @@ class TransactionsIT {
     @Test
     void aWriterGetsNoPositionsWhileAnotherTransactionMayChangeThem() throws Exception {
         CompletableFuture<Void> thaw = new CompletableFuture<>();
-        CompletableFuture<Attempt.Committed> attempt = freezeBeforeCommit(open(), thaw);
+        CompletableFuture<?> attempt = freezeBeforeCommit(open(), thaw);
 
         HttpResponse<String> early = post("/v1/writers?timeout=300", "'name': '@-early', 'group': '@'");
 
@@ -373,7 +362,7 @@ class TransactionsIT {
     @Test
     void aStreamMayStartAboveTheLastStableOffset() throws Exception {
         CompletableFuture<Void> thaw = new CompletableFuture<>();
-        CompletableFuture<Attempt.Committed> attempt = freezeBeforeCommit(open(), thaw);
+        CompletableFuture<?> attempt = freezeBeforeCommit(open(), thaw);
         Stream<String> lines = stream("positions=" + name + ":0%3D1");
 
         thaw.complete(null);

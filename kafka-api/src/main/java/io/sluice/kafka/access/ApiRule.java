@@ -88,7 +88,8 @@ public enum ApiRule {
     DELETE_SHARE_GROUP_OFFSETS(92, Right.DELETE_GROUP, Right.READ_TOPIC),
     HELLO(10000, NODE, ""),
     REPLICA_FETCH(10001, NODE, ""),
-    LOG_READ(10002, NODE, "");
+    LOG_READ(10002, NODE, ""),
+    APPEND(10003, NODE, "");
 
     /** Where a rule is enforced. */
     enum Enforcement {

@@ -189,9 +189,14 @@ final class BrokerLink<A> implements ResponseFrames.Owner {
     }
 
     private void send() {
-        // The first one tells at once whether this is the right broker.
-        write(traffic.request(
-                head(confirmed || !outstanding.isEmpty() ? context.limits().maxWaitMs() : 0)));
+        try {
+            // The first one tells at once whether this is the right broker.
+            write(traffic.request(
+                    head(confirmed || !outstanding.isEmpty() ? context.limits().maxWaitMs() : 0)));
+        } catch (OutOfMemoryError noBuffer) {
+            // The traffic believes that the request has left, and would wait for its answers for ever.
+            giveUp("no memory for a request: " + noBuffer.getMessage());
+        }
     }
 
     private LinkRequest head(int maxWaitMs) {

@@ -12,6 +12,7 @@ import io.sluice.cluster.config.BrokerSettings;
  * @param heldMaxBytes {@code sluice.replica.fetch.memory.max.bytes}: fetched from one broker and not written yet; beyond that it is not read from
  * @param requestMaxBytes {@code socket.request.max.bytes}: the largest batch can't be larger
  * @param readers those of reading what other brokers lead, for readers that are no replicas
+ * @param appendsMaxBytes {@code sluice.remote.appends.max.bytes}: unanswered appends to one other broker; one always fits
  */
 public record ReplicaFetchLimits(
         int partitionMaxBytes,
@@ -19,7 +20,8 @@ public record ReplicaFetchLimits(
         long socketTimeoutMs,
         long heldMaxBytes,
         int requestMaxBytes,
-        Readers readers) {
+        Readers readers,
+        long appendsMaxBytes) {
     /**
      * Of readers on one broker of what another one leads.
      *
@@ -31,13 +33,22 @@ public record ReplicaFetchLimits(
         public static final Readers DEFAULTS = new Readers(32, 100_000, 100_000);
     }
 
+    static final String APPENDS_MAX_BYTES = "sluice.remote.appends.max.bytes";
+
     /** What a response has besides records, at most. */
     private static final int OVERHEAD_MAX_BYTES = 1 << 20;
 
-    /** With the default limits of readers. */
+    /** With the default limits of readers, and as much memory for appends as for fetches. */
     public ReplicaFetchLimits(
             int partitionMaxBytes, int responseMaxBytes, long socketTimeoutMs, long heldMaxBytes, int requestMaxBytes) {
-        this(partitionMaxBytes, responseMaxBytes, socketTimeoutMs, heldMaxBytes, requestMaxBytes, Readers.DEFAULTS);
+        this(
+                partitionMaxBytes,
+                responseMaxBytes,
+                socketTimeoutMs,
+                heldMaxBytes,
+                requestMaxBytes,
+                Readers.DEFAULTS,
+                heldMaxBytes);
     }
 
     public static ReplicaFetchLimits of(BrokerSettings settings) {
@@ -50,7 +61,8 @@ public record ReplicaFetchLimits(
                 new Readers(
                         settings.intValue("sluice.remote.reads.max"),
                         settings.intValue("sluice.remote.waiting.max"),
-                        settings.intValue("sluice.remote.answers.max")));
+                        settings.intValue("sluice.remote.answers.max")),
+                settings.longValue(APPENDS_MAX_BYTES));
     }
 
     /** How long a broker that has nothing to say may keep a request, so that either side sees that the other is there. */

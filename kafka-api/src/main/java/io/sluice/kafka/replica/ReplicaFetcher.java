@@ -13,7 +13,10 @@ import io.sluice.actors.replication.RemoteLogs;
 import io.sluice.actors.replication.ReplicaFetches;
 import io.sluice.actors.replication.ReplicaKey;
 import io.sluice.actors.replication.ReplicaMessage;
+import io.sluice.cluster.produce.RemoteAppends;
+import io.sluice.log.AppendResult;
 import java.util.Map;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -22,9 +25,9 @@ import java.util.function.Function;
 
 /**
  * Fetches records for this broker's replicas from those of others, by their Kafka listeners: {@link LeaderFetches} for each
- * broker that is followed.
+ * broker that is followed. Reads and appends inside this node take the same way.
  */
-public final class ReplicaFetcher implements ReplicaFetches {
+public final class ReplicaFetcher implements ReplicaFetches, RemoteAppends {
     private static final long CLOSE_TIMEOUT_MS = 5_000;
 
     private final MultiThreadIoEventLoopGroup group;
@@ -33,6 +36,7 @@ public final class ReplicaFetcher implements ReplicaFetches {
     private final Map<Integer, LeaderFetches> brokers = new ConcurrentHashMap<>();
     private final Map<ReplicaKey, Integer> leaders = new ConcurrentHashMap<>();
     private final LogReader logs;
+    private final LinkAppends appends;
     private volatile boolean closed;
 
     public ReplicaFetcher(Peers peers, Sink sink, ReplicaFetchLimits limits, MeterRegistry meters) {
@@ -58,6 +62,7 @@ public final class ReplicaFetcher implements ReplicaFetches {
         CatchUpThrottle throttle = new CatchUpThrottle(peers::catchUpBytesPerSecond, System::nanoTime);
         newLeader = broker -> new LeaderFetches(broker, context, sink, metrics, throttle);
         logs = new LogReader(context, meters);
+        appends = new LinkAppends(context, meters);
     }
 
     /** One with these limits and metrics for whatever node asks for it. */
@@ -95,10 +100,16 @@ public final class ReplicaFetcher implements ReplicaFetches {
     }
 
     @Override
+    public CompletionStage<AppendResult> append(int broker, ReplicaKey key, Append append) {
+        return appends.append(broker, key, append);
+    }
+
+    @Override
     public void close() {
         closed = true;
         brokers.values().forEach(LeaderFetches::close);
         logs.close();
+        appends.close();
         resolver.shutdownNow();
         group.shutdownGracefully(0, CLOSE_TIMEOUT_MS, TimeUnit.MILLISECONDS).awaitUninterruptibly(CLOSE_TIMEOUT_MS);
     }

@@ -13,6 +13,7 @@ import io.sluice.kafka.offset.OffsetHandlers;
 import io.sluice.kafka.produce.ProduceHandler;
 import io.sluice.kafka.producer.ProducerHandlers;
 import io.sluice.kafka.quota.QuotaHandlers;
+import io.sluice.kafka.replica.AppendHandler;
 import io.sluice.kafka.replica.HelloHandler;
 import io.sluice.kafka.replica.LogReadHandler;
 import io.sluice.kafka.replica.ReplicaFetchHandler;
@@ -38,6 +39,8 @@ final class KafkaApis {
         all.add(new ReplicaFetchHandler(
                 services, ReplicaFetchLimits.of(services.node().settings())));
         all.add(new LogReadHandler(
+                services, ReplicaFetchLimits.of(services.node().settings())));
+        all.add(new AppendHandler(
                 services, ReplicaFetchLimits.of(services.node().settings())));
         all.addAll(OffsetHandlers.of(services));
         all.addAll(ProducerHandlers.of(services));

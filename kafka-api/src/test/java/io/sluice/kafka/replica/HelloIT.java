@@ -70,6 +70,15 @@ class HelloIT {
     }
 
     @Test
+    void notEvenANodeWithoutLinkKeysAppendsWithoutHello() throws Exception {
+        broker.node.linkKeys = FakeKeys.OLDER;
+
+        send(new AppendRequest(FROM_TWO, List.of()));
+
+        assertRefused();
+    }
+
+    @Test
     void halfAHelloProvesNothing() throws Exception {
         exchange(new HelloSender(FROM_TWO, FakeKeys.KEY));
 

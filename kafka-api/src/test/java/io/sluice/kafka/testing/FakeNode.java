@@ -20,6 +20,7 @@ import io.sluice.cluster.metadata.MetadataImage.BrokerInfo;
 import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.cluster.metadata.MetadataLevels;
+import io.sluice.cluster.produce.RecordProducer;
 import io.sluice.cluster.quota.QuotaRules;
 import io.sluice.cluster.quota.QuotaSettings;
 import io.sluice.cluster.quota.Quotas;
@@ -308,5 +309,10 @@ public class FakeNode implements Node {
     @Override
     public Map<Integer, InetSocketAddress> lastHttpAddresses() {
         return Map.of();
+    }
+
+    @Override
+    public RecordProducer producer() {
+        throw new IllegalStateException("this node has no producer");
     }
 }

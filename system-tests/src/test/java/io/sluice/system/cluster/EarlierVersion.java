@@ -3,16 +3,33 @@ package io.sluice.system.cluster;
 
 import io.sluice.system.broker.SluiceProcess;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 
 /** Builds the distribution of an earlier commit of this repository, and keeps it in {@code target/versions} for later runs. */
 final class EarlierVersion {
+    /** The version whose programs must keep working, and whose nodes must work beside today's. */
+    static final String PREVIOUS = "9d7509ab";
+
     private EarlierVersion() {}
 
     /** The {@code bin/sluice} of a commit. Needs Maven, and a clone that contains the commit. */
     static Path launcher(String commit) throws IOException {
-        Path folder = Path.of("target", "versions", commit).toAbsolutePath();
+        Path versions = Files.createDirectories(Path.of("target", "versions").toAbsolutePath());
+        // Tests in other JVMs may want the same commit.
+        try (FileChannel file = FileChannel.open(
+                versions.resolve(commit + ".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            FileLock lock = file.lock();
+            Path launcher = build(commit, versions.resolve(commit));
+            lock.release();
+            return launcher;
+        }
+    }
+
+    private static Path build(String commit, Path folder) throws IOException {
         Path complete = folder.resolve(".complete");
         if (!Files.exists(complete)) {
             Folders.delete(folder);

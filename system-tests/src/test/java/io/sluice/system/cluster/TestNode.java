@@ -364,11 +364,17 @@ public final class TestNode {
 
     /** Sends JSON to a route. Returns the body of the response, whatever its status is. */
     public JsonNode post(String path, String json) throws IOException, InterruptedException {
-        HttpRequest request = HttpRequest.newBuilder(URI.create(http() + path))
-                .version(HttpClient.Version.HTTP_1_1)
+        return send(HttpRequest.newBuilder(URI.create(http() + path))
                 .header("Content-Type", "application/json")
-                .POST(HttpRequest.BodyPublishers.ofString(json))
-                .build();
+                .POST(HttpRequest.BodyPublishers.ofString(json)));
+    }
+
+    public JsonNode get(String path) throws IOException, InterruptedException {
+        return send(HttpRequest.newBuilder(URI.create(http() + path)));
+    }
+
+    private JsonNode send(HttpRequest.Builder builder) throws IOException, InterruptedException {
+        HttpRequest request = builder.version(HttpClient.Version.HTTP_1_1).build();
         return JSON.readTree(
                 client.send(request, HttpResponse.BodyHandlers.ofString()).body());
     }

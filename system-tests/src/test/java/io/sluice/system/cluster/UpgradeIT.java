@@ -4,6 +4,7 @@ package io.sluice.system.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.system.broker.SluiceProcess;
 import io.sluice.system.checker.Verdict;
 import io.sluice.system.workload.Workload;
@@ -12,7 +13,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
@@ -30,9 +34,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Upgrades a cluster under load, as docs/guides/operations.md describes it. */
 class UpgradeIT {
-    /** The version whose nodes must work beside today's. */
-    private static final String PREVIOUS = "9d7509ab";
-
     /** A version without transactions and security. */
     private static final String FIRST = "ad03e74";
 
@@ -46,13 +47,16 @@ class UpgradeIT {
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void recordsGroupsAndTransactionsContinueBetweenTwoVersions() throws Exception {
         // Given
-        TestCluster cluster = start(PREVIOUS);
+        TestCluster cluster = start(EarlierVersion.PREVIOUS);
         try (var workload = Workload.start(new Workload.Options(cluster.bootstrap(), "orders", 3, 3, 2, 1))) {
             workload.awaitCommits(WITHIN);
             workload.startTransactions();
 
             // When
-            upgrade(cluster, workload, () -> workload.awaitTransactions(WITHIN));
+            upgrade(cluster, workload, () -> {
+                workload.awaitTransactions(WITHIN);
+                assertEveryNodeWritesToEveryLeader(cluster);
+            });
 
             // Then
             assertNothingWentWrong(cluster, workload);
@@ -122,6 +126,35 @@ class UpgradeIT {
                 .extracting(TestNode::starts)
                 .as("starts of each node")
                 .containsOnly(2);
+    }
+
+    /** Forwarded records take the broker link between new nodes, and HTTP to and from an old one. */
+    private static void assertEveryNodeWritesToEveryLeader(TestCluster cluster) {
+        String topic = "forwarded-" + UUID.randomUUID();
+        String creation = "{\"name\": \"" + topic + "\", \"partitions\": 3, \"replicas\": 1}";
+        Awaitility.await("each node leads one partition").atMost(WITHIN).untilAsserted(() -> {
+            cluster.node(1).post("/v1/topics", creation);
+            assertThat(cluster.node(1).get("/v1/topics/" + topic).findValuesAsText("leader"))
+                    .containsExactlyInAnyOrder("1", "2", "3");
+        });
+        String records = IntStream.range(0, 3)
+                .mapToObj(partition -> "{%s\"partition\": " + partition + ", \"value\": \"v\"}")
+                .collect(Collectors.joining(",", "[", "]"));
+        for (TestNode node : cluster.nodes()) {
+            String path = "/v1/topics/" + topic + "/records?sequence=0&producer=" + node.id();
+            awaitThreeOffsets(node, path, records.replace("%s", ""));
+            awaitThreeOffsets(
+                    node,
+                    "/v1/transactions",
+                    "{\"records\": " + records.replace("%s", "\"topic\": \"" + topic + "\", ") + "}");
+        }
+    }
+
+    private static void awaitThreeOffsets(TestNode node, String path, String body) {
+        Awaitility.await(node + " accepts " + path).atMost(WITHIN).untilAsserted(() -> {
+            JsonNode answer = node.post(path, body);
+            assertThat(answer.findValues("offset")).as("%s", answer).hasSize(3);
+        });
     }
 
     private static void createUser(TestCluster cluster) throws Exception {

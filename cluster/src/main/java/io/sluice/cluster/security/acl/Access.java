@@ -4,6 +4,7 @@ package io.sluice.cluster.security.acl;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.sluice.cluster.security.AuditLog;
 import io.sluice.cluster.security.Session;
+import io.sluice.cluster.security.UserText;
 import java.time.InstantSource;
 
 /**
@@ -72,6 +73,13 @@ public final class Access {
             audit.allowed(session, action, resource, operation, decidedBy(operation, resource));
         }
         return true;
+    }
+
+    /** The sentence for a client that lacks a right. */
+    public String denial(Operation operation, Resource resource) {
+        return session.principal() + " needs the right " + operation + " on the "
+                + resource.type().label()
+                + (resource.equals(Resource.CLUSTER) ? "" : " " + UserText.quoted(resource.name())) + ".";
     }
 
     /** Like {@link #check}, but the same right on the cluster is also sufficient. This is the rule for creating and deleting topics. */

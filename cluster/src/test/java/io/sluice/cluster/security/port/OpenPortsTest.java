@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The table of open ports in docs/guides/security.md. Nothing is bound. */
+/** The table of open ports in docs/reference/security-nodes.md. Nothing is bound. */
 class OpenPortsTest {
     private static final String LOGIN = "sasl.enabled.mechanisms=PLAIN listeners=SASL_PLAINTEXT://:9092";
     private static final String ACLS = " authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer";

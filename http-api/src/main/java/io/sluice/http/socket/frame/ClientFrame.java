@@ -5,7 +5,7 @@ import io.sluice.actors.subscription.Isolation;
 import io.sluice.actors.subscription.Positions;
 import io.sluice.actors.subscription.SlowReaderPolicy;
 import io.sluice.actors.subscription.TopicSelection;
-import io.sluice.http.queue.Ack;
+import io.sluice.cluster.share.queue.Ack;
 import java.util.List;
 
 /** What a client may say. Every frame names its subscription by an id that the client chose. */

@@ -10,7 +10,7 @@ import io.sluice.actors.subscription.Positions;
 import io.sluice.actors.subscription.SlowReaderPolicy;
 import io.sluice.actors.subscription.StartPosition;
 import io.sluice.actors.subscription.TopicSelection;
-import io.sluice.http.queue.Ack;
+import io.sluice.cluster.share.queue.Ack;
 import io.sluice.http.record.Encoding;
 import java.io.IOException;
 import java.util.ArrayList;

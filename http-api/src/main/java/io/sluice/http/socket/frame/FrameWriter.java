@@ -8,7 +8,7 @@ import io.sluice.actors.share.Acknowledgement;
 import io.sluice.actors.subscription.DecodedBatch;
 import io.sluice.actors.subscription.PartitionName;
 import io.sluice.actors.subscription.Positions;
-import io.sluice.http.queue.Deliveries;
+import io.sluice.cluster.share.queue.Deliveries;
 import io.sluice.http.socket.wire.WireWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.socket.frame;
 
-import io.sluice.http.record.Acks;
-import io.sluice.http.record.NamedProducer;
+import io.sluice.cluster.produce.Acks;
+import io.sluice.cluster.produce.IdempotentProducer;
 import io.sluice.http.record.NewRecord;
 import java.util.List;
 
@@ -14,4 +14,4 @@ import java.util.List;
  * @param sizeBytes of the message
  */
 public record ProduceFrame(
-        String id, String topic, Acks acks, NamedProducer producer, List<NewRecord> records, int sizeBytes) {}
+        String id, String topic, Acks acks, IdempotentProducer producer, List<NewRecord> records, int sizeBytes) {}

@@ -4,11 +4,10 @@ package io.sluice.http.socket.frame;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import io.sluice.http.record.Acks;
+import io.sluice.cluster.produce.Acks;
+import io.sluice.cluster.produce.IdempotentProducer;
 import io.sluice.http.record.Encoding;
-import io.sluice.http.record.NamedProducer;
 import io.sluice.http.record.NewRecord;
-import io.sluice.http.route.ProblemException;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
@@ -63,7 +62,7 @@ final class ProduceFrameReader {
                 throw tokens.wrong("", "something follows the end of the frame");
             }
             return frame(tokens);
-        } catch (FrameTokens.Wrong | ProblemException e) {
+        } catch (FrameTokens.Wrong e) {
             throw new FrameException(id, e.getMessage());
         }
     }
@@ -104,7 +103,7 @@ final class ProduceFrameReader {
                 id,
                 topic,
                 acks,
-                producer == null ? null : new NamedProducer(producer, sequence),
+                producer == null ? null : new IdempotentProducer(producer, sequence),
                 records(),
                 message.length);
     }

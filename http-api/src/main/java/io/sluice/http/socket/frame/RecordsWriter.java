@@ -5,7 +5,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import io.sluice.http.queue.Deliveries;
+import io.sluice.cluster.share.queue.Deliveries;
 import io.sluice.http.record.Encoding;
 import io.sluice.log.batch.Record;
 import java.io.IOException;

@@ -2,8 +2,8 @@
 package io.sluice.http.socket.frame;
 
 import io.sluice.actors.subscription.Positions;
-import io.sluice.http.queue.Ack;
-import io.sluice.http.queue.Deliveries;
+import io.sluice.cluster.share.queue.Ack;
+import io.sluice.cluster.share.queue.Deliveries;
 import io.sluice.log.batch.Record;
 import java.util.List;
 

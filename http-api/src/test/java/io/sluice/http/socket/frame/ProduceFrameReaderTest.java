@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.sluice.http.record.Acks;
+import io.sluice.cluster.produce.Acks;
+import io.sluice.cluster.produce.IdempotentProducer;
 import io.sluice.http.record.Encoding;
-import io.sluice.http.record.NamedProducer;
 import io.sluice.http.record.NewRecord;
 import io.sluice.log.batch.Record;
 import java.nio.ByteBuffer;
@@ -43,7 +43,7 @@ class ProduceFrameReaderTest {
         assertThat(frame.id()).isEqualTo("17");
         assertThat(frame.topic()).isEqualTo("orders");
         assertThat(frame.acks()).isEqualTo(Acks.ALL);
-        assertThat(frame.producer()).isEqualTo(new NamedProducer("till-4", 1200));
+        assertThat(frame.producer()).isEqualTo(new IdempotentProducer("till-4", 1200));
         NewRecord first = frame.records().get(0);
         assertThat(text(first.key())).isEqualTo("ann");
         assertThat(text(first.value())).isEqualTo("{\"n\": 0.12345678901234567890123, \"s\": \"\\u00fc\"}");

@@ -4,8 +4,8 @@ package io.sluice.http.socket.frame;
 import io.sluice.actors.share.Acknowledgement;
 import io.sluice.actors.subscription.PartitionName;
 import io.sluice.actors.subscription.Positions;
-import io.sluice.http.queue.Ack;
-import io.sluice.http.queue.Deliveries;
+import io.sluice.cluster.share.queue.Ack;
+import io.sluice.cluster.share.queue.Deliveries;
 import java.util.List;
 import java.util.Map;
 

@@ -1,0 +1,133 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.cluster.produce;
+
+import io.sluice.actors.partition.Enrolment;
+import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
+import io.sluice.log.ErrorCode;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.IntFunction;
+
+/**
+ * The records of one request on their way into their partitions. All partitions are found before anything is written; then each takes its records as a whole
+ * or not at all, and by itself.
+ */
+public final class ProduceRequest {
+    /** The records for one partition, by their places in the request. */
+    private static final class Part {
+        final PartitionSink sink;
+        final PartitionBatches batches;
+        final List<Integer> places = new ArrayList<>();
+        CompletableFuture<AppendOutcome> result;
+
+        Part(PartitionSink sink, PartitionBatches batches) {
+            this.sink = sink;
+            this.batches = batches;
+        }
+    }
+
+    private final List<? extends ProducerRecord> records;
+    private final ProducerIdentity producer;
+    private final Map<Integer, Part> parts = new TreeMap<>();
+
+    private ProduceRequest(List<? extends ProducerRecord> records, ProducerIdentity producer) {
+        this.records = records;
+        this.producer = producer;
+    }
+
+    /**
+     * Finds the partitions.
+     *
+     * @param producer null if the records have no sequence numbers
+     * @param keyless the partition of records that have no key and name none
+     * @param batchBytesMax of the topic
+     * @throws ProduceException if one of them does not exist, or has no leader that can be reached
+     */
+    static ProduceRequest of(
+            IntFunction<PartitionSink> leaders,
+            TopicInfo topic,
+            List<? extends ProducerRecord> records,
+            ProducerIdentity producer,
+            int keyless,
+            long batchBytesMax,
+            long nowMs) {
+        ProduceRequest request = new ProduceRequest(records, producer);
+        int count = topic.partitions().size();
+        for (int place = 0; place < records.size(); place++) {
+            ProducerRecord record = records.get(place);
+            int partition = record.partition();
+            if (partition >= count) {
+                throw new ProduceException(
+                        ErrorCode.INVALID_REQUEST,
+                        "Record " + place + " of the body, counted from 0, is for partition " + partition
+                                + ", and the topic has the partitions 0 to " + (count - 1) + ".");
+            }
+            if (partition == ProducerRecord.ANY_PARTITION) {
+                partition = record.key() == null ? keyless : KeyPartitioner.of(record.key(), count);
+            }
+            Part part = request.parts.get(partition);
+            if (part == null) {
+                part = new Part(leaders.apply(partition), new PartitionBatches(batchBytesMax, nowMs, producer));
+                request.parts.put(partition, part);
+            }
+            part.places.add(place);
+        }
+        return request;
+    }
+
+    /** The partitions that get records. */
+    public Set<Integer> partitions() {
+        return Collections.unmodifiableSet(parts.keySet());
+    }
+
+    /**
+     * Hands everything to the partitions; completes, on any thread, when all have answered.
+     *
+     * @throws IllegalArgumentException if records with sequence numbers need not reach all replicas: a retry could not tell lost records from written ones
+     */
+    public CompletionStage<Void> send(Acks acks, int timeoutMs) {
+        if (producer != null && acks != Acks.ALL) {
+            throw new IllegalArgumentException("Records with sequence numbers need acks=all.");
+        }
+        Enrolment enrolment =
+                producer instanceof TransactionalProducer transactional ? transactional.enrolment() : null;
+        List<CompletableFuture<AppendOutcome>> results = new ArrayList<>();
+        for (Part part : parts.values()) {
+            part.places.forEach(place -> part.batches.add(place, records.get(place)));
+            ByteBuffer batches = part.batches.build();
+            part.result = part.sink.append(batches, enrolment, acks, timeoutMs).toCompletableFuture();
+            results.add(part.result);
+        }
+        return CompletableFuture.allOf(results.toArray(CompletableFuture[]::new));
+    }
+
+    /** The result of each record, in the order of the request. Call it after all partitions have answered. */
+    public List<RecordResult> results() {
+        RecordResult[] results = new RecordResult[records.size()];
+        parts.forEach((partition, part) -> {
+            AppendOutcome outcome = part.result.join();
+            outcome.places(
+                    part.places.size(),
+                    (index, offset, duplicate) -> results[part.places.get(index)] =
+                            new RecordResult(partition, offset, duplicate, outcome.failure()));
+        });
+        return List.of(results);
+    }
+
+    /** Why the lowest partition that refused its records did so. Call it after all partitions have answered. */
+    public Optional<ProduceException> failure() {
+        return parts.values().stream()
+                .map(part -> part.result.join().failure())
+                .filter(Objects::nonNull)
+                .findFirst();
+    }
+}

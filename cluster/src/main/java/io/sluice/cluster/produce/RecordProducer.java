@@ -1,0 +1,153 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.cluster.produce;
+
+import io.sluice.cluster.Node;
+import io.sluice.cluster.config.TopicConfigs;
+import io.sluice.cluster.metadata.MetadataImage;
+import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
+import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
+import io.sluice.cluster.security.UserText;
+import io.sluice.cluster.security.acl.Access;
+import io.sluice.cluster.security.acl.Operation;
+import io.sluice.cluster.security.acl.Resource;
+import io.sluice.log.ErrorCode;
+import io.sluice.log.LogConfig;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** Puts records into the partitions of topics, wherever those are led and however the records came. Any thread. */
+public final class RecordProducer {
+    private final Node node;
+    private final Leaders leaders;
+    private final TopicConfigs configs;
+    private final InstantSource clock;
+
+    /** Records without a key take turns with the partitions, a request at a time. */
+    private final AtomicInteger turn = new AtomicInteger();
+
+    /** To look a topic's configuration up takes longer than to write a record. */
+    private volatile BatchLimits limits = new BatchLimits(null);
+
+    /** What topics take, as one state of the metadata says. */
+    private static final class BatchLimits {
+        private final MetadataImage image;
+        private final Map<UUID, Long> bytes = new ConcurrentHashMap<>();
+
+        /** @param image null for none */
+        private BatchLimits(MetadataImage image) {
+            this.image = image;
+        }
+    }
+
+    public RecordProducer(Node node, Leaders leaders, InstantSource clock) {
+        this.node = node;
+        this.leaders = leaders;
+        this.configs = new TopicConfigs(node.settings());
+        this.clock = clock;
+    }
+
+    /**
+     * The topic of a name, if the client may write to it.
+     *
+     * @param action for the audit log
+     * @throws ProduceException if the client lacks the right, or the topic is missing or internal
+     */
+    public TopicInfo writable(Access access, String action, String name) {
+        require(access, action, Operation.WRITE, Resource.topic(name));
+        return writable(name);
+    }
+
+    static void require(Access access, String action, Operation operation, Resource resource) {
+        if (!access.check(action, operation, resource)) {
+            ErrorCode error =
+                    switch (resource.type()) {
+                        case GROUP -> ErrorCode.GROUP_AUTHORIZATION_FAILED;
+                        case TRANSACTIONAL_ID -> ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED;
+                        default -> ErrorCode.TOPIC_AUTHORIZATION_FAILED;
+                    };
+            throw new ProduceException(error, access.denial(operation, resource));
+        }
+    }
+
+    /** For a client whose right has been checked. */
+    TopicInfo writable(String name) {
+        TopicInfo topic = topic(name);
+        if (topic.internal()) {
+            throw new ProduceException(
+                    ErrorCode.POLICY_VIOLATION, "Only the broker itself writes to " + topic.name() + ".");
+        }
+        return topic;
+    }
+
+    TopicInfo topic(String name) {
+        return node.metadata()
+                .topic(name)
+                .orElseThrow(() -> new ProduceException(
+                        ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "There is no topic " + UserText.quoted(name) + "."));
+    }
+
+    /**
+     * Finds the partitions of records, and writes nothing yet.
+     *
+     * @param topic from {@link #writable(Access, String, String)}
+     * @param producer null if the records have no sequence numbers
+     * @throws ProduceException if one of the partitions does not exist, or has no leader
+     */
+    public ProduceRequest prepare(TopicInfo topic, List<? extends ProducerRecord> records, ProducerIdentity producer) {
+        int keyless = producer instanceof IdempotentProducer idempotent
+                ? idempotent.keyless(topic.partitions().size())
+                : records.stream().anyMatch(RecordProducer::goesAnywhere) ? keyless(topic) : 0;
+        return prepare(topic, records, producer, keyless);
+    }
+
+    /** @param keyless the partition of records that have no key and name none */
+    ProduceRequest prepare(
+            TopicInfo topic, List<? extends ProducerRecord> records, ProducerIdentity producer, int keyless) {
+        return ProduceRequest.of(
+                partition -> leaders.of(topic, partition),
+                topic,
+                records,
+                producer,
+                keyless,
+                batchBytesMax(topic),
+                clock.millis());
+    }
+
+    private static boolean goesAnywhere(ProducerRecord record) {
+        return record.partition() == ProducerRecord.ANY_PARTITION && record.key() == null;
+    }
+
+    /** Largest batch that a topic takes. */
+    public long batchBytesMax(TopicInfo topic) {
+        MetadataImage image = node.metadata();
+        BatchLimits known = limits;
+        if (known.image != image) {
+            known = new BatchLimits(image);
+            limits = known;
+        }
+        Long bytes = known.bytes.get(topic.id());
+        if (bytes == null) {
+            // The topic may be that of an earlier image.
+            TopicInfo now = image.topic(topic.name())
+                    .filter(same -> same.id().equals(topic.id()))
+                    .orElse(topic);
+            LogConfig config = configs.effective(image, now);
+            bytes = (long) Math.min(config.maxMessageBytes(), config.segmentBytes());
+            known.bytes.put(topic.id(), bytes);
+        }
+        return bytes;
+    }
+
+    /** One that is led here, if there is one. */
+    private int keyless(TopicInfo topic) {
+        List<Integer> here = topic.partitions().stream()
+                .map(PartitionInfo::partition)
+                .filter(partition -> node.leader(topic.id(), partition) != null)
+                .toList();
+        return here.isEmpty() ? 0 : here.get(Math.floorMod(turn.getAndIncrement(), here.size()));
+    }
+}

@@ -1,0 +1,101 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.cluster.share.queue;
+
+import io.sluice.actors.share.Acknowledgement;
+import io.sluice.actors.share.AcquiredRange;
+import io.sluice.actors.subscription.DecodedBatch;
+import io.sluice.log.batch.Record;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+
+/** Collects the records of acquired ranges from their batches, and finds the offsets that have no record. */
+final class LockedRecords {
+    /** Bounds the memory that one acquisition decompresses to. A single batch may exceed it. */
+    static final int MAX_DECODED_BYTES = 8 << 20;
+
+    final List<Record> records = new ArrayList<>();
+    final List<Integer> counts = new ArrayList<>();
+
+    /** What the node acknowledges itself, in ascending order. */
+    final List<Acknowledgement> settled = new ArrayList<>();
+
+    private final Queue<AcquiredRange> ranges;
+    private final boolean accept;
+    private long next;
+    private long bytes;
+    private boolean overflowed;
+
+    LockedRecords(List<AcquiredRange> ranges, boolean accept) {
+        this.ranges = new ArrayDeque<>(ranges);
+        this.accept = accept;
+    }
+
+    boolean isComplete() {
+        return ranges.isEmpty();
+    }
+
+    /** Whether records were released because they did not fit. */
+    boolean hasOverflowed() {
+        return overflowed;
+    }
+
+    long nextOffset() {
+        return Math.max(next, ranges.element().first());
+    }
+
+    /** Takes the batch that covers {@link #nextOffset}. */
+    void add(DecodedBatch batch) {
+        List<Record> all = batch.records();
+        for (int i = indexOf(all, nextOffset()); i < all.size() && !isComplete(); i++) {
+            Record record = all.get(i);
+            advance(record.offset(), Acknowledgement.Type.GAP);
+            if (!isComplete() && nextOffset() == record.offset()) {
+                records.add(record);
+                counts.add(ranges.element().deliveryCount());
+                advance(record.offset() + 1, accept ? Acknowledgement.Type.ACCEPT : null);
+            }
+        }
+        advance(batch.nextOffset(), Acknowledgement.Type.GAP);
+        bytes += batch.sizeInBytes();
+        if (bytes >= MAX_DECODED_BYTES && !isComplete()) {
+            overflowed = true;
+            advance(Long.MAX_VALUE, Acknowledgement.Type.RELEASE);
+        }
+    }
+
+    /** Counts a failed delivery of {@link #nextOffset} alone: a damaged batch does not reliably say where it ends. */
+    void releaseUnreadable() {
+        advance(nextOffset() + 1, Acknowledgement.Type.RELEASE);
+    }
+
+    /** The index of the first record at or after an offset. */
+    private static int indexOf(List<Record> all, long offset) {
+        int low = 0;
+        int high = all.size();
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (all.get(middle).offset() < offset) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
+    }
+
+    /** Passes the acquired offsets below {@code end}; a null outcome leaves them to the worker. */
+    private void advance(long end, Acknowledgement.Type outcome) {
+        while (!isComplete() && nextOffset() < end) {
+            long first = nextOffset();
+            next = Math.min(end, ranges.element().last() + 1);
+            if (outcome != null) {
+                settled.add(new Acknowledgement(first, next - 1, outcome));
+            }
+            if (next > ranges.element().last()) {
+                ranges.remove();
+            }
+        }
+    }
+}

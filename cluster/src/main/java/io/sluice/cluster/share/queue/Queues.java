@@ -1,0 +1,142 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.cluster.share.queue;
+
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.sluice.actors.share.ShareAccess;
+import io.sluice.actors.share.ShareRequest;
+import io.sluice.actors.share.ShareResponse;
+import io.sluice.actors.subscription.SubscriptionException;
+import io.sluice.cluster.Node;
+import io.sluice.cluster.config.GroupConfig;
+import io.sluice.cluster.config.GroupConfigs;
+import io.sluice.cluster.metadata.ClusterFeature;
+import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
+import io.sluice.cluster.security.UserText;
+import io.sluice.log.ErrorCode;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** The work queues of a node: one {@link SharedMember} for each share group that has workers here. Callers check the rights. Thread-safe. */
+public final class Queues {
+    /** For one request to a coordinator or share partition. */
+    public static final int TIMEOUT_MS = 10_000;
+
+    public static final int RETRY_MS = 100;
+
+    private static final String MAX_GROUPS = "sluice.queues.max";
+    private static final String MAX_WORKERS = "sluice.subscriptions.max";
+
+    final Node node;
+    final ShareAccess shares;
+    final Timers timers;
+    private final Map<String, SharedMember> members = new ConcurrentHashMap<>();
+    private final AtomicInteger workers = new AtomicInteger();
+    private final Counter refused;
+
+    public Queues(Node node, ShareAccess shares, MeterRegistry meters, Timers timers) {
+        this.node = node;
+        this.shares = shares;
+        this.timers = timers;
+        Gauge.builder("sluice.queue.groups", members, Map::size)
+                .description("share groups with WebSocket or HTTP workers")
+                .register(meters);
+        Gauge.builder("sluice.queue.workers", workers, AtomicInteger::get)
+                .description("queue subscriptions, streams and waiting leases")
+                .register(meters);
+        refused = Counter.builder("sluice.queue.refused")
+                .description("workers refused because a limit was reached")
+                .register(meters);
+    }
+
+    /**
+     * Adds a worker to a group.
+     *
+     * @param autoAccept whether records are accepted before the worker gets them
+     * @throws SubscriptionException if a topic is missing or a limit is reached
+     */
+    public Worker open(String group, List<String> topics, boolean autoAccept) {
+        requireAvailable();
+        List<TopicInfo> known = topics.stream().distinct().map(this::topic).toList();
+        synchronized (this) {
+            requireRoom(workers.get(), MAX_WORKERS, "workers");
+            while (true) {
+                if (!members.containsKey(group)) {
+                    requireRoom(members.size(), MAX_GROUPS, "share groups");
+                }
+                SharedMember member = members.computeIfAbsent(group, id -> new SharedMember(this, id));
+                SharedMember.Registration registration = member.register(known);
+                if (registration != null) {
+                    workers.incrementAndGet();
+                    return new Worker(this, member, registration, autoAccept);
+                }
+            }
+        }
+    }
+
+    /** Nodes of an older version do not understand the requests of share groups. */
+    public boolean isAvailable() {
+        return ClusterFeature.SHARE.isAvailable(node.metadata()) && ClusterFeature.SHARE.of(node.metadata()) > 0;
+    }
+
+    public void requireAvailable() {
+        if (!isAvailable()) {
+            throw new SubscriptionException(
+                    SubscriptionException.Code.GROUP_REFUSED,
+                    "queues are not enabled: finish the upgrade of the cluster, and raise the feature share.version");
+        }
+    }
+
+    private void requireRoom(int count, String limit, String what) {
+        if (count >= node.settings().intValue(limit)) {
+            refused.increment();
+            throw new SubscriptionException(
+                    SubscriptionException.Code.TOO_MANY_SUBSCRIPTIONS,
+                    "the queues of this node already have " + count + " " + what + ", the most allowed (" + limit
+                            + ")");
+        }
+    }
+
+    public GroupConfig config(String group) {
+        return new GroupConfigs(node.settings()).of(node.metadata(), group);
+    }
+
+    public TopicInfo topic(String name) {
+        return node.metadata()
+                .topic(name)
+                .orElseThrow(() -> new SubscriptionException(
+                        SubscriptionException.Code.UNKNOWN_TOPIC,
+                        "topic " + UserText.quoted(name) + " does not exist"));
+    }
+
+    public <R extends ShareResponse> CompletableFuture<R> ask(ShareRequest<R> request) {
+        return shares.ask(request, TIMEOUT_MS);
+    }
+
+    /** The threads on which the results of workers complete. */
+    public Timers timers() {
+        return timers;
+    }
+
+    /** Explains why an acknowledgement failed. */
+    public static String explain(ShareResponse refusal) {
+        if (refusal.error() == ErrorCode.INVALID_RECORD_STATE && refusal.message() == null) {
+            return "a record is not locked for this worker: it was already settled, or its lock has expired";
+        }
+        return refusal.message() != null
+                ? refusal.message()
+                : "the acknowledgement was not confirmed (" + refusal.error() + "); the records may be delivered again";
+    }
+
+    void workerLeft() {
+        workers.decrementAndGet();
+    }
+
+    void retired(SharedMember member) {
+        members.remove(member.group, member);
+    }
+}

@@ -1,0 +1,208 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.cluster.share.queue;
+
+import io.sluice.actors.share.ShareKey;
+import io.sluice.actors.share.ShareRequest;
+import io.sluice.actors.share.ShareResponse;
+import io.sluice.actors.subscription.SubscriptionException;
+import io.sluice.cluster.security.UserText;
+import io.sluice.log.ErrorCode;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** One subscription, stream or lease of a queue. It owns the locks of the records that it takes. Thread-safe. */
+public final class Worker {
+    /** The most records of one {@link #take}. */
+    public static final int MAX_RECORDS = 1000;
+
+    /** The most stored bytes of one {@link #take}; a single batch may exceed it. */
+    public static final int MAX_BYTES = 256 << 10;
+
+    private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
+    private static final int WARNING_INTERVAL_MS = 10_000;
+
+    private final UUID owner = UUID.randomUUID();
+    private final Queues queues;
+    private final SharedMember member;
+    private final SharedMember.Registration registration;
+    private final boolean autoAccept;
+    private final Set<ShareKey> partitions = ConcurrentHashMap.newKeySet();
+    private PendingFetch fetch;
+    private boolean interrupted;
+    private boolean closed;
+    private CompletableFuture<?> taking = CompletableFuture.completedFuture(null);
+    private CompletableFuture<?> acknowledging = CompletableFuture.completedFuture(null);
+
+    Worker(Queues queues, SharedMember member, SharedMember.Registration registration, boolean autoAccept) {
+        this.queues = queues;
+        this.member = member;
+        this.registration = registration;
+        this.autoAccept = autoAccept;
+    }
+
+    public UUID owner() {
+        return owner;
+    }
+
+    void mayHold(ShareKey partition) {
+        partitions.add(partition);
+    }
+
+    /** Completes when the group reads all topics of this worker. Fails with a {@link SubscriptionException}. */
+    public CompletionStage<Void> started() {
+        return CompletableFuture.allOf(registration.topics().stream()
+                        .map(topic -> topic.started)
+                        .toArray(CompletableFuture<?>[]::new))
+                .whenCompleteAsync((nothing, failure) -> {}, queues.timers);
+    }
+
+    /**
+     * Waits for records and locks them. One call at a time.
+     *
+     * @return empty after {@link #interrupt} or {@link #close}; fails with a {@link SubscriptionException}
+     */
+    public synchronized CompletionStage<Optional<Deliveries>> take(long maxRecords, long maxBytes, int lockMs) {
+        var result = new CompletableFuture<Optional<Deliveries>>();
+        taking = result.thenRun(() -> {});
+        interrupted = false;
+        attempt((int) Math.min(maxRecords, MAX_RECORDS), (int) Math.min(maxBytes, MAX_BYTES), lockMs, result);
+        return result;
+    }
+
+    private synchronized void attempt(
+            int maxRecords, int maxBytes, int lockMs, CompletableFuture<Optional<Deliveries>> result) {
+        if (interrupted || closed) {
+            queues.timers.execute(() -> result.complete(Optional.empty()));
+            return;
+        }
+        fetch = new PendingFetch(this, registration.topics(), maxRecords, maxBytes, lockMs);
+        member.offer(fetch);
+        CompletableFuture<?> unused = fetch.result
+                .thenComposeAsync(this::read, queues.timers)
+                .whenCompleteAsync(
+                        (found, failure) -> {
+                            if (failure != null) {
+                                result.completeExceptionally(failure);
+                            } else if (found.isPresent()) {
+                                result.complete(found);
+                            } else {
+                                attempt(maxRecords, maxBytes, lockMs, result);
+                            }
+                        },
+                        queues.timers);
+    }
+
+    private CompletionStage<Optional<Deliveries>> read(PendingFetch.Granted granted) {
+        if (granted == null) {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
+        MemberTopic.Partition partition = granted.partition();
+        var locked = new LockedRecords(granted.acquired().ranges(), autoAccept);
+        return fill(locked, partition)
+                .thenCompose(nothing -> settle(locked, partition))
+                .thenApply(deliverable -> deliverable && !locked.records.isEmpty()
+                        ? Optional.of(new Deliveries(
+                                partition.name, granted.acquired().lockMs(), locked.records, locked.counts))
+                        : Optional.empty());
+    }
+
+    private CompletionStage<Void> fill(LockedRecords locked, MemberTopic.Partition partition) {
+        return partition
+                .reader
+                .batchAt(locked.nextOffset())
+                .thenAcceptAsync(locked::add, queues.timers)
+                .exceptionallyCompose(failure -> {
+                    if (!SubscriptionException.isCorruptBatch(failure)) {
+                        return CompletableFuture.failedFuture(failure);
+                    }
+                    // Closing would undo the delivery, and the record would block the queue for ever.
+                    locked.releaseUnreadable();
+                    warnUnreadable(partition, failure.getCause());
+                    return CompletableFuture.completedFuture(null);
+                })
+                .thenComposeAsync(
+                        nothing ->
+                                locked.isComplete() ? CompletableFuture.completedFuture(null) : fill(locked, partition),
+                        queues.timers);
+    }
+
+    private void warnUnreadable(MemberTopic.Partition partition, Throwable cause) {
+        long nowMs = queues.timers.nowMs();
+        if (nowMs >= partition.nextWarningMs) {
+            partition.nextWarningMs = nowMs + WARNING_INTERVAL_MS;
+            LOG.warn(
+                    "Queue {} rejects unreadable records at its delivery limit: {}",
+                    UserText.quoted(member.group),
+                    cause.getMessage());
+        }
+    }
+
+    /** Returns whether the records may be delivered. */
+    private synchronized CompletionStage<Boolean> settle(LockedRecords locked, MemberTopic.Partition partition) {
+        if (locked.hasOverflowed()) {
+            partition.highlyCompressed = true;
+        }
+        if (closed || locked.settled.isEmpty()) {
+            return CompletableFuture.completedFuture(!closed);
+        }
+        return queues.ask(new ShareRequest.Acknowledge(partition.key, owner, locked.settled))
+                .thenApply(answer -> !autoAccept || answer.error() == ErrorCode.NONE);
+    }
+
+    /** Ends a waiting {@link #take}. It still returns records that are already being locked. */
+    public synchronized void interrupt() {
+        interrupted = true;
+        if (fetch != null) {
+            member.withdraw(fetch);
+        }
+    }
+
+    /** Applies all ranges or none. The result never fails. */
+    public synchronized CompletableFuture<ShareResponse.Done> acknowledge(Ack ack) {
+        for (MemberTopic topic : registration.topics()) {
+            ShareKey key = new ShareKey(member.group, topic.id, ack.partition().partition());
+            if (!closed && topic.name.equals(ack.partition().topic()) && partitions.contains(key)) {
+                var answer = queues.ask(new ShareRequest.Acknowledge(key, owner, ack.ranges()));
+                acknowledging = CompletableFuture.allOf(acknowledging, answer);
+                return answer;
+            }
+        }
+        return CompletableFuture.completedFuture(new ShareResponse.Done(ErrorCode.INVALID_RECORD_STATE, null));
+    }
+
+    /** Releases the records that are not settled. Their deliveries do not count. */
+    public synchronized void close() {
+        if (closed) {
+            return;
+        }
+        closed = true;
+        interrupt();
+        CompletableFuture<?> unused = CompletableFuture.allOf(taking, acknowledging)
+                .exceptionally(failure -> null)
+                .thenComposeAsync(
+                        idle -> CompletableFuture.allOf(partitions.stream()
+                                .map(key -> queues.ask(new ShareRequest.Release(key, owner)))
+                                .toArray(CompletableFuture<?>[]::new)),
+                        queues.timers)
+                .whenCompleteAsync((released, failure) -> leave(0), queues.timers);
+    }
+
+    /** Ends the worker but keeps its locks, and keeps the member in the group for a while. */
+    public synchronized void detach(int keepMs) {
+        if (!closed) {
+            closed = true;
+            leave(keepMs);
+        }
+    }
+
+    private void leave(int keepMs) {
+        member.leave(registration, keepMs);
+        queues.workerLeft();
+    }
+}

@@ -1,0 +1,77 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.deploy.broker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.sluice.cluster.config.BrokerSettings;
+import io.sluice.http.route.Json;
+import io.sluice.testing.NodeSettings;
+import io.sluice.testing.node.Nodes;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A service from outside the node's modules needs one line of wiring. */
+class ServiceIT {
+    private static Broker broker;
+
+    @BeforeAll
+    static void start(@TempDir Path data) {
+        List<Wiring.Part> parts = new ArrayList<>(Wiring.STANDARD.parts());
+        parts.add(new Wiring.Part(new ExampleService(), new ExampleService()));
+        broker = Broker.start(
+                BrokerSettings.parse(NodeSettings.of(Map.of(
+                        "log.dirs", data.toString(),
+                        "listeners", "PLAINTEXT://127.0.0.1:0",
+                        "sluice.http.listen", "127.0.0.1:0",
+                        "example.topic.num.partitions", "3"))),
+                new Wiring(parts));
+    }
+
+    @AfterAll
+    static void stop() {
+        broker.close();
+    }
+
+    private static HttpResponse<String> send(String method, String path) throws Exception {
+        HttpRequest request = HttpRequest.newBuilder(
+                        URI.create("http://" + broker.http().orElseThrow() + path))
+                .version(HttpClient.Version.HTTP_1_1)
+                .method(method, HttpRequest.BodyPublishers.noBody())
+                .build();
+        return HttpClient.newHttpClient().send(request, BodyHandlers.ofString());
+    }
+
+    @Test
+    void itsSettingsShapeItsTopicAndItsRouteSeesItsCoordinators() throws Exception {
+        Nodes.await(broker.node().controller().internalTopic(ExampleService.TOPIC, 90_000));
+
+        await().untilAsserted(
+                        () -> assertThat(send("GET", "/v1/example").body()).contains("\"coordinators\":3"));
+        assertThat(broker.node().metadata().topic("__example").orElseThrow().configs())
+                .containsEntry("cleanup.policy", "compact")
+                .containsEntry("segment.bytes", "2097152");
+        assertThat(send("DELETE", "/v1/topics/__example").body()).contains("Internal topics can't be deleted");
+    }
+
+    @Test
+    void itsRouteIsInTheOpenApiFileBesideTheOthers() throws Exception {
+        assertThat(Json.MAPPER
+                        .readTree(send("GET", "/v1/openapi.json").body())
+                        .path("paths")
+                        .fieldNames())
+                .toIterable()
+                .contains("/v1/topics", "/v1/queues/{group}", "/v1/example");
+    }
+}

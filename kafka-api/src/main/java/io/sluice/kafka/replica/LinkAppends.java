@@ -1,0 +1,78 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.kafka.replica;
+
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.sluice.actors.replication.ReplicaKey;
+import io.sluice.cluster.produce.RemoteAppends;
+import io.sluice.cluster.produce.RemoteAppends.Append;
+import io.sluice.log.AppendResult;
+import io.sluice.log.ErrorCode;
+import java.net.InetSocketAddress;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.LongAdder;
+
+/** Appends to other brokers by their Kafka listeners: {@link ForwardedAppends} for each. */
+final class LinkAppends implements RemoteAppends {
+    static final AppendResult STOPPING =
+            new AppendResult.Rejected(ErrorCode.NOT_LEADER_OR_FOLLOWER, "This node is stopping: use another one.");
+
+    record Metrics(Counter appends, Counter refused, Counter failures, LongAdder pendingBytes) {}
+
+    /** @param address where the broker listened when the link was made; null if that was unknown */
+    private record Link(InetSocketAddress address, ForwardedAppends appends) {}
+
+    private final Map<Integer, Link> brokers = new HashMap<>();
+    private final LinkContext context;
+    private final Metrics metrics;
+    private boolean closed;
+
+    LinkAppends(LinkContext context, MeterRegistry meters) {
+        this.context = context;
+        this.metrics = new Metrics(
+                Counter.builder("sluice.remote.appends")
+                        .description("appends forwarded to other brokers")
+                        .register(meters),
+                Counter.builder("sluice.remote.appends.refused")
+                        .description("appends refused because too many were waiting ("
+                                + ReplicaFetchLimits.APPENDS_MAX_BYTES + ")")
+                        .register(meters),
+                Counter.builder("sluice.remote.appends.failures")
+                        .description("times that a link for appends could not be opened, or broke")
+                        .register(meters),
+                new LongAdder());
+        Gauge.builder("sluice.remote.appends.pending", metrics.pendingBytes()::sum)
+                .baseUnit("bytes")
+                .description("bytes of forwarded appends that have no answer yet")
+                .register(meters);
+    }
+
+    /** Synchronized with {@link #close}, so that no link is made or used after the others were closed. It only queues a task. */
+    @Override
+    public synchronized CompletionStage<AppendResult> append(int broker, ReplicaKey key, Append append) {
+        if (closed) {
+            return CompletableFuture.completedFuture(STOPPING);
+        }
+        InetSocketAddress address = context.peers().address(broker);
+        Link link = brokers.get(broker);
+        if (link == null || !Objects.equals(link.address(), address)) {
+            // A machine that dies closes no connection, so the old one would stay open and silent.
+            if (link != null) {
+                link.appends().close();
+            }
+            link = new Link(address, new ForwardedAppends(broker, context, metrics));
+            brokers.put(broker, link);
+        }
+        return link.appends().append(key, append);
+    }
+
+    synchronized void close() {
+        closed = true;
+        brokers.values().forEach(link -> link.appends().close());
+    }
+}
