@@ -3,18 +3,12 @@ package io.sluice.cluster.produce;
 
 import io.sluice.log.batch.BatchBuilder;
 import io.sluice.log.batch.BatchHeader;
-import io.sluice.log.batch.Record;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Makes batches of the records for one partition, none larger than the topic allows but one that has a single record: that one is refused by the log. */
 final class PartitionBatches {
-    /** Lengths and deltas of a record in a batch, and of each of its headers, at most. */
-    private static final int OVERHEAD_BYTES = 40;
-
-    private static final int HEADER_OVERHEAD_BYTES = 10;
-
     private final long bytesMax;
     private final long nowMs;
     private final ProducerIdentity producer;
@@ -51,19 +45,6 @@ final class PartitionBatches {
                 record.headers());
         openBytes += size;
         added++;
-    }
-
-    static long sizeMax(ProducerRecord record) {
-        byte[] key = record.key();
-        byte[] value = record.value();
-        long size = OVERHEAD_BYTES + (key == null ? 0L : key.length) + (value == null ? 0L : value.length);
-        for (Record.Header header : record.headers()) {
-            // a character is at most three bytes of UTF-8
-            size += HEADER_OVERHEAD_BYTES
-                    + 3L * header.key().length()
-                    + (header.value() == null ? 0 : header.value().remaining());
-        }
-        return size;
     }
 
     private void close() {

@@ -35,11 +35,11 @@ public final class ProduceRequest {
         }
     }
 
-    private final List<? extends ProducerRecord> records;
+    private final List<ProducerRecord> records;
     private final ProducerIdentity producer;
     private final Map<Integer, Part> parts = new TreeMap<>();
 
-    private ProduceRequest(List<? extends ProducerRecord> records, ProducerIdentity producer) {
+    private ProduceRequest(List<ProducerRecord> records, ProducerIdentity producer) {
         this.records = records;
         this.producer = producer;
     }
@@ -55,7 +55,7 @@ public final class ProduceRequest {
     static ProduceRequest of(
             IntFunction<PartitionSink> leaders,
             TopicInfo topic,
-            List<? extends ProducerRecord> records,
+            List<ProducerRecord> records,
             ProducerIdentity producer,
             int keyless,
             long batchBytesMax,

@@ -4,27 +4,37 @@ package io.sluice.cluster.produce;
 import io.sluice.log.batch.Record;
 import java.util.List;
 
-/** A record that is to be written. */
-public interface ProducerRecord {
-    int ANY_PARTITION = -1;
-    long NOW = -1;
+/**
+ * A record that is to be written.
+ *
+ * @param partition {@link #ANY_PARTITION} for the one that the key gives, or any without a key
+ * @param timestampMs {@link #NOW} for the time of the append
+ * @param key null if it has none
+ * @param value null for a tombstone
+ */
+public record ProducerRecord(int partition, long timestampMs, byte[] key, byte[] value, List<Record.Header> headers) {
+    public static final int ANY_PARTITION = -1;
+    public static final long NOW = -1;
 
-    /** {@link #ANY_PARTITION} for the one that the key gives, or any without a key. */
-    int partition();
+    /** Lengths and deltas of a record in a batch, and of each of its headers, at most. */
+    private static final int OVERHEAD_BYTES = 40;
 
-    /** {@link #NOW} for the time of the append. */
-    long timestampMs();
+    private static final int HEADER_OVERHEAD_BYTES = 10;
 
-    /** Null if it has none. */
-    byte[] key();
-
-    /** Null for a tombstone. */
-    byte[] value();
-
-    List<Record.Header> headers();
+    /** Neither a partition nor a key says where it goes. */
+    boolean goesAnywhere() {
+        return partition == ANY_PARTITION && key == null;
+    }
 
     /** What it takes in a batch, at most. */
-    default long sizeMax() {
-        return PartitionBatches.sizeMax(this);
+    public long sizeMax() {
+        long size = OVERHEAD_BYTES + (key == null ? 0L : key.length) + (value == null ? 0L : value.length);
+        for (Record.Header header : headers) {
+            // a character is at most three bytes of UTF-8
+            size += HEADER_OVERHEAD_BYTES
+                    + 3L * header.key().length()
+                    + (header.value() == null ? 0 : header.value().remaining());
+        }
+        return size;
     }
 }

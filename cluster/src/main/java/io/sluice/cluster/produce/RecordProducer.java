@@ -97,16 +97,15 @@ public final class RecordProducer {
      * @param producer null if the records have no sequence numbers
      * @throws ProduceException if one of the partitions does not exist, or has no leader
      */
-    public ProduceRequest prepare(TopicInfo topic, List<? extends ProducerRecord> records, ProducerIdentity producer) {
+    public ProduceRequest prepare(TopicInfo topic, List<ProducerRecord> records, ProducerIdentity producer) {
         int keyless = producer instanceof IdempotentProducer idempotent
                 ? idempotent.keyless(topic.partitions().size())
-                : records.stream().anyMatch(RecordProducer::goesAnywhere) ? keyless(topic) : 0;
+                : records.stream().anyMatch(ProducerRecord::goesAnywhere) ? keyless(topic) : 0;
         return prepare(topic, records, producer, keyless);
     }
 
     /** @param keyless the partition of records that have no key and name none */
-    ProduceRequest prepare(
-            TopicInfo topic, List<? extends ProducerRecord> records, ProducerIdentity producer, int keyless) {
+    ProduceRequest prepare(TopicInfo topic, List<ProducerRecord> records, ProducerIdentity producer, int keyless) {
         return ProduceRequest.of(
                 partition -> leaders.of(topic, partition),
                 topic,
@@ -115,10 +114,6 @@ public final class RecordProducer {
                 keyless,
                 batchBytesMax(topic),
                 clock.millis());
-    }
-
-    private static boolean goesAnywhere(ProducerRecord record) {
-        return record.partition() == ProducerRecord.ANY_PARTITION && record.key() == null;
     }
 
     /** Largest batch that a topic takes. */

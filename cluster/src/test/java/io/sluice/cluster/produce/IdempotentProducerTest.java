@@ -37,7 +37,7 @@ class IdempotentProducerTest {
 
         // When
         for (int place : new int[] {1, 4, 5}) {
-            batches.add(place, new TestRecord(0, 0, null, new byte[60], List.of()));
+            batches.add(place, new ProducerRecord(0, 0, null, new byte[60], List.of()));
         }
 
         // Then

@@ -26,9 +26,9 @@ class PartitionBatchesTest {
             String value = values.get(i);
             batches.add(
                     i,
-                    new TestRecord(
+                    new ProducerRecord(
                             0,
-                            TestRecord.NOW,
+                            ProducerRecord.NOW,
                             null,
                             value.getBytes(UTF_8),
                             List.of(new Record.Header("näme", ByteBuffer.wrap(new byte[3])))));

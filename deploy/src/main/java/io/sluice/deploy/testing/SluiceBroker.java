@@ -133,7 +133,8 @@ public final class SluiceBroker implements AutoCloseable {
         RecordProducer producer = broker.node().producer();
         Access access = Access.unrestricted(Session.anonymous(InetAddress.getLoopbackAddress(), "in-process"));
         return Flow.of(NewRecord.class)
-                .map(ProducerRecord.class::cast)
+                .map(record -> new ProducerRecord(
+                        record.partition(), record.timestampMs(), record.key(), record.value(), record.headers()))
                 .via(ProducerStream.flow(
                         producer,
                         () -> producer.writable(access, "append", topic),

@@ -8,13 +8,13 @@ import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.cluster.produce.Acks;
 import io.sluice.cluster.produce.ProduceRequest;
+import io.sluice.cluster.produce.ProducerRecord;
 import io.sluice.cluster.produce.RecordProducer;
 import io.sluice.cluster.produce.RecordResult;
 import io.sluice.cluster.quota.QuotaType;
 import io.sluice.cluster.security.acl.Operation;
 import io.sluice.cluster.security.acl.Resource;
 import io.sluice.cluster.share.queue.Queues;
-import io.sluice.http.record.NewRecord;
 import io.sluice.http.record.PartitionFinder;
 import io.sluice.http.route.Answers;
 import io.sluice.http.route.Caller;
@@ -91,7 +91,8 @@ final class Redrive {
                         header.key(),
                         header.value() == null ? null : header.value().duplicate()))
                 .toList();
-        NewRecord copy = new NewRecord(partition, NewRecord.NOW, bytes(record.key()), bytes(record.value()), headers);
+        ProducerRecord copy =
+                new ProducerRecord(partition, ProducerRecord.NOW, bytes(record.key()), bytes(record.value()), headers);
         caller.charge(QuotaType.PRODUCE, copy.sizeMax());
         ProduceRequest production = producer.prepare(topic, List.of(copy), null);
         return production.send(Acks.ALL, Queues.TIMEOUT_MS).thenApply(nothing -> {

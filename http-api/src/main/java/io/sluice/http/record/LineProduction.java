@@ -9,6 +9,7 @@ import akka.stream.javadsl.Source;
 import akka.util.ByteString;
 import io.sluice.cluster.produce.ProduceException;
 import io.sluice.cluster.produce.ProduceRequest;
+import io.sluice.cluster.produce.ProducerRecord;
 import io.sluice.http.route.JsonBody;
 import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemException;
@@ -46,9 +47,9 @@ final class LineProduction {
 
     /** Makes records of lines; and finds their partitions and sends them. */
     interface Writer {
-        List<NewRecord> parse(byte[] lines, int firstIndex);
+        List<ProducerRecord> parse(byte[] lines, int firstIndex);
 
-        ProduceRequest begin(List<NewRecord> records);
+        ProduceRequest begin(List<ProducerRecord> records);
 
         CompletionStage<Void> send(ProduceRequest production);
     }
@@ -113,7 +114,7 @@ final class LineProduction {
             return Piece.NOTHING;
         }
         try {
-            List<NewRecord> records = writer.parse(lines.toArray(), parsed);
+            List<ProducerRecord> records = writer.parse(lines.toArray(), parsed);
             parsed += records.size();
             return records.isEmpty() ? Piece.NOTHING : new Piece(writer.begin(records));
         } catch (ProblemException told) {

@@ -14,10 +14,9 @@ import java.util.List;
  * @param key null if it has none
  * @param value null for a tombstone
  */
-public record NewRecord(int partition, long timestampMs, byte[] key, byte[] value, List<Record.Header> headers)
-        implements ProducerRecord {
-    public static final int ANY_PARTITION = ProducerRecord.ANY_PARTITION;
-    public static final long NOW = ProducerRecord.NOW;
+public record NewRecord(int partition, long timestampMs, byte[] key, byte[] value, List<Record.Header> headers) {
+    public static final int ANY_PARTITION = -1;
+    public static final long NOW = -1;
 
     /** One that the broker puts where its key belongs, and gives the time of its arrival. */
     public static NewRecord of(byte[] key, byte[] value) {
@@ -36,5 +35,10 @@ public record NewRecord(int partition, long timestampMs, byte[] key, byte[] valu
     /** The same for a partition that was chosen. */
     public NewRecord in(int chosen) {
         return new NewRecord(chosen, timestampMs, key, value, headers);
+    }
+
+    /** What it takes in a batch, at most. */
+    public long sizeMax() {
+        return new ProducerRecord(partition, timestampMs, key, value, headers).sizeMax();
     }
 }

@@ -13,6 +13,7 @@ import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.cluster.produce.Acks;
 import io.sluice.cluster.produce.IdempotentProducer;
 import io.sluice.cluster.produce.ProduceRequest;
+import io.sluice.cluster.produce.ProducerRecord;
 import io.sluice.cluster.produce.RecordProducer;
 import io.sluice.cluster.quota.QuotaType;
 import io.sluice.cluster.security.acl.Operation;
@@ -139,12 +140,12 @@ public final class ProduceRoutes implements Routes {
         LineProduction production = new LineProduction(
                 new LineProduction.Writer() {
                     @Override
-                    public List<NewRecord> parse(byte[] lines, int firstIndex) {
+                    public List<ProducerRecord> parse(byte[] lines, int firstIndex) {
                         return RecordBodies.lines(lines, firstIndex, query.form());
                     }
 
                     @Override
-                    public ProduceRequest begin(List<NewRecord> records) {
+                    public ProduceRequest begin(List<ProducerRecord> records) {
                         return producer.prepare(topic, records, query.named());
                     }
 

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.BinaryNode;
 import com.fasterxml.jackson.databind.node.JsonNodeType;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.sluice.cluster.produce.ProducerRecord;
 import io.sluice.cluster.produce.TopicRecord;
 import io.sluice.http.route.Json;
 import io.sluice.http.route.JsonBody;
@@ -54,8 +55,8 @@ public final class RecordBodies {
      * @param lines one record a line; else one JSON value
      * @throws ProblemException that names the first record at fault
      */
-    static List<NewRecord> parse(byte[] body, boolean lines, BodyForm form) {
-        List<NewRecord> records = parse(body, lines, 0, form);
+    static List<ProducerRecord> parse(byte[] body, boolean lines, BodyForm form) {
+        List<ProducerRecord> records = parse(body, lines, 0, form);
         if (records.isEmpty()) {
             throw JsonBody.bad("The body has no record.");
         }
@@ -67,7 +68,7 @@ public final class RecordBodies {
      *
      * @param first number of the first record
      */
-    static List<NewRecord> lines(byte[] lines, int first, BodyForm form) {
+    static List<ProducerRecord> lines(byte[] lines, int first, BodyForm form) {
         return parse(lines, true, first, form);
     }
 
@@ -93,7 +94,7 @@ public final class RecordBodies {
         return records;
     }
 
-    private static List<NewRecord> parse(byte[] body, boolean lines, int first, BodyForm form) {
+    private static List<ProducerRecord> parse(byte[] body, boolean lines, int first, BodyForm form) {
         RecordBodies bodies = new RecordBodies(body, form);
         bodies.index = first;
         try (JsonParser in = Json.SEQUENCES.createParser(body)) {
@@ -105,8 +106,8 @@ public final class RecordBodies {
         }
     }
 
-    private List<NewRecord> lines(JsonParser in) throws IOException {
-        List<NewRecord> records = new ArrayList<>();
+    private List<ProducerRecord> lines(JsonParser in) throws IOException {
+        List<ProducerRecord> records = new ArrayList<>();
         while (in.nextToken() != null) {
             records.add(record(in));
             index++;
@@ -114,7 +115,7 @@ public final class RecordBodies {
         return records;
     }
 
-    private List<NewRecord> array(JsonParser in) throws IOException {
+    private List<ProducerRecord> array(JsonParser in) throws IOException {
         JsonToken first = in.nextToken();
         boolean wrapped = first == JsonToken.START_OBJECT;
         if (wrapped
@@ -124,7 +125,7 @@ public final class RecordBodies {
         if ((wrapped ? in.nextToken() : first) != JsonToken.START_ARRAY) {
             throw shape();
         }
-        List<NewRecord> records = new ArrayList<>();
+        List<ProducerRecord> records = new ArrayList<>();
         while (in.nextToken() != JsonToken.END_ARRAY) {
             records.add(record(in));
             index++;
@@ -143,11 +144,16 @@ public final class RecordBodies {
                 "The body must be an array of records, or an object with nothing but an array records; one record a line is application/x-ndjson.");
     }
 
-    private NewRecord record(JsonParser in) throws IOException {
+    private ProducerRecord record(JsonParser in) throws IOException {
         if (form.values()) {
             ObjectNode node = Json.MAPPER.createObjectNode();
             node.set("value", member(in, "value"));
-            return NewRecord.of(null, bytes(node, "value", form.value()));
+            return new ProducerRecord(
+                    ProducerRecord.ANY_PARTITION,
+                    ProducerRecord.NOW,
+                    null,
+                    bytes(node, "value", form.value()),
+                    List.of());
         }
         return fromMembers(members(in, false));
     }
@@ -172,10 +178,10 @@ public final class RecordBodies {
         return node;
     }
 
-    private NewRecord fromMembers(ObjectNode node) throws IOException {
-        return new NewRecord(
-                (int) number(node, "partition", NewRecord.ANY_PARTITION, Integer.MAX_VALUE),
-                number(node, "timestamp", NewRecord.NOW, Long.MAX_VALUE),
+    private ProducerRecord fromMembers(ObjectNode node) throws IOException {
+        return new ProducerRecord(
+                (int) number(node, "partition", ProducerRecord.ANY_PARTITION, Integer.MAX_VALUE),
+                number(node, "timestamp", ProducerRecord.NOW, Long.MAX_VALUE),
                 bytes(node, "key", form.key()),
                 bytes(node, "value", form.value()),
                 headers(node.path("headers")));

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sluice.cluster.produce.ProducerRecord;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -12,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RecordBodiesTest {
-    private static List<NewRecord> parse(String body, Encoding encoding) {
+    private static List<ProducerRecord> parse(String body, Encoding encoding) {
         return RecordBodies.parse(body.getBytes(UTF_8), false, new BodyForm(false, encoding, encoding));
     }
 
@@ -22,7 +23,7 @@ class RecordBodiesTest {
 
     @Test
     void aRecordWithAllItCanHave() {
-        NewRecord record = parse("""
+        ProducerRecord record = parse("""
                         [{"key": "k\\u00e4", "value": "v", "partition": 2, "timestamp": 17,
                           "headers": [{"key": "a", "value": "1"}, {"key": "b", "valueBase64": "/w=="}, {"key": "c"}]}]
                         """, Encoding.UTF8).get(0);
@@ -44,12 +45,12 @@ class RecordBodiesTest {
                 "{\"records\": [{}]}"
             })
     void whatIsLeftOutIsNotThere(String body) {
-        NewRecord record = parse(body, Encoding.UTF8).get(0);
+        ProducerRecord record = parse(body, Encoding.UTF8).get(0);
 
         assertThat(record.key()).isNull();
         assertThat(record.value()).isNull();
-        assertThat(record.partition()).isEqualTo(NewRecord.ANY_PARTITION);
-        assertThat(record.timestampMs()).isEqualTo(NewRecord.NOW);
+        assertThat(record.partition()).isEqualTo(ProducerRecord.ANY_PARTITION);
+        assertThat(record.timestampMs()).isEqualTo(ProducerRecord.NOW);
         assertThat(record.headers()).isEmpty();
     }
 
@@ -74,9 +75,9 @@ class RecordBodiesTest {
         String value =
                 "{\"big\": 12345678901234567890.1234567890, \"e\": 1e5, \"s\": \"\\ud83d\\ude00 \\/ ż\", \"twice\": 1, \"twice\": 2}";
 
-        List<NewRecord> one =
+        List<ProducerRecord> one =
                 parse("{\"records\": [{\"value\": " + value + " , \"key\":1.10}, {\"value\": null}]}", Encoding.JSON);
-        List<NewRecord> lines = RecordBodies.parse(
+        List<ProducerRecord> lines = RecordBodies.parse(
                 ("{\"key\":\"a\"}\n{\"value\":" + value + "}\n").getBytes(UTF_8),
                 true,
                 new BodyForm(false, Encoding.JSON, Encoding.JSON));
@@ -90,7 +91,7 @@ class RecordBodiesTest {
 
     @Test
     void aWholeNumberMayHaveAPoint() {
-        NewRecord record = parse("[{\"partition\": 2.0, \"timestamp\": 1795242000000.0}]", Encoding.UTF8)
+        ProducerRecord record = parse("[{\"partition\": 2.0, \"timestamp\": 1795242000000.0}]", Encoding.UTF8)
                 .get(0);
 
         assertThat(record.partition()).isEqualTo(2);
@@ -107,7 +108,7 @@ class RecordBodiesTest {
 
     @Test
     void oneRecordALine() {
-        List<NewRecord> records = RecordBodies.parse(
+        List<ProducerRecord> records = RecordBodies.parse(
                 "{\"value\": \"a\"}\n\n{\"value\": \"b\"}\r\n{\"value\": \"c\"}".getBytes(UTF_8),
                 true,
                 new BodyForm(false, Encoding.UTF8, Encoding.UTF8));
@@ -122,9 +123,9 @@ class RecordBodiesTest {
         String texts = "[\"a\", \"b\"]";
 
         // When
-        List<NewRecord> json =
+        List<ProducerRecord> json =
                 RecordBodies.parse(lines.getBytes(UTF_8), true, new BodyForm(true, Encoding.UTF8, Encoding.JSON));
-        List<NewRecord> text =
+        List<ProducerRecord> text =
                 RecordBodies.parse(texts.getBytes(UTF_8), false, new BodyForm(true, Encoding.UTF8, Encoding.UTF8));
 
         // Then

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.cluster.produce.Acks;
 import io.sluice.cluster.produce.IdempotentProducer;
-import io.sluice.http.record.NewRecord;
+import io.sluice.cluster.produce.ProducerRecord;
 import io.sluice.http.socket.frame.FrameException;
 import io.sluice.http.socket.frame.ProduceFrame;
 import io.sluice.http.socket.frame.ServerFrame;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 class ProduceSessionTest {
     private static final int FRAME_BYTES = 100;
-    private static final List<NewRecord> RECORDS = List.of(new NewRecord(0, 0, null, new byte[1], List.of()));
+    private static final List<ProducerRecord> RECORDS = List.of(new ProducerRecord(0, 0, null, new byte[1], List.of()));
     private static final List<ServerFrame.Placed> PLACED = List.of(new ServerFrame.Placed(0, 7, false, null));
     private static final ProduceOutcome WRITTEN = ProduceOutcome.written(PLACED);
     private static final ProduceOutcome LOST = ProduceOutcome.refused("NO_LEADER", "nobody leads");

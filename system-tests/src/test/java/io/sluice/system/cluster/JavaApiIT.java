@@ -10,6 +10,7 @@ import japicmp.cmp.JarArchiveComparatorOptions;
 import japicmp.config.Options;
 import japicmp.filter.JavaDocLikeClassFilter;
 import japicmp.model.JApiClass;
+import japicmp.output.OutputFilter;
 import japicmp.output.stdout.StdoutOutputGenerator;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -71,7 +72,10 @@ class JavaApiIT {
         options.setOldClassPath(before.stream().map(Path::toString).toList());
         options.setNewClassPath(now.stream().map(Path::toString).toList());
         types.forEach(type -> options.getFilters().getIncludes().add(new JavaDocLikeClassFilter(type)));
-        return new JarArchiveComparator(options).compare(own(before), own(now));
+        List<JApiClass> compared = new JarArchiveComparator(options).compare(own(before), own(now));
+        // Removes the members that are neither public nor protected.
+        new OutputFilter(Options.newDefault()).filter(compared);
+        return compared;
     }
 
     private static List<JApiClass> incompatible(List<JApiClass> compared) {

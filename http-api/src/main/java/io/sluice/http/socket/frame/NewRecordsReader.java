@@ -4,8 +4,8 @@ package io.sluice.http.socket.frame;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.sluice.cluster.produce.ProducerRecord;
 import io.sluice.http.record.Encoding;
-import io.sluice.http.record.NewRecord;
 import io.sluice.log.batch.Record;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -51,8 +51,8 @@ final class NewRecordsReader {
         this.valueEncoding = value;
     }
 
-    List<NewRecord> read() throws IOException, FrameTokens.Wrong {
-        List<NewRecord> records = new ArrayList<>();
+    List<ProducerRecord> read() throws IOException, FrameTokens.Wrong {
+        List<ProducerRecord> records = new ArrayList<>();
         while (in.nextToken() != JsonToken.END_ARRAY) {
             records.add(record("records[" + records.size() + "]"));
         }
@@ -62,14 +62,14 @@ final class NewRecordsReader {
         return records;
     }
 
-    private NewRecord record(String path) throws IOException, FrameTokens.Wrong {
+    private ProducerRecord record(String path) throws IOException, FrameTokens.Wrong {
         tokens.expectObject(path, "an object");
         seen.clear();
         key = null;
         value = null;
         headers = List.of();
-        partition = NewRecord.ANY_PARTITION;
-        timestampMs = NewRecord.NOW;
+        partition = ProducerRecord.ANY_PARTITION;
+        timestampMs = ProducerRecord.NOW;
         while (in.nextToken() == JsonToken.FIELD_NAME) {
             String name = in.currentName();
             String inside = path + "." + name;
@@ -82,7 +82,7 @@ final class NewRecordsReader {
         if ((seen.contains("k") && seen.contains("kx")) || (seen.contains("v") && seen.contains("vx"))) {
             throw tokens.wrong(path, "a key or a value is given twice, as text and as bytes");
         }
-        return new NewRecord(partition, timestampMs, key, value, headers);
+        return new ProducerRecord(partition, timestampMs, key, value, headers);
     }
 
     private void field(String name, String path) throws IOException, FrameTokens.Wrong {

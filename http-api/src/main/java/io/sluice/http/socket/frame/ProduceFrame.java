@@ -3,7 +3,7 @@ package io.sluice.http.socket.frame;
 
 import io.sluice.cluster.produce.Acks;
 import io.sluice.cluster.produce.IdempotentProducer;
-import io.sluice.http.record.NewRecord;
+import io.sluice.cluster.produce.ProducerRecord;
 import java.util.List;
 
 /**
@@ -14,4 +14,4 @@ import java.util.List;
  * @param sizeBytes of the message
  */
 public record ProduceFrame(
-        String id, String topic, Acks acks, IdempotentProducer producer, List<NewRecord> records, int sizeBytes) {}
+        String id, String topic, Acks acks, IdempotentProducer producer, List<ProducerRecord> records, int sizeBytes) {}

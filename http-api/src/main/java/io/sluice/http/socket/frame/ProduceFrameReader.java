@@ -6,8 +6,8 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.sluice.cluster.produce.Acks;
 import io.sluice.cluster.produce.IdempotentProducer;
+import io.sluice.cluster.produce.ProducerRecord;
 import io.sluice.http.record.Encoding;
-import io.sluice.http.record.NewRecord;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
@@ -108,7 +108,7 @@ final class ProduceFrameReader {
                 message.length);
     }
 
-    private List<NewRecord> records() throws IOException, FrameTokens.Wrong {
+    private List<ProducerRecord> records() throws IOException, FrameTokens.Wrong {
         try (JsonParser in = factory.createParser(message)) {
             in.nextToken();
             while (in.nextToken() == JsonToken.FIELD_NAME) {

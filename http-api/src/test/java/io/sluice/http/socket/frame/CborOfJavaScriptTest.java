@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import akka.util.ByteString;
+import io.sluice.cluster.produce.ProducerRecord;
 import io.sluice.http.record.Encoding;
-import io.sluice.http.record.NewRecord;
 import io.sluice.log.batch.Record;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -26,7 +26,7 @@ class CborOfJavaScriptTest {
     @Test
     void aWholeNumberMayBeAFloat() throws Exception {
         // When
-        NewRecord record =
+        ProducerRecord record =
                 produce(Map.of("t", NOW, "v", Map.of("at", NOW))).records().get(0);
 
         // Then

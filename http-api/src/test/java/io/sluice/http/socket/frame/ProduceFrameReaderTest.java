@@ -9,8 +9,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sluice.cluster.produce.Acks;
 import io.sluice.cluster.produce.IdempotentProducer;
+import io.sluice.cluster.produce.ProducerRecord;
 import io.sluice.http.record.Encoding;
-import io.sluice.http.record.NewRecord;
 import io.sluice.log.batch.Record;
 import java.nio.ByteBuffer;
 import java.util.Base64;
@@ -44,17 +44,17 @@ class ProduceFrameReaderTest {
         assertThat(frame.topic()).isEqualTo("orders");
         assertThat(frame.acks()).isEqualTo(Acks.ALL);
         assertThat(frame.producer()).isEqualTo(new IdempotentProducer("till-4", 1200));
-        NewRecord first = frame.records().get(0);
+        ProducerRecord first = frame.records().get(0);
         assertThat(text(first.key())).isEqualTo("ann");
         assertThat(text(first.value())).isEqualTo("{\"n\": 0.12345678901234567890123, \"s\": \"\\u00fc\"}");
-        assertThat(first.partition()).isEqualTo(NewRecord.ANY_PARTITION);
-        assertThat(first.timestampMs()).isEqualTo(NewRecord.NOW);
+        assertThat(first.partition()).isEqualTo(ProducerRecord.ANY_PARTITION);
+        assertThat(first.timestampMs()).isEqualTo(ProducerRecord.NOW);
         assertThat(first.headers())
                 .containsExactly(
                         new Record.Header("trace", ByteBuffer.wrap("7f3a".getBytes(UTF_8))),
                         new Record.Header("none", null),
                         new Record.Header("raw", ByteBuffer.wrap(new byte[] {0, -1})));
-        NewRecord second = frame.records().get(1);
+        ProducerRecord second = frame.records().get(1);
         assertThat(second.key()).isNull();
         assertThat(second.value()).containsExactly(0, -1);
         assertThat(second.partition()).isEqualTo(2);
@@ -122,7 +122,7 @@ class ProduceFrameReaderTest {
                 records.add(sent);
 
                 // When
-                NewRecord read = FrameCodec.of(format)
+                ProducerRecord read = FrameCodec.of(format)
                         .readProduce(Frames.bytes(format, frame))
                         .records()
                         .get(0);
