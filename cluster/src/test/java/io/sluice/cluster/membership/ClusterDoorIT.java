@@ -22,9 +22,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.StreamSupport;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-class ClusterDoorTest {
+@Tag("slow")
+class ClusterDoorIT {
     private static final List<Integer> VOTERS = List.of(1, 2, 3);
     private static final int SECONDS = 90;
 

@@ -19,10 +19,12 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Routers of brokers on several actor systems. */
-class ReplicaRouterTest {
+@Tag("slow")
+class ReplicaRouterIT {
     private static final UUID TOPIC = new UUID(1, 2);
     private static final List<Integer> VOTERS = List.of(1);
 

@@ -21,10 +21,12 @@ import java.util.List;
 import java.util.Map;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Three or more actor systems, of which some die or are cut off. */
-class VoterDowningTest {
+@Tag("slow")
+class VoterDowningIT {
     /** A system that is terminated says good-bye to nobody. */
     private static final Config CRASHES =
             ConfigFactory.parseMap(Map.of("akka.coordinated-shutdown.run-by-actor-system-terminate", "off"));
