@@ -122,7 +122,7 @@ class RemoteSubscriptionTest implements PartitionDirectory, RemoteLogs {
         DataWaiter waiter = partition -> answer.complete(
                 handle.isClosed()
                         ? Answer.failed(ErrorCode.NOT_LEADER_OR_FOLLOWER)
-                        : told(handle, ErrorCode.NONE, Answer.NOT_FOUND, null));
+                        : told(handle, handle.view(), ErrorCode.NONE, Answer.NOT_FOUND, null));
         CompletableFuture<Answer> unused = answer.whenComplete((told, taken) -> {
             waiting.decrementAndGet();
             handle.cancel(waiter);
@@ -136,21 +136,21 @@ class RemoteSubscriptionTest implements PartitionDirectory, RemoteLogs {
         try {
             if (question instanceof Find find) {
                 LogView.TimestampedOffset found = view.offsetForTimestamp(find.timestampMs(), find.bound());
-                return told(handle, ErrorCode.NONE, found == null ? Answer.NOT_FOUND : found.offset(), null);
+                return told(handle, view, ErrorCode.NONE, found == null ? Answer.NOT_FOUND : found.offset(), null);
             }
             Read read = (Read) question;
             if (read.maxBytes() == 0) {
-                return told(handle, ErrorCode.NONE, Answer.NOT_FOUND, null);
+                return told(handle, view, ErrorCode.NONE, Answer.NOT_FOUND, null);
             }
             reads.incrementAndGet();
             if (readError != ErrorCode.NONE) {
                 return Answer.failed(readError);
             } else if (read.offset() < view.logStartOffset() || read.offset() > view.logEndOffset()) {
-                return told(handle, ErrorCode.OFFSET_OUT_OF_RANGE, Answer.NOT_FOUND, null);
+                return told(handle, view, ErrorCode.OFFSET_OUT_OF_RANGE, Answer.NOT_FOUND, null);
             }
             LogSlice slice = view.read(read.offset(), read.maxBytes(), true, read.bound());
             try {
-                return told(handle, ErrorCode.NONE, Answer.NOT_FOUND, slice.length() == 0 ? null : slice.copy());
+                return told(handle, view, ErrorCode.NONE, Answer.NOT_FOUND, slice.length() == 0 ? null : slice.copy());
             } finally {
                 slice.release();
             }
@@ -159,8 +159,7 @@ class RemoteSubscriptionTest implements PartitionDirectory, RemoteLogs {
         }
     }
 
-    private Answer told(PartitionHandle handle, ErrorCode error, long found, ByteBuffer records) {
-        LogView view = handle.view();
+    private Answer told(PartitionHandle handle, LogView view, ErrorCode error, long found, ByteBuffer records) {
         if (records != null) {
             unreleased.incrementAndGet();
         }

@@ -107,9 +107,9 @@ final class ServedReads implements ConnectionStates.State, ServedLink.Answers {
         return LogReadPart.failed(number, ErrorCode.NOT_LEADER_OR_FOLLOWER);
     }
 
-    private static LogReadPart told(long number, PartitionHandle handle, LogView.Bound bound) {
-        return LogReadPart.of(
-                number, ErrorCode.NONE, handle.leaderEpoch(), handle.view(), bound, Answer.NOT_FOUND, null);
+    /** @param view for a read, the one that had no records: with a later end, the reader would skip what was written meanwhile */
+    private static LogReadPart told(long number, PartitionHandle handle, LogView view, LogView.Bound bound) {
+        return LogReadPart.of(number, ErrorCode.NONE, handle.leaderEpoch(), view, bound, Answer.NOT_FOUND, null);
     }
 
     // Reading
@@ -134,7 +134,7 @@ final class ServedReads implements ConnectionStates.State, ServedLink.Answers {
         }
         LogView view = handle.view();
         if (read.maxBytes() == 0) {
-            return told(number, handle, read.bound());
+            return told(number, handle, view, read.bound());
         } else if (read.offset() < view.logStartOffset() || read.offset() > view.logEndOffset()) {
             return LogReadPart.of(
                     number,
@@ -145,7 +145,7 @@ final class ServedReads implements ConnectionStates.State, ServedLink.Answers {
                     Answer.NOT_FOUND,
                     null);
         } else if (read.offset() >= LogReadPart.end(view, read.bound())) {
-            return told(number, handle, read.bound());
+            return told(number, handle, view, read.bound());
         }
         int most = Math.min(read.maxBytes(), limits.partitionMaxBytes());
         if (!first && Math.min(view.bytesFrom(read.offset(), read.bound()), most) > bytesLeft) {
@@ -197,7 +197,7 @@ final class ServedReads implements ConnectionStates.State, ServedLink.Answers {
         }
         if (waiters.size() >= limits.readers().waiting()) {
             metrics.waitsRefused.increment();
-            ready.add((left, first) -> told(number, handle, await.bound()));
+            ready.add((left, first) -> told(number, handle, handle.view(), await.bound()));
             return;
         }
         Waiter waiter = new Waiter(handle, partition -> link.run(() -> woken(number, await.bound())));
@@ -210,7 +210,7 @@ final class ServedReads implements ConnectionStates.State, ServedLink.Answers {
         Waiter waiter = forget(number);
         if (waiter != null) {
             PartitionHandle handle = waiter.handle();
-            ready.add((left, first) -> handle.isClosed() ? notLed(number) : told(number, handle, bound));
+            ready.add((left, first) -> handle.isClosed() ? notLed(number) : told(number, handle, handle.view(), bound));
         }
     }
 

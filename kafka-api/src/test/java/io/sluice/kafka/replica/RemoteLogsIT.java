@@ -4,6 +4,7 @@ package io.sluice.kafka.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.actors.replication.LinkKeys;
 import io.sluice.actors.replication.RemoteLogs;
 import io.sluice.actors.replication.RemoteLogs.Answer;
@@ -21,6 +22,7 @@ import io.sluice.kafka.testing.FakePartition;
 import io.sluice.log.ErrorCode;
 import io.sluice.log.LogView.Bound;
 import io.sluice.log.batch.Records;
+import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -37,6 +39,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Broker 2 reads the logs of broker 1, over its listener. */
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
@@ -142,6 +146,30 @@ class RemoteLogsIT {
                 .iterator()
                 .next()
                 .getValue();
+    }
+
+    /** A reader skips to the end of an answer that has no records, because compaction has then removed them. */
+    @ParameterizedTest
+    @ValueSource(longs = {0, 1, 2, 3})
+    void aRecordThatIsWrittenDuringAReadIsNotToldAsRemoved(long offset) throws Exception {
+        // Given: a record arrives after each look at the log
+        FakePartition partition = partitions.get(0);
+        broker.node.lead((PartitionHandle) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {PartitionHandle.class}, (proxy, method, arguments) -> {
+                    Object result = method.invoke(partition, arguments);
+                    if (method.getName().equals("view")) {
+                        partition.appendNow(Batches.of("new"));
+                    }
+                    return result;
+                }));
+
+        // When
+        Answer answer = read(0, offset, ALL);
+
+        // Then
+        boolean skips = answer.error() == ErrorCode.NONE && answer.records() == null && answer.endOffset() > offset;
+        answer.release().run();
+        assertThat(skips).as("%s", answer).isFalse();
     }
 
     @Test
