@@ -36,6 +36,7 @@ public interface LogSnapshots {
     /** Whether there is a snapshot that ends at or behind an offset. */
     default boolean reaches(long offset) {
         Point newest = newest();
-        return newest != null && newest.endOffset() >= offset;
+        // Nothing lies below offset 0, so that needs no snapshot.
+        return (newest == null ? 0 : newest.endOffset()) >= offset;
     }
 }

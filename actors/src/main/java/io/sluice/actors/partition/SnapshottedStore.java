@@ -12,7 +12,7 @@ import java.util.List;
 
 /**
  * A log that may lose its beginning only to snapshots of its own ({@link LogSnapshots}): whoever asks for a deletion, the leader included, records stay until
- * snapshots have them; and the log begins anew only where a snapshot ends.
+ * snapshots have them; and the log begins anew only at offset 0 or where a snapshot ends.
  *
  * <p>A crash between the arrival of a snapshot and the log's new beginning leaves a log that ends before its newest snapshot: it begins anew when it is opened, before
  * anybody hears of it.
@@ -53,10 +53,13 @@ final class SnapshottedStore implements PartitionStore {
     @Override
     public void restartAt(long offset, int epochBefore) throws IOException {
         LogSnapshots.Point newest = snapshots.newest();
-        if (newest == null || newest.endOffset() < offset) {
+        if (!snapshots.reaches(offset)) {
             throw new IOException("no snapshot reaches offset " + offset);
+        } else if (newest == null) {
+            log.restartAt(0, -1);
+        } else {
+            log.restartAt(newest.endOffset(), newest.epoch());
         }
-        log.restartAt(newest.endOffset(), newest.epoch());
     }
 
     @Override

@@ -125,6 +125,24 @@ class SnapshottedStoreTest {
         store.close();
     }
 
+    /** The first leader of a new cluster lost its leadership before its first records were committed. */
+    @Test
+    void beginsAnewAtOffsetZeroWithoutASnapshot() throws Exception {
+        // Given
+        PartitionStore store = open();
+        append(store, 8, 1);
+
+        // When
+        store.restartAt(0, -1);
+
+        // Then
+        assertThat(snapshots.reaches(0)).as("nothing has to be fetched").isTrue();
+        assertThat(store.view().logEndOffset()).isZero();
+        append(store, 3, 2);
+        assertThat(store.view().epochAt(0)).isEqualTo(2);
+        store.close();
+    }
+
     @Test
     void doesNotBeginAnewWithoutASnapshotThatReachesThere() throws Exception {
         // Given
