@@ -58,7 +58,9 @@ class ManySubscribersTest {
 
         // When
         upTo(200).forEach(value -> rig.append(0, value));
-        Awaitility.await().until(() -> rig.meters.dropped.sum() > 0);
+        // A subscriber that takes while records are still dropped gets several gaps.
+        Awaitility.await("the subscription has dropped its way to the end")
+                .until(() -> rig.meters.dropped.sum() > 0 && rig.partitionMeters.waiters.get() == 1);
         List<SubscriptionEvent> events = new ArrayList<>();
         while (events.isEmpty() || events.get(events.size() - 1).nextOffset() < 201) {
             events.add(subscriber.next());
