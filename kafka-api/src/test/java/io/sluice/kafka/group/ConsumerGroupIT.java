@@ -124,8 +124,8 @@ class ConsumerGroupIT {
     @ParameterizedTest
     @MethodSource("assignorsAndRoundsToTakeAMemberIn")
     @Tag("slow")
-    void consumerThatDoesNotPollInTimeLeavesAndNobodyRebalancesMoreThanNeeded(Class<?> assignor, int roundsToJoin)
-            throws Exception {
+    void consumerThatDoesNotPollInTimeLeavesAndNobodyRebalancesMoreThanNeeded(
+            Class<?> assignor, long fewestRounds, long mostRounds) throws Exception {
         // Given three consumers of which one is slow
         broker.topic(TOPIC, 6);
         Map<String, String> slowConfig = new HashMap<>(assignor(assignor));
@@ -152,7 +152,7 @@ class ConsumerGroupIT {
                     .isEqualTo(1);
             assertThat(broker.rebalances() - rebalancesWithout)
                     .as("rebalances when it came back")
-                    .isEqualTo(roundsToJoin);
+                    .isBetween(fewestRounds, mostRounds);
             broker.produce(TOPIC, 0, 600);
             await().atMost(PATIENCE).until(() -> distinct(first, second, slow) == 600);
             assertThat(first.records.get() + second.records.get() + slow.records.get())
@@ -161,11 +161,14 @@ class ConsumerGroupIT {
         }
     }
 
-    /** A cooperative member gives its partitions back in one rebalance, and another gets them in the next (KIP-429). */
+    /**
+     * A cooperative member gives its partitions back in one rebalance, and another gets them in the next (KIP-429). If one of two members rejoins before the
+     * other has fetched its assignment, the other gives its partitions back one rebalance later.
+     */
     static Stream<Arguments> assignorsAndRoundsToTakeAMemberIn() {
         return Stream.of(
-                Arguments.of(Named.of("eager", RangeAssignor.class), 1),
-                Arguments.of(Named.of("cooperative", CooperativeStickyAssignor.class), 2));
+                Arguments.of(Named.of("eager", RangeAssignor.class), 1, 1),
+                Arguments.of(Named.of("cooperative", CooperativeStickyAssignor.class), 2, 3));
     }
 
     /** Several heartbeats long nothing happens. */
