@@ -14,7 +14,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /**
- * PreferredElections of preferred leaders that somebody waits for. Leadership goes back to a preferred broker by itself once that has caught up; asking for it makes it
+ * Elections of preferred leaders that somebody waits for. Leadership goes back to a preferred broker by itself once that has caught up; asking for it makes it
  * happen now.
  */
 public final class PreferredElections {

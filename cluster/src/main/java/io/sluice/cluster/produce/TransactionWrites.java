@@ -25,7 +25,7 @@ final class TransactionWrites {
     private final List<NewOffset> offsets = new ArrayList<>();
     private final List<TopicPartition> partitions = new ArrayList<>();
 
-    /** TransactionWrites nothing yet. Throws a {@link ProduceException} if a partition does not exist or has no leader. */
+    /** Writes nothing yet. Throws a {@link ProduceException} if a partition does not exist or has no leader. */
     TransactionWrites(
             Transaction transaction,
             TransactionalProducer producer,
@@ -76,7 +76,7 @@ final class TransactionWrites {
         return partitions;
     }
 
-    /** TransactionWrites everything at once. Completes with the location of each record, in the order of the request, or fails if anything was refused. */
+    /** Writes everything at once. Completes with the location of each record, in the order of the request, or fails if anything was refused. */
     CompletableFuture<List<RecordResult>> send(CoordinatorClient coordinators) {
         int timeoutMs = coordinators.remainingMs();
         List<CompletableFuture<?>> sent = new ArrayList<>();
