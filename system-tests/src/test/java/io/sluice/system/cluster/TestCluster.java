@@ -26,6 +26,9 @@ import org.apache.kafka.clients.admin.Admin;
  */
 public final class TestCluster implements AutoCloseable {
     private static final Duration WHOLE_WITHIN = Duration.ofMinutes(5);
+    /** Less than the timeout of a test, whose message would not say what it waited for. */
+    private static final Duration STARTED_WITHIN = Duration.ofMinutes(4);
+
     private static final int SUPERVISE_MS = 200;
     private static final Duration SAME_LOGS_WITHIN = Duration.ofMinutes(2);
 
@@ -151,7 +154,13 @@ public final class TestCluster implements AutoCloseable {
     public void startFirst(int count) {
         List<TestNode> first = nodes.subList(0, count);
         first.stream().filter(node -> !node.isRunning()).forEach(TestNode::launch);
-        await("nodes serve").atMost(WHOLE_WITHIN).until(() -> first.stream().allMatch(TestNode::isReady));
+        await("nodes serve")
+                .atMost(STARTED_WITHIN)
+                .failFast(() -> first.forEach(TestNode::assertNotEnded))
+                .untilAsserted(() -> assertThat(first)
+                        .filteredOn(node -> !node.isReady())
+                        .map(node -> node + ": " + node.health())
+                        .isEmpty());
     }
 
     /** Whether links can be cut. */

@@ -155,6 +155,14 @@ public final class TestNode {
         }
     }
 
+    /** Fails if it has ended before it served, because {@link #supervise} does not start it again then. */
+    synchronized void assertNotEnded() {
+        if (!meantToRun && !isRunning()) {
+            throw new AssertionError(this + " has ended with exit code "
+                    + current().awaitEnd() + "; it said: " + current().output());
+        }
+    }
+
     /** Starts it, and does not wait. */
     public synchronized void launch() {
         assertThat(isRunning()).as("node %d runs", id).isFalse();
