@@ -185,7 +185,10 @@ final class Replicating extends Phase {
     /** Neither leads nor follows. */
     void idle() {
         endTerm(null);
-        campaignAgain();
+        // A new candidacy steps down from the one before. If that planned yet another, no slow election would ever end.
+        if (replication.role() != ReplicaCore.Role.CANDIDATE) {
+            campaignAgain();
+        }
         seekLeader();
     }
 

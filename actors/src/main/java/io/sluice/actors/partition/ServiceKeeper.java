@@ -26,7 +26,8 @@ final class ServiceKeeper {
     void start() {
         Optional<Behavior<Void>> service = services.at(handle);
         if (service.isPresent()) {
-            child = actor.spawn(service.get(), "service-" + starts++);
+            // The child of an earlier epoch may not have ended yet.
+            child = actor.spawn(service.get(), "service-" + handle.leaderEpoch() + "-" + starts++);
             actor.watch(child);
         }
     }

@@ -69,7 +69,8 @@ final class CandidateRole extends ReplicaRole {
         if (promises.containsKey(replica.self)) {
             ask();
             if (!confirmed.isEmpty()) {
-                askToConfirm();
+                // With the same number, so that an answer which takes longer than a retry still counts.
+                askUnconfirmed();
                 confirmedByAll();
             }
         }
@@ -147,8 +148,12 @@ final class CandidateRole extends ReplicaRole {
         confirmNumber = replica.nextNumber();
         confirmed.clear();
         confirmed.add(replica.self);
+        askUnconfirmed();
+    }
+
+    private void askUnconfirmed() {
         for (Map.Entry<Integer, ReplicaMessage.Promise> entry : promises.entrySet()) {
-            if (entry.getKey() != replica.self && (unclean || replica.rules.promiseCounts(entry.getValue()))) {
+            if (!confirmed.contains(entry.getKey()) && (unclean || replica.rules.promiseCounts(entry.getValue()))) {
                 replica.send(entry.getKey(), new ReplicaMessage.Confirm(epoch, confirmNumber, set.version()));
             }
         }

@@ -4,16 +4,18 @@ package io.sluice.actors.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.typed.ActorRef;
+import akka.actor.typed.javadsl.Behaviors;
 import io.sluice.actors.replication.ReplicaMessage;
 import io.sluice.log.AppendResult;
 import io.sluice.log.ErrorCode;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A leader that hears of a newer one while appends wait to be written. */
+/** A leader that hears of a newer one while it is busy. */
 class LostLeadershipTest {
     private final PartitionRig rig = new PartitionRig();
 
@@ -43,5 +45,31 @@ class LostLeadershipTest {
         MemoryStore store = rig.store(0);
         assertThat(store.pendingBytes()).as("prepared still").isZero();
         assertThat(store.writes).as("written").isEmpty();
+    }
+
+    @Test
+    void itCanLeadAgainBeforeItsEarlierServiceHasEnded() throws Exception {
+        // Given a service that takes its time
+        CountDownLatch busy = new CountDownLatch(1);
+        rig.services = handle -> Optional.of(Behaviors.setup(context -> {
+            PartitionRig.awaitLatch(busy);
+            return Behaviors.empty();
+        }));
+        ActorRef<PartitionCommand> replica = rig.spawn(0);
+        PartitionHandle first = rig.awaitLead();
+
+        // When
+        replica.tell(new PartitionCommand.FromReplica(2, new ReplicaMessage.Prepare(first.leaderEpoch() + 1, 1, 0)));
+        replica.tell(PartitionCommand.Campaign.INSTANCE);
+
+        // Then
+        try {
+            PartitionHandle second = rig.awaitLead();
+            assertThat(PartitionRig.append(second, 100).get(90, TimeUnit.SECONDS))
+                    .isInstanceOf(AppendResult.Appended.class);
+            assertThat(rig.failures).isEmpty();
+        } finally {
+            busy.countDown();
+        }
     }
 }

@@ -72,6 +72,23 @@ class ReplicaElectionTest {
     }
 
     @Test
+    void aConfirmationThatTakesLongerThanARetryCounts() {
+        // Given
+        ReplicaCore core = rig.core(ReplicaSet.first(List.of(1, 2, 3, 4, 5)), 1, ReplicaState.BLANK);
+        ReplicaMessage.Prepare prepare = campaign(core, new ReplicaState(0, -1));
+        core.receive(3, promise(prepare, -1, 0));
+        ReplicaMessage.Confirm confirm = (ReplicaMessage.Confirm) sent(core.receive(4, promise(prepare, -1, 0)), 4);
+        core.receive(3, new ReplicaMessage.Confirmed(0, confirm.number(), 50, 0, false));
+        assertThat(sent(core.retry(), 4)).isInstanceOf(ReplicaMessage.Confirm.class);
+
+        // When
+        core.receive(4, new ReplicaMessage.Confirmed(0, confirm.number(), 50, 0, false));
+
+        // Then
+        assertThat(core.role()).isEqualTo(ReplicaCore.Role.LEADER);
+    }
+
+    @Test
     void aCandidateOfFiveHasItsPromisesConfirmedFirst() {
         // Given
         ReplicaCore core = rig.core(ReplicaSet.first(List.of(1, 2, 3, 4, 5)), 1, ReplicaState.BLANK);
