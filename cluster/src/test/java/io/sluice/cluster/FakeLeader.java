@@ -14,7 +14,7 @@ import java.util.UUID;
 import java.util.function.Consumer;
 
 /** The face of a partition that is led here: says what it knows of its replicas, and has no log. */
-public final class FakeLeader implements PartitionHandle {
+public class FakeLeader implements PartitionHandle {
     private final TopicPartition partition;
     private volatile InSync inSync = InSync.UNKNOWN;
 

@@ -193,6 +193,11 @@ public final class ControllerActor extends AbstractOnMessageBehavior<ControllerC
     private void onAppended(AppendResult result) {
         if (result instanceof AppendResult.Appended appended) {
             committedOffset = appended.lastOffset() + 1;
+        } else if (result instanceof AppendResult.Rejected rejected
+                && rejected.error() == ErrorCode.NOT_LEADER_OR_FOLLOWER) {
+            // The leadership ends a moment before this actor does.
+            moved(inFlight.submit());
+            inFlight = null;
         } else if (result instanceof AppendResult.Rejected rejected) {
             getContext().getLog().warn("could not write a change of the metadata: {}", rejected.message());
             refuse(inFlight.submit(), rejected.error(), rejected.message());

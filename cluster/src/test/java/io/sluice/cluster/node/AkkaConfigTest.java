@@ -8,6 +8,8 @@ import com.typesafe.config.Config;
 import io.sluice.cluster.config.BrokerSettings;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AkkaConfigTest {
     @Test
@@ -18,5 +20,14 @@ class AkkaConfigTest {
                 "akka.coordinated-shutdown.phases." + CoordinatedShutdown.PhaseBeforeServiceUnbind() + ".timeout");
 
         assertThat(phase).isGreaterThan(Duration.ofMillis(RunningNode.CLOSE_PARTITIONS_TIMEOUT_MS));
+    }
+
+    /** If one of these runs out, the process ends. */
+    @ParameterizedTest
+    @ValueSource(strings = {"logger-startup-timeout", "actor.creation-timeout", "remote.artery.bind.bind-timeout"})
+    void aStartMayBeSlow(String timeout) {
+        Config config = AkkaConfig.of(BrokerSettings.defaults(), "127.0.0.1", 0);
+
+        assertThat(config.getDuration("akka." + timeout)).isGreaterThanOrEqualTo(Duration.ofMinutes(1));
     }
 }
