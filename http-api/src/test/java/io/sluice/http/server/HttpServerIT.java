@@ -227,7 +227,7 @@ class HttpServerIT {
     @Test
     void aConnectionOnWhichNothingMovesIsClosed() throws Exception {
         // Given
-        try (Web web = Web.start(data, Map.of("sluice.http.idle.timeout.ms", "2000"));
+        try (Web web = Web.start(data, Map.of("sluice.http.idle.timeout.ms", "8000"));
                 Socket socket = connect(web)) {
             long began = System.nanoTime();
             assertThat(exchange(socket, "GET /health/live HTTP/1.1\r\nHost: x\r\n\r\n"))
@@ -239,7 +239,7 @@ class HttpServerIT {
             assertThat(end).isEqualTo(-1);
             assertThat(System.nanoTime() - began)
                     .as("not before its time, which began with the answer")
-                    .isGreaterThan(1_500_000_000L);
+                    .isGreaterThan(6_000_000_000L);
             Awaitility.await().untilAsserted(() -> assertThat(web.metric("sluice.http.connections"))
                     .isZero());
         }

@@ -51,7 +51,7 @@ class RestReadingIT {
         assertThat(NODE.page("written", "?offset=latest").path("records")).isEmpty();
         assertThat(NODE.page("written", "?offset=3").path("next").asLong()).isEqualTo(3);
         JsonNode beyond =
-                problem(web.get("/v1/topics/written/partitions/0/records?offset=4"), 416, "offset-out-of-range");
+                problem(getWhenDecided("/v1/topics/written/partitions/0/records?offset=4"), 416, "offset-out-of-range");
         assertThat(beyond.path("end").asLong()).isEqualTo(3);
     }
 
@@ -107,7 +107,12 @@ class RestReadingIT {
     void aReadThatCanNotBeIsAProblem(String path, int status, String slug) throws Exception {
         web.send("POST", "/v1/topics", "{\"name\": \"empty\"}");
 
-        problem(web.get(path), status, slug);
+        problem(getWhenDecided(path), status, slug);
+    }
+
+    /** An offset is out of range only when the leader has confirmed that it still leads. If that takes long, the answer is "retry". */
+    private HttpResponse<String> getWhenDecided(String path) {
+        return Awaitility.await().until(() -> web.get(path), response -> response.statusCode() != 503);
     }
 
     @Test

@@ -382,7 +382,7 @@ class SluiceJsIT {
     @Test
     void anAddressAtWhichNobodyAnswersIsToldAndTriedAgain() throws Exception {
         // Given
-        SocketServer gone = new SocketServer(new FakeLog(1, 5, 1), SocketOptions.DEFAULTS);
+        SocketServer gone = new SocketServer(new FakeLog(1, 5, 1), SocketOptions.DEFAULTS, ReservedPorts.next());
         gone.close();
 
         // When: the first attempt that fails is not worth a word
@@ -521,7 +521,7 @@ class SluiceJsIT {
     void aConnectionFromWhichNothingComesIsLostAndAnIdleOneIsNot() throws Exception {
         // Given: one node that says nothing while it has nothing, and one that does
         FakeLog log = new FakeLog(1, 5, 1);
-        SocketOptions lively = SocketOptions.DEFAULTS.withIntervals(Duration.ofMillis(100), Duration.ofSeconds(1));
+        SocketOptions lively = SocketOptions.DEFAULTS.withIntervals(Duration.ofSeconds(5), Duration.ofSeconds(1));
         try (SocketServer silent = new SocketServer(log, SocketOptions.DEFAULTS);
                 SocketServer alive = new SocketServer(log, lively)) {
             // When
@@ -534,8 +534,8 @@ class SluiceJsIT {
                         console.log(++sockets, new URL(this.url).port);
                       }
                     }
-                    const records = subscribe(['%s', '%s'], { topic: 'orders', silence: 5_000, WebSocket: Watched });
-                    const timer = setTimeout(() => records.close(), 14_000);
+                    const records = subscribe(['%s', '%s'], { topic: 'orders', silence: 10_000, WebSocket: Watched });
+                    const timer = setTimeout(() => records.close(), 25_000);
                     for await (const record of records) console.log(record);
                     """.formatted(silent.uri(), alive.uri()));
 

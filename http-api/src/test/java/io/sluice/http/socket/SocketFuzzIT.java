@@ -64,19 +64,19 @@ class SocketFuzzIT {
         }
     }
 
-    private static void send(RawSocket raw, Random random) throws IOException {
+    private static void send(RawSocket raw, Random random) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        for (int i = 0; i < FRAMES_A_SOCKET; i++) {
-            frame(bytes, random);
-            if (random.nextInt(4) == 0) {
-                // pieces of any size
-                raw.send(bytes.toByteArray());
-                bytes.reset();
-            }
-        }
-        // the last word, wherever the server stands: a close
-        bytes.writeBytes(masked(0x88, new byte[] {3, (byte) 0xe8}, random));
         try {
+            for (int i = 0; i < FRAMES_A_SOCKET; i++) {
+                frame(bytes, random);
+                if (random.nextInt(4) == 0) {
+                    // pieces of any size
+                    raw.send(bytes.toByteArray());
+                    bytes.reset();
+                }
+            }
+            // the last word, wherever the server stands: a close
+            bytes.writeBytes(masked(0x88, new byte[] {3, (byte) 0xe8}, random));
             raw.send(bytes.toByteArray());
         } catch (IOException e) {
             // the server has closed already

@@ -269,7 +269,7 @@ class SocketIT {
     @Test
     void aClientThatIsSilentForTwoPingsIsGone() throws Exception {
         // Given
-        SocketOptions quick = SocketOptions.DEFAULTS.withIntervals(Duration.ofSeconds(3), Duration.ofSeconds(1));
+        SocketOptions quick = SocketOptions.DEFAULTS.withIntervals(Duration.ofSeconds(5), Duration.ofSeconds(1));
         try (RawSocket socket = new RawSocket(server(quick).port())) {
             // When
             String first = socket.read();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.kafka.testing.Cluster;
+import io.sluice.testing.Patience;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -80,7 +81,9 @@ class AdminIT {
     @BeforeAll
     void start() throws Exception {
         cluster = Cluster.start(directory, 1, id -> Map.of("log.dirs", directory.toString(), "num.partitions", "4"));
-        admin = Admin.create(Map.of("bootstrap.servers", bootstrap()));
+        int patience = (int) Patience.WITHIN.toMillis();
+        admin = Admin.create(Map.of(
+                "bootstrap.servers", bootstrap(), "request.timeout.ms", patience, "default.api.timeout.ms", patience));
     }
 
     @AfterAll
@@ -259,8 +262,8 @@ class AdminIT {
 
     @Test
     void aProducerGoesOnWhenItsTopicIsDeletedAndMadeAgain() throws Exception {
-        // Given
-        create(topic("reborn", 2));
+        // Given as many partitions as the topic has if the producer makes it
+        create(topic("reborn", 4));
         Set<Uuid> ids = new HashSet<>();
         ids.add(describe("reborn").topicId());
         AtomicBoolean stop = new AtomicBoolean();
@@ -289,7 +292,7 @@ class AdminIT {
         for (int i = 0; i < 5; i++) {
             admin.deleteTopics(List.of("reborn")).all().get();
             try {
-                create(topic("reborn", 2));
+                create(topic("reborn", 4));
             } catch (ExecutionException e) {
                 assertThat(e)
                         .as("the producer's question for it may make it first")

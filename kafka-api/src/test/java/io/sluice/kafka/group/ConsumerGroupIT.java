@@ -109,7 +109,7 @@ class ConsumerGroupIT {
         // Given
         broker.topic(TOPIC, 4);
         try (GroupConsumer first = consumer(Map.of())) {
-            GroupConsumer second = consumer(Map.of());
+            GroupConsumer second = consumer(Map.of("session.timeout.ms", "6000"));
             awaitShared(Set.of(0, 1, 2, 3), first, second);
 
             // When

@@ -14,6 +14,8 @@ import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.JoinGroupRequestData.JoinGroupRequestProtocol;
 import org.apache.kafka.common.message.JoinGroupResponseData;
+import org.apache.kafka.common.message.SyncGroupRequestData;
+import org.apache.kafka.common.message.SyncGroupResponseData;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -25,6 +27,8 @@ class GoneMemberIT {
     private static final short FIND_COORDINATOR = 2;
 
     /** The last version where a new member joins in one round. */
+    private static final short SYNC = 2;
+
     private static final short JOIN = 3;
 
     @Test
@@ -57,10 +61,17 @@ class GoneMemberIT {
                 RawClient third = broker.client()) {
             // Given a group of one, which doesn't join again, and a third member that waits for it for a second
             Awaitility.await().atMost(90, TimeUnit.SECONDS).until(() -> hasCoordinator(first));
-            Awaitility.await().atMost(90, TimeUnit.SECONDS).untilAsserted(() -> assertThat(
-                            first.call(join(60_000, 1_000), new JoinGroupResponseData(), JOIN)
-                                    .errorCode())
-                    .isEqualTo(ErrorCode.NONE.code()));
+            Awaitility.await().untilAsserted(() -> {
+                JoinGroupResponseData member = first.call(join(60_000, 1_000), new JoinGroupResponseData(), JOIN);
+                assertThat(member.errorCode()).isEqualTo(ErrorCode.NONE.code());
+                // Without a SyncGroup, it would be removed after a second.
+                var sync = new SyncGroupRequestData()
+                        .setGroupId("group")
+                        .setMemberId(member.memberId())
+                        .setGenerationId(member.generationId());
+                assertThat(first.call(sync, new SyncGroupResponseData(), SYNC).errorCode())
+                        .isEqualTo(ErrorCode.NONE.code());
+            });
 
             // When a second one that would wait nearly for ever joins, and goes away
             try (RawClient second = broker.client()) {

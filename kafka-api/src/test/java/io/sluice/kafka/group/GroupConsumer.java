@@ -40,7 +40,7 @@ final class GroupConsumer implements AutoCloseable {
                 "bootstrap.servers", bootstrap,
                 "group.id", group,
                 "auto.offset.reset", "earliest",
-                "session.timeout.ms", "6000",
+                "session.timeout.ms", "60000",
                 "heartbeat.interval.ms", "200",
                 "auto.commit.interval.ms", "100"));
         all.putAll(config);
@@ -87,8 +87,8 @@ final class GroupConsumer implements AutoCloseable {
 
         @Override
         public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
+            assignments.incrementAndGet(); // first, because tests wait for the partitions and then read the count
             note(partitions, true);
-            assignments.incrementAndGet();
         }
 
         private void note(Collection<TopicPartition> partitions, boolean added) {

@@ -133,7 +133,9 @@ class QuotasIT {
 
     @Test
     void onlyTheProducerOverItsRateIsThrottled() throws Exception {
-        alter(change(entity("client-id", "writer"), PRODUCE, 1000.0));
+        cluster.topic("written", 1, 1);
+        // The response tells what is left of the pause, so the pause must outlast a slow append.
+        alter(change(entity("client-id", "writer"), PRODUCE, 100.0));
 
         assertThat(produce("writer", "written")).isPositive();
         assertThat(produce("other", "written")).isZero();

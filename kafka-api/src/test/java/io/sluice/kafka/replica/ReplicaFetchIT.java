@@ -430,16 +430,16 @@ class ReplicaFetchIT {
         }
         replicas.manual = true;
         fetcher(new ReplicaFetchLimits(128 << 10, 256 << 10, 30_000, 64 << 20, 1 << 20));
-        for (ReplicaKey key : keys) {
-            follower.fetch(key, LEADER, 0);
-        }
-        List<Asked> all = new ArrayList<>();
-        for (int i = 0; i < 8; i++) {
-            all.add(nextAsked());
-        }
 
-        // When
-        all.forEach(replicas::answer);
+        // When all answer on the event loop, which therefore can't respond in between
+        broker.node.replicas = (from, key, fetch, reply) -> {
+            replicas.fetch(from, key, fetch, reply);
+            if (replicas.asked.size() == keys.size()) {
+                replicas.asked.forEach(replicas::answer);
+            }
+            return true;
+        };
+        keys.forEach(key -> follower.fetch(key, LEADER, 0));
 
         // Then each has had its turn, in the order of the answers, with whole batches only
         List<ReplicaKey> told = new ArrayList<>();
@@ -448,7 +448,9 @@ class ReplicaFetchIT {
             told.add(one.key());
             assertThat(one.recordsBytes()).isBetween(100 << 10, 128 << 10);
         }
-        assertThat(told).containsExactlyElementsOf(all.stream().map(Asked::key).toList());
+        assertThat(told)
+                .containsExactlyElementsOf(
+                        replicas.asked.stream().map(Asked::key).toList());
         assertThat(served("postponed")).isPositive();
         assertThat(served("responses")).isGreaterThanOrEqualTo(4);
     }

@@ -14,6 +14,7 @@ import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -78,7 +79,6 @@ class SlowSendersIT {
             slow.add(client);
             client.sendBytes(begin);
         }
-        allButOneWait();
     }
 
     /** The same, but they send until the broker takes no more: the end of such a connection is stuck behind its bytes. */
@@ -174,9 +174,11 @@ class SlowSendersIT {
         // Given
         start("600000");
         beginHugeRequests();
+        allButOneWait();
         smallProducersAreServed();
 
-        // When
+        // When: the one that holds the memory goes last, so the others still wait when they go
+        Collections.reverse(slow);
         hangUp();
 
         // Then
@@ -245,9 +247,9 @@ class SlowSendersIT {
 
         // Then
         Awaitility.await().untilAsserted(() -> {
+            assertThat(broker.metric("sluice.kafka.request.memory.timeouts")).isGreaterThan(SENDERS / 2.0);
             assertThat(broker.metric("sluice.kafka.connections")).isZero();
             assertThat(broker.metric("sluice.kafka.request.memory.used")).isZero();
         });
-        assertThat(broker.metric("sluice.kafka.request.memory.timeouts")).isGreaterThan(SENDERS / 2.0);
     }
 }
