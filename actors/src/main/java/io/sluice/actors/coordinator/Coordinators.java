@@ -43,7 +43,8 @@ public final class Coordinators<E, S extends Shard<E>> implements LeaderService 
             AtomicReference<CoordinatorInbox<S>> registered = new AtomicReference<>();
             Behavior<LogCoordinator.Command<S>> coordinator = LogCoordinator.create(kind, leader, clock, inbox -> {
                 registered.set(inbox);
-                inboxes.put(partition, inbox);
+                // The coordinator of an earlier epoch may start after its successor, and must not replace it.
+                inboxes.compute(partition, (same, current) -> leader.isClosed() ? current : inbox);
             });
             // If the coordinator fails, so does this service, and the partition starts another.
             context.watch(context.spawn(coordinator, kind.subject(), kind.dispatcher()));

@@ -36,9 +36,20 @@ final class FakePartition implements PartitionHandle {
     private ErrorCode rejection;
     private int appends;
     private volatile boolean cutOff;
+    private volatile boolean closed;
 
     FakePartition(int partition) {
         this.partition = new TopicPartition(new UUID(1, 1), GroupCoordinators.TOPIC, partition);
+    }
+
+    /** The leadership is over. */
+    void close() {
+        closed = true;
+    }
+
+    @Override
+    public boolean isClosed() {
+        return closed;
     }
 
     /** Appends wait for {@link #release}. */

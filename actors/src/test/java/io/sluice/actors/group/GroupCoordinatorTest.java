@@ -288,6 +288,20 @@ class GroupCoordinatorTest {
     }
 
     @Test
+    void theCoordinatorOfAnEarlierEpochThatStartsLateChangesNothing() {
+        // Given
+        awaitServing();
+        FakePartition earlier = new FakePartition(0);
+        earlier.close();
+
+        // When
+        KIT.stop(KIT.spawn(service.at(earlier).orElseThrow()));
+
+        // Then
+        assertThat(ask(commit(9)).error()).isEqualTo(ErrorCode.NONE);
+    }
+
+    @Test
     void loadingWaitsUntilAllThatIsInTheLogIsCommitted() {
         // Given
         awaitServing();

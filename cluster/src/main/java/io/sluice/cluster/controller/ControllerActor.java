@@ -58,7 +58,7 @@ public final class ControllerActor extends AbstractOnMessageBehavior<ControllerC
     private final Parts parts;
     private final Consumer<ClusterImage> listener;
     private final Queue<ControllerCommand.Submit<?>> waiting = new ArrayDeque<>();
-    private final long readyOffset;
+    private long readyOffset;
     private ClusterImage image;
     private InFlight<?> inFlight;
     private long committedOffset = -1;
@@ -72,7 +72,7 @@ public final class ControllerActor extends AbstractOnMessageBehavior<ControllerC
         ActorRef<ControllerCommand> self = context.getSelf();
         this.listener = newImage -> self.tell(new ControllerCommand.ImagePublished(newImage));
         this.image = parts.images().subscribe(listener);
-        parts.directory().set(self);
+        parts.directory().set(self, log::isClosed);
     }
 
     /** @param log the leader of {@code __cluster_metadata-0} */
@@ -200,6 +200,8 @@ public final class ControllerActor extends AbstractOnMessageBehavior<ControllerC
             inFlight = null;
         } else if (result instanceof AppendResult.Rejected rejected) {
             getContext().getLog().warn("could not write a change of the metadata: {}", rejected.message());
+            // After a timeout the records stay in the log and may still be committed. The next decision must see them.
+            readyOffset = log.view().logEndOffset();
             refuse(inFlight.submit(), rejected.error(), rejected.message());
             inFlight = null;
         }

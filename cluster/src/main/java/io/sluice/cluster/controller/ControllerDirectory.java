@@ -5,6 +5,7 @@ import akka.actor.typed.ActorRef;
 import io.sluice.log.ErrorCode;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 
 /** Whether the controller is on this node, and the way to it if it is. Any thread. */
 public final class ControllerDirectory {
@@ -39,8 +40,11 @@ public final class ControllerDirectory {
         return closed ? null : controller;
     }
 
-    synchronized void set(ActorRef<ControllerCommand> newController) {
-        controller = newController;
+    /** @param resigned the controller of an earlier epoch may start after its successor, and must not replace it */
+    synchronized void set(ActorRef<ControllerCommand> newController, BooleanSupplier resigned) {
+        if (!resigned.getAsBoolean()) {
+            controller = newController;
+        }
     }
 
     synchronized void clear(ActorRef<ControllerCommand> old) {

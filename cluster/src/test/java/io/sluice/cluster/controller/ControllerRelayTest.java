@@ -65,7 +65,7 @@ class ControllerRelayTest {
             });
             ActorRef<ControllerCommand> controller =
                     cluster.system(id).systemActorOf(behavior, "controller-" + epoch, Props.empty());
-            directory.set(controller);
+            directory.set(controller, () -> false);
             leaderships.led(METADATA, 0, id, epoch);
             other.leaderships.led(METADATA, 0, id, epoch);
             return controller;
