@@ -162,10 +162,12 @@ final class CandidateRole extends ReplicaRole {
     @Override
     void onConfirmed(int from, ReplicaMessage.Confirmed answer) {
         ReplicaMessage.Promise promise = promises.get(from);
-        if (answer.epoch() != epoch
-                || answer.number() != confirmNumber
-                || promise == null
-                || promise.session() != answer.session()) {
+        if (answer.epoch() != epoch || answer.number() != confirmNumber || promise == null) {
+            return;
+        }
+        if (promise.session() != answer.session()) {
+            // It has restarted and can never confirm. It refuses to promise again, which leads to a new candidacy.
+            replica.send(from, new ReplicaMessage.Prepare(epoch, number, set.version()));
             return;
         }
         confirmed.add(from);

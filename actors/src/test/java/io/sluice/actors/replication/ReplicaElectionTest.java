@@ -105,7 +105,9 @@ class ReplicaElectionTest {
                         new ReplicaEffect.Send(3, new ReplicaMessage.Confirm(0, number, 0)),
                         new ReplicaEffect.Send(4, new ReplicaMessage.Confirm(0, number, 0)));
         core.receive(3, new ReplicaMessage.Confirmed(0, number, 50, 0, false));
-        core.receive(4, new ReplicaMessage.Confirmed(0, number, 51, 0, false));
+        assertThat(core.receive(4, new ReplicaMessage.Confirmed(0, number, 51, 0, false)))
+                .as("4 has restarted, so it is asked again")
+                .containsExactly(new ReplicaEffect.Send(4, prepare));
         assertThat(core.role())
                 .as("4 has another session than the one it promised in")
                 .isEqualTo(ReplicaCore.Role.CANDIDATE);

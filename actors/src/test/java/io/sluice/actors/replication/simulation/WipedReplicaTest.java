@@ -69,8 +69,8 @@ class WipedReplicaTest {
         // When
         simulation.settleAmong(2, 3, 4);
 
-        // Then
-        assertThat(simulation.node(4).core.role()).as(simulation.story()).isEqualTo(ReplicaCore.Role.CANDIDATE);
+        // Then it has given up
+        assertThat(simulation.node(4).core.role()).as(simulation.story()).isEqualTo(ReplicaCore.Role.WAITING);
     }
 
     @Test
