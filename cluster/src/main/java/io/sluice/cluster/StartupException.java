@@ -32,8 +32,14 @@ public final class StartupException extends RuntimeException {
 
     /** The controller did not do what the start needs. Without an answer in time it may do so later: on a very busy machine a cluster takes minutes to start. */
     public static StartupException refused(String what, ErrorCode error) {
-        boolean passing = error == ErrorCode.REQUEST_TIMED_OUT || error == ErrorCode.NOT_CONTROLLER;
-        return new StartupException(what + ": " + error, passing, null);
+        return new StartupException(what + ": " + error, isRetriable(error), null);
+    }
+
+    /** Whether the controller may yet do what it has answered with this error. */
+    public static boolean isRetriable(ErrorCode error) {
+        return error == ErrorCode.REQUEST_TIMED_OUT
+                || error == ErrorCode.NOT_CONTROLLER
+                || error == ErrorCode.NOT_ENOUGH_REPLICAS;
     }
 
     /** Whether it may start when it is tried again as it is. */

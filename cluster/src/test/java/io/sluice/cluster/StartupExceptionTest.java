@@ -13,6 +13,8 @@ class StartupExceptionTest {
                 .isTrue();
         assertThat(StartupException.refused("x", ErrorCode.NOT_CONTROLLER).isPassing())
                 .isTrue();
+        assertThat(StartupException.refused("x", ErrorCode.NOT_ENOUGH_REPLICAS).isPassing())
+                .isTrue();
         assertThat(StartupException.refused("x", ErrorCode.UNSUPPORTED_VERSION).isPassing())
                 .isFalse();
     }

@@ -86,8 +86,9 @@ final class BrokerRegistration {
 
     private CompletionStage<ErrorCode> askUntil(ControllerRequest<ErrorCode> request, long untilMs) {
         return parts.controllerClient.ask(request, ASK_TIMEOUT_MS).thenCompose(error -> {
-            boolean passing = error == ErrorCode.NOT_CONTROLLER || error == ErrorCode.REQUEST_TIMED_OUT;
-            if (!passing || stopping.getAsBoolean() || parts.options.clock().millis() >= untilMs) {
+            if (!StartupException.isRetriable(error)
+                    || stopping.getAsBoolean()
+                    || parts.options.clock().millis() >= untilMs) {
                 return CompletableFuture.completedFuture(error);
             }
             Executor later = CompletableFuture.delayedExecutor(ASK_AGAIN_MS, TimeUnit.MILLISECONDS, parts.background);
