@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.sluice.testing.ReservedPorts;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -150,10 +151,8 @@ class SubscribeIT {
 
     @Test
     void nobodyThereIsToldAndEnds() throws Exception {
-        FakeServer gone = new FakeServer(topics());
-        gone.close();
         BlockingQueue<String> told = new LinkedBlockingQueue<>();
-        try (SluiceClient client = SluiceClient.builder(gone.address())
+        try (SluiceClient client = SluiceClient.builder("http://127.0.0.1:" + ReservedPorts.next())
                 .backOff(Duration.ofMillis(1), Duration.ofMillis(2))
                 .retries(3)
                 .build()) {

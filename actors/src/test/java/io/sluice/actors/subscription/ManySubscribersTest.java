@@ -154,6 +154,7 @@ class ManySubscribersTest {
         for (Subscriber subscriber : subscribers) {
             assertThat(subscriber.isQuiet(20)).isTrue();
         }
+        Awaitility.await("a waiter is refused").until(() -> rig.partitionMeters.waiterRefusals.sum() > 0);
 
         // When
         rig.append(0, "a");

@@ -55,7 +55,7 @@ public final class ClusterDoor extends AbstractOnMessageBehavior<ClusterDoor.Com
     private static final long ORIGIN_NANOS = System.nanoTime();
 
     /** Before it begins a cluster a node listens for one. */
-    private static final long LISTEN_MS = 500;
+    public static final Duration LISTEN = Duration.ofMillis(500);
 
     private static final long SAY_SO_MS = 10_000;
 
@@ -77,8 +77,10 @@ public final class ClusterDoor extends AbstractOnMessageBehavior<ClusterDoor.Com
      * Who is at the door.
      *
      * @param clusterId of this node's data, null as long as it has none
+     * @param listen how long it listens for a cluster before it begins one
      */
-    public record Visitor(int broker, SeedSource seeds, List<Integer> voters, Supplier<String> clusterId) {}
+    public record Visitor(
+            int broker, SeedSource seeds, List<Integer> voters, Supplier<String> clusterId, Duration listen) {}
 
     private final Visitor visitor;
     private final TimerScheduler<Command> timers;
@@ -173,7 +175,8 @@ public final class ClusterDoor extends AbstractOnMessageBehavior<ClusterDoor.Com
         boolean more = known.addAll(seeds);
         known.remove(here);
         if (mayBeginAtMs == Long.MAX_VALUE) {
-            mayBeginAtMs = known.isEmpty() ? nowMs() : nowMs() + LISTEN_MS;
+            mayBeginAtMs =
+                    known.isEmpty() ? nowMs() : nowMs() + visitor.listen().toMillis();
         }
         if (more && !isIn()) {
             knock();

@@ -40,7 +40,11 @@ final class ClusterJoin {
         return ClusterDoor.enter(
                         system,
                         new ClusterDoor.Visitor(
-                                settings.nodeId(), seeds, settings.cluster().voters(), directory::clusterId))
+                                settings.nodeId(),
+                                seeds,
+                                settings.cluster().voters(),
+                                directory::clusterId,
+                                ClusterDoor.LISTEN))
                 .exceptionally(refused -> {
                     throw new CompletionException(new StartupException(refused.getMessage()));
                 });

@@ -10,6 +10,7 @@ import akka.cluster.Cluster;
 import com.typesafe.config.ConfigFactory;
 import io.sluice.cluster.membership.ClusterDoor.RefusedException;
 import io.sluice.cluster.node.AkkaConfigs;
+import io.sluice.testing.Patience;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -162,9 +163,11 @@ class ClusterDoorIT {
     void theNumberOfTheOnlyVoterCanNotBeginASecondCluster() throws Exception {
         ActorSystem<Void> one = founded(null);
         ActorSystem<Void> again = system(1);
+        SeedSource seeds = SeedSource.of(List.of(address(one), address(again)));
 
         assertRefused(
-                enter(again, 1, List.of(address(one), address(again)), List.of(1), null),
+                ClusterDoor.enter(again, new ClusterDoor.Visitor(1, seeds, List.of(1), () -> null, Patience.WITHIN))
+                        .toCompletableFuture(),
                 "broker 1 is already running at 127.0.0.1:"
                         + address(one).getPort().orElseThrow() + ": choose another node number with --node");
     }
@@ -239,7 +242,8 @@ class ClusterDoorIT {
 
     private static CompletableFuture<Void> enter(
             ActorSystem<?> system, int broker, SeedSource seeds, List<Integer> voters, String clusterId) {
-        return ClusterDoor.enter(system, new ClusterDoor.Visitor(broker, seeds, voters, () -> clusterId))
+        return ClusterDoor.enter(
+                        system, new ClusterDoor.Visitor(broker, seeds, voters, () -> clusterId, ClusterDoor.LISTEN))
                 .toCompletableFuture();
     }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.deploy.process.Distribution;
 import io.sluice.deploy.process.Distribution.Running;
+import io.sluice.testing.Patience;
 import io.sluice.testing.Requirement;
 import io.sluice.testing.ReservedPorts;
 import java.io.IOException;
@@ -116,6 +117,8 @@ class KubernetesApiIT {
         String ip = pod.getAddress().getHostAddress();
         String arguments = "--node " + ordinal + " --kafka " + ip + ":0 --akka " + ip + ":" + pod.getPort()
                 + " --voters 0,1,2 -D sluice.cluster.discovery=kubernetes-api"
+                + " -D sluice.cluster.heartbeat.pause.ms=" + Patience.WITHIN.toMillis()
+                + " -D sluice.cluster.minority.grace.ms=" + Patience.WITHIN.toMillis()
                 + " -D sluice.cluster.discovery.selector=app.kubernetes.io/instance=orders"
                 + " -D sluice.cluster.discovery.credentials=" + api.credentials();
         return CompletableFuture.supplyAsync(() -> {

@@ -57,7 +57,7 @@ class StartIT {
                         "inter.broker.protocol.version=3.6"));
         try (Running broker = Distribution.start(folder.resolve("data"), "--config", config.toString())) {
             assertThat(broker.stop()).isZero();
-            assertThat(broker.stderr())
+            assertThat(warnings(broker))
                     .hasLineCount(1)
                     .contains(
                             "without effect in Sluice: inter.broker.protocol.version, num.io.threads, zookeeper.connect");
@@ -179,8 +179,13 @@ class StartIT {
             assertThat(get(broker.http() + "/health/ready")).startsWith("ready: leads ");
             assertThat(get(broker.http() + "/metrics")).contains("\nsluice_node_ready{node=\"1\"} 1.0\n");
             assertThat(broker.stop()).as("stderr: %s", broker.stderr()).isZero();
-            assertThat(broker.stderr()).isEmpty();
+            assertThat(warnings(broker)).isEmpty();
         }
+    }
+
+    /** Without Akka's warning about a busy machine. */
+    private static String warnings(Running broker) {
+        return broker.stderr().replaceAll("(?m)^.*Scheduled sending of heartbeat was delayed.*\\R", "");
     }
 
     @Test

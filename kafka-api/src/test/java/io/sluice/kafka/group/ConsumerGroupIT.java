@@ -129,7 +129,7 @@ class ConsumerGroupIT {
         // Given three consumers of which one is slow
         broker.topic(TOPIC, 6);
         Map<String, String> slowConfig = new HashMap<>(assignor(assignor));
-        slowConfig.put("max.poll.interval.ms", "1500");
+        slowConfig.put("max.poll.interval.ms", "4000");
         try (GroupConsumer first = consumer(assignor(assignor));
                 GroupConsumer second = consumer(assignor(assignor));
                 GroupConsumer slow = consumer(slowConfig)) {

@@ -123,7 +123,7 @@ public final class FakePartition implements PartitionHandle, AutoCloseable {
     public void confirmLeads(Consumer<Boolean> reply) {
         Boolean answer = standing;
         if (answer != null) {
-            thread.execute(() -> reply.accept(answer));
+            reply.accept(answer); // not on the thread: the caller waits only half a second
         }
     }
 
