@@ -189,6 +189,9 @@ final class NodeParts {
                 (broker, endOffsetMin, done) -> courier.tell(new SnapshotCourier.Fetch(broker, endOffsetMin, done)));
         this.sharding = PartitionSharding.init(
                 system, partitions, images, settings.cluster().voters());
+        if (settings.cluster().hasSeeds()) {
+            PartitionSharding.keepRegistered(system);
+        }
         this.keeper = new PartitionKeeper(settings.nodeId(), sharding, localReplicas, partitions, rules, states);
         replicas.connect(
                 router,

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.sharding;
 
+import akka.actor.ExtendedActorSystem;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.cluster.Cluster;
@@ -36,6 +37,15 @@ public final class PartitionSharding {
                 .withAllocationStrategy(new ReplicaAllocationStrategy(Cluster.get(system), rule))
                 .withStopMessage(ClaimCommand.Stop.INSTANCE);
         return new PartitionSharding(ClusterSharding.get(system).init(entity));
+    }
+
+    /** For a node that has others around it: see {@link RegionRegistration}. */
+    public static void keepRegistered(ActorSystem<?> system) {
+        ExtendedActorSystem classic = (ExtendedActorSystem) system.classicSystem();
+        classic.systemActorOf(
+                RegionRegistration.props(
+                        akka.cluster.sharding.ClusterSharding.get(classic).shardRegion(KEY.name())),
+                "region-registration");
     }
 
     /** Has the entity started where it belongs, unless it runs there. */
