@@ -25,10 +25,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
 class GoneMemberIT {
     private static final short FIND_COORDINATOR = 2;
-
-    /** The last version where a new member joins in one round. */
     private static final short SYNC = 2;
 
+    /** The last version where a new member joins in one round. */
     private static final short JOIN = 3;
 
     @Test

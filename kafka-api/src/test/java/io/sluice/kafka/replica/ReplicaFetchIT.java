@@ -448,9 +448,7 @@ class ReplicaFetchIT {
             told.add(one.key());
             assertThat(one.recordsBytes()).isBetween(100 << 10, 128 << 10);
         }
-        assertThat(told)
-                .containsExactlyElementsOf(
-                        replicas.asked.stream().map(Asked::key).toList());
+        assertThat(replicas.asked).extracting(Asked::key).containsExactlyElementsOf(told);
         assertThat(served("postponed")).isPositive();
         assertThat(served("responses")).isGreaterThanOrEqualTo(4);
     }
