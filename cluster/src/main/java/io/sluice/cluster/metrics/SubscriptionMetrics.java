@@ -1,27 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.metrics;
 
-import io.micrometer.core.instrument.FunctionCounter;
-import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.Tag;
 import io.sluice.actors.subscription.SubscriptionMeters;
-import java.util.List;
-import java.util.concurrent.atomic.LongAdder;
-import java.util.function.Supplier;
 
 /** Binds what subscriptions count to metrics; the names are in {@code docs/reference/metrics.md}. */
 public final class SubscriptionMetrics {
-    private final MeterRegistry registry;
-    private final List<Tag> tags;
-
-    private SubscriptionMetrics(MeterRegistry registry, int nodeId) {
-        this.registry = registry;
-        this.tags = List.of(Tag.of("node", Integer.toString(nodeId)));
-    }
+    private SubscriptionMetrics() {}
 
     public static void bind(SubscriptionMeters meters, MeterRegistry registry, int nodeId) {
-        SubscriptionMetrics metrics = new SubscriptionMetrics(registry, nodeId);
+        Meters metrics = new Meters(registry, nodeId);
         metrics.gauge("subscriptions", "active subscriptions", meters.active::get);
         metrics.counter(
                 "subscriptions.refused",
@@ -63,19 +51,5 @@ public final class SubscriptionMetrics {
                 "subscription.shared.evicted",
                 "decoded batches removed to make room for others (sluice.subscription.shared.bytes)",
                 meters.sharedEvictions);
-    }
-
-    private void counter(String name, String description, LongAdder adder) {
-        FunctionCounter.builder("sluice." + name, adder, LongAdder::sum)
-                .description(description)
-                .tags(tags)
-                .register(registry);
-    }
-
-    private void gauge(String name, String description, Supplier<Number> value) {
-        Gauge.builder("sluice." + name, value)
-                .description(description)
-                .tags(tags)
-                .register(registry);
     }
 }
