@@ -41,11 +41,7 @@ public enum Requirement {
 
     /** The same for something that only the test's own fixture can find out. */
     public static void check(String what, boolean met) {
-        check(what, met, Boolean.parseBoolean(System.getenv("CI")));
-    }
-
-    static void check(String what, boolean met, boolean inCi) {
-        if (!met && inCi) {
+        if (!met && Boolean.parseBoolean(System.getenv("CI"))) {
             throw new AssertionError("this test needs " + what + ", and CI skips no test");
         } else if (!met) {
             Assumptions.abort("needs " + what);

@@ -10,6 +10,7 @@ import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.testing.Patience;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Waits for what tests take for granted. A topic is ready when every node knows that its preferred replicas lead, its followers are in sync, and its
@@ -28,8 +29,10 @@ public final class Readiness {
         Nodes.awaitAll(internal.stream()
                 .map(topic -> first.controller().internalTopic(topic, (int) Patience.WITHIN.toMillis()))
                 .toList());
-        internal.forEach(topic -> awaitTopic(nodes, topic.topic()));
-        first.metadata().topics().keySet().forEach(topic -> awaitTopic(nodes, topic));
+        // The node's metadata may not list the new topics yet.
+        Stream.concat(internal.stream().map(InternalTopic::topic), first.metadata().topics().keySet().stream())
+                .distinct()
+                .forEach(topic -> awaitTopic(nodes, topic));
     }
 
     /** Waits only until the nodes know each other, for a test that is about the first use of an internal topic. */
