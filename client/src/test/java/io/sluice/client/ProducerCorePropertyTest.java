@@ -27,7 +27,7 @@ class ProducerCorePropertyTest {
         final ProducerCore core;
         final Deque<Runnable> timers = new ArrayDeque<>();
         final List<Acknowledgement> acknowledged = new ArrayList<>();
-        final StringBuilder history = new StringBuilder();
+        final History history = new History();
         final long window;
         long requested;
         int given;
@@ -69,7 +69,7 @@ class ProducerCorePropertyTest {
         @Override
         public void send(ClientFrame frame) {
             assertThat(connected).as("sends without a connection\n%s", history).isTrue();
-            history.append("-> ").append(frame).append('\n');
+            history.sent(frame);
             node.receive(frame);
         }
 
@@ -129,7 +129,7 @@ class ProducerCorePropertyTest {
                 }
                 case 2 -> {
                     if (random.nextInt(5) == 0 && (connected || connecting)) {
-                        history.append("lost\n");
+                        history.lost();
                         core.onLost("a test");
                     }
                 }
@@ -152,7 +152,7 @@ class ProducerCorePropertyTest {
                 core.onOpened();
             } else if (!node.answers.isEmpty()) {
                 ServerFrame frame = node.answers.remove(0);
-                history.append("<- ").append(frame).append('\n');
+                history.received(frame);
                 core.onFrame(frame);
             } else {
                 node.serve();

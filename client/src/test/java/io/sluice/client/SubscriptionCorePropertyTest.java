@@ -25,7 +25,7 @@ class SubscriptionCorePropertyTest {
         final SubscriptionCore core;
         final Map<Integer, List<Long>> delivered = new HashMap<>();
         final Deque<Runnable> timers = new ArrayDeque<>();
-        final StringBuilder history = new StringBuilder();
+        final History history = new History();
         long requested;
         long received;
         boolean connecting;
@@ -53,7 +53,7 @@ class SubscriptionCorePropertyTest {
         @Override
         public void send(ClientFrame frame) {
             assertThat(connected).as("sends without a connection\n%s", history).isTrue();
-            history.append("-> ").append(frame).append('\n');
+            history.sent(frame);
             node.receive(frame);
             assertThat(node.unusedRecords() + waitingRecords())
                     .as("credit beyond demand\n%s", history)
@@ -114,7 +114,7 @@ class SubscriptionCorePropertyTest {
                 }
                 case 2 -> {
                     if (random.nextInt(4) == 0 && (connected || connecting)) {
-                        history.append("lost\n");
+                        history.lost();
                         core.onLost("a test");
                     }
                 }
@@ -132,7 +132,7 @@ class SubscriptionCorePropertyTest {
                 core.onOpened();
             } else if (!node.frames.isEmpty() && random.nextBoolean()) {
                 ServerFrame frame = node.frames.remove(0);
-                history.append("<- ").append(frame).append('\n');
+                history.received(frame);
                 core.onFrame(frame);
             } else {
                 node.serve();

@@ -3,7 +3,6 @@ package io.sluice.cluster;
 
 import static io.sluice.cluster.SluiceNodeTest.append;
 import static io.sluice.cluster.SluiceNodeTest.await;
-import static io.sluice.cluster.SluiceNodeTest.start;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -26,6 +25,7 @@ import io.sluice.actors.subscription.SubscriptionRequest;
 import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.metadata.Controller.NewPartitions;
 import io.sluice.cluster.metadata.Controller.TopicResult;
+import io.sluice.testing.NodeSettings;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,27 +33,43 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Subscriptions to topics of a whole node. */
+/** Subscriptions to topics of a whole node. Each test has a topic of its own, and only one uses a group. */
 class NodeSubscriptionsTest {
-    private final ActorTestKit kit = ActorTestKit.create();
-
     @TempDir
-    Path data;
+    private static Path data;
 
-    private SluiceNode node;
+    private static ActorTestKit kit;
+    private static SluiceNode node;
 
-    @AfterEach
-    void stop() throws Exception {
+    @BeforeAll
+    static void startNode() throws Exception {
+        kit = ActorTestKit.create("NodeSubscriptionsTest");
+        node = start(data, Map.of());
+    }
+
+    private static SluiceNode start(Path folder, Map<String, String> settings) throws Exception {
+        return await(SluiceNode.start(NodeOptions.of(BrokerSettings.parse(NodeSettings.of(settings)), folder)));
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
         kit.shutdownTestKit();
         await(node.stop());
     }
 
-    private Pair<SubscriptionControl, SinkQueueWithCancel<SubscriptionEvent>> subscribe(SubscriptionRequest request) {
-        return node.subscriptions()
+    private static Pair<SubscriptionControl, SinkQueueWithCancel<SubscriptionEvent>> subscribe(
+            SubscriptionRequest request) {
+        return subscribe(node, request);
+    }
+
+    private static Pair<SubscriptionControl, SinkQueueWithCancel<SubscriptionEvent>> subscribe(
+            SluiceNode at, SubscriptionRequest request) {
+        return at.subscriptions()
                 .subscribe(request)
                 .toMat(Sink.<SubscriptionEvent>queue(), Keep.both())
                 .run(kit.system());
@@ -75,7 +91,6 @@ class NodeSubscriptionsTest {
     @Test
     void aTopicIsReadFromItsBeginningWhileItIsWritten() throws Exception {
         // Given
-        node = start(data);
         TopicResult topic = SluiceNodeTest.create(node, "orders", 2);
         append(node.leader(topic.id(), 0), "a", "b");
 
@@ -94,51 +109,48 @@ class NodeSubscriptionsTest {
     @Test
     void partitionsThatATopicGetsLaterAreRead() throws Exception {
         // Given
-        node = start(data);
-        TopicResult topic = SluiceNodeTest.create(node, "orders", 1);
+        TopicResult topic = SluiceNodeTest.create(node, "growing", 1);
         Pair<SubscriptionControl, SinkQueueWithCancel<SubscriptionEvent>> subscription =
-                subscribe(SubscriptionRequest.of(StartPosition.latest(), "orders"));
+                subscribe(SubscriptionRequest.of(StartPosition.latest(), "growing"));
         await(subscription.first().started());
 
         // When
-        await(node.controller().createPartitions(List.of(new NewPartitions("orders", 3, List.of())), false, 10_000));
+        await(node.controller().createPartitions(List.of(new NewPartitions("growing", 3, List.of())), false, 10_000));
         append(node.leader(topic.id(), 2), "a");
 
         // Then
         assertThat(values(subscription.second(), 1)).containsExactly("a");
         Awaitility.await().untilAsserted(() -> assertThat(subscription.first().positions())
-                .isEqualTo(Positions.parse("orders:0=0,1=0,2=1")));
+                .isEqualTo(Positions.parse("growing:0=0,1=0,2=1")));
     }
 
     @Test
     void aGroupIsReachedThoughItsTopicWasNotThere() throws Exception {
         // Given
-        node = start(data);
-        TopicResult topic = SluiceNodeTest.create(node, "orders", 2);
+        TopicResult topic = SluiceNodeTest.create(node, "grouped", 2);
         append(node.leader(topic.id(), 1), "a");
 
         // When
         Pair<SubscriptionControl, SinkQueueWithCancel<SubscriptionEvent>> subscription =
                 subscribe(SubscriptionRequest.of(
-                        new StartPosition.Group("readers", StartPosition.earliest(), false, "test"), "orders"));
+                        new StartPosition.Group("readers", StartPosition.earliest(), false, "test"), "grouped"));
         List<String> values = values(subscription.second(), 1);
         await(subscription.first().commit(subscription.first().positions()));
         FetchedOffsets committed = await(node.groupAccess().ask(new FetchOffsets("readers", null), 10_000));
 
         // Then
         assertThat(values).containsExactly("a");
-        assertThat(committed.offsets().get(new PartitionKey("orders", 1)).offset())
+        assertThat(committed.offsets().get(new PartitionKey("grouped", 1)).offset())
                 .isEqualTo(1);
     }
 
     @Test
     void aTopicThatIsDeletedEndsItsSubscription() throws Exception {
         // Given
-        node = start(data);
-        TopicResult topic = SluiceNodeTest.create(node, "orders", 1);
+        TopicResult topic = SluiceNodeTest.create(node, "doomed", 1);
         append(node.leader(topic.id(), 0), "a");
         SinkQueueWithCancel<SubscriptionEvent> events = subscribe(
-                        SubscriptionRequest.of(StartPosition.earliest(), "orders"))
+                        SubscriptionRequest.of(StartPosition.earliest(), "doomed"))
                 .second();
         values(events, 1);
 
@@ -146,29 +158,30 @@ class NodeSubscriptionsTest {
         await(node.controller().deleteTopics(List.of(topic.id()), 10_000));
 
         // Then
-        assertRefused(events, Code.TOPIC_DELETED, "topic 'orders' was deleted");
+        assertRefused(events, Code.TOPIC_DELETED, "topic 'doomed' was deleted");
     }
 
     @Test
-    void theLimitsAreThoseOfTheConfiguration() throws Exception {
-        // Given
-        BrokerSettings settings = BrokerSettings.parse(Map.of("sluice.subscriptions.max", "1"));
-        node = await(SluiceNode.start(NodeOptions.of(settings, data)));
-        SluiceNodeTest.create(node, "orders", 1);
-        await(subscribe(SubscriptionRequest.of(StartPosition.latest(), "orders"))
-                .first()
-                .started());
+    void theLimitsAreThoseOfTheConfiguration(@TempDir Path folder) throws Exception {
+        SluiceNode limited = start(folder, Map.of("sluice.subscriptions.max", "1"));
+        try {
+            // Given
+            SluiceNodeTest.create(limited, "orders", 1);
+            SubscriptionRequest request = SubscriptionRequest.of(StartPosition.latest(), "orders");
+            await(subscribe(limited, request).first().started());
 
-        // When
-        SinkQueueWithCancel<SubscriptionEvent> second = subscribe(
-                        SubscriptionRequest.of(StartPosition.latest(), "orders"))
-                .second();
+            // When
+            SinkQueueWithCancel<SubscriptionEvent> second =
+                    subscribe(limited, request).second();
 
-        // Then
-        assertRefused(
-                second,
-                Code.TOO_MANY_SUBSCRIPTIONS,
-                "this node already runs 1 subscriptions, the most allowed (sluice.subscriptions.max)");
+            // Then
+            assertRefused(
+                    second,
+                    Code.TOO_MANY_SUBSCRIPTIONS,
+                    "this node already runs 1 subscriptions, the most allowed (sluice.subscriptions.max)");
+        } finally {
+            await(limited.stop());
+        }
     }
 
     private static void assertRefused(SinkQueueWithCancel<SubscriptionEvent> events, Code code, String message) {

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -63,11 +64,11 @@ class BrokerListsTest {
         // When
         List<List<Integer>> lists = Placement.groups(GROUPS, byBroker.keySet(), racks);
 
-        // Then
-        for (int size = 1; size <= brokers; size++) {
-            for (List<Integer> list : lists) {
+        // Then: many groups have the same list, and each list is checked once
+        for (List<Integer> list : new LinkedHashSet<>(lists)) {
+            assertThat(list).doesNotHaveDuplicates();
+            for (int size = 1; size <= brokers; size++) {
                 List<Integer> replicas = list.subList(0, size);
-                assertThat(replicas).doesNotHaveDuplicates();
                 assertThat(racks.counts(replicas))
                         .as("racks of %s in %s", replicas, byBroker)
                         .hasSize(Math.min(size, there));

@@ -16,7 +16,6 @@ import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
 import org.apache.kafka.common.utils.Utils;
-import org.assertj.core.api.SoftAssertions;
 
 /** What Kafka's own classes write is read here, and the other way round, in every codec. */
 class KafkaInterplayTest {
@@ -46,11 +45,9 @@ class KafkaInterplayTest {
         kafka.batches().forEach(batch -> batch.ensureValid());
         List<Record> read = new ArrayList<>();
         kafka.records().forEach(record -> read.add(fromKafka(record)));
-        SoftAssertions.assertSoftly(softly -> {
-            softly.assertThat(read).isEqualTo(expected);
-            softly.assertThat(kafka.batches().iterator().next().producerId()).isEqualTo(7);
-            softly.assertThat(kafka.batches().iterator().next().baseSequence()).isEqualTo(5);
-        });
+        assertThat(read).isEqualTo(expected);
+        assertThat(kafka.batches().iterator().next().producerId()).isEqualTo(7);
+        assertThat(kafka.batches().iterator().next().baseSequence()).isEqualTo(5);
     }
 
     @Property(tries = 100)

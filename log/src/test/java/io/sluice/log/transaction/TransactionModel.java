@@ -59,7 +59,7 @@ final class TransactionModel {
 
     /** @param compactedBelow a record may be missing if a committed one of its key follows below this offset */
     void verifyRecords(LogView view, int fetchBytes, long compactedBelow) throws IOException {
-        List<Long> allowed = new ArrayList<>();
+        Set<Long> allowed = new HashSet<>();
         List<Long> required = new ArrayList<>();
         Set<String> replaced = new HashSet<>();
         for (int i = entries.size() - 1; i >= view.logStartOffset(); i--) {
@@ -81,8 +81,12 @@ final class TransactionModel {
             }
         }
         List<Long> seen = TestReplica.readCommitted(view, fetchBytes);
-        required.removeAll(seen);
+        // This runs after every step, and AssertJ's own checks for subsets and duplicates are slow.
+        Set<Long> distinct = new HashSet<>(seen);
+        required.removeAll(distinct);
         assertThat(required).as("lost records").isEmpty();
-        assertThat(seen).isSorted().doesNotHaveDuplicates().isSubsetOf(allowed);
+        assertThat(seen).as("in order, and each once").isSorted().hasSize(distinct.size());
+        distinct.removeAll(allowed);
+        assertThat(distinct).as("records that a reader must not see").isEmpty();
     }
 }

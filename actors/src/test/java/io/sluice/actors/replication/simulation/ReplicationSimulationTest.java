@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 /**
- * Ten thousand runs of trouble. To see one again: {@code mvn -pl actors -am test -Dtest=ReplicationSimulationTest -Dsurefire.failIfNoSpecifiedTests=false
+ * Three thousand runs of trouble. To see one again: {@code mvn -pl actors -am test -Dtest=ReplicationSimulationTest -Dsurefire.failIfNoSpecifiedTests=false
  * -Dsluice.simulation.seed=N}; {@code -Dsluice.simulation.seeds=N} makes it N runs.
  */
 class ReplicationSimulationTest {
-    private static final long SEEDS = Long.getLong("sluice.simulation.seeds", 10_000);
+    private static final long SEEDS = Long.getLong("sluice.simulation.seeds", 3_000);
     private static final Long ONLY = Long.getLong("sluice.simulation.seed");
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.actors.replication.Mistake;
 import io.sluice.actors.simulation.Violation;
+import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -15,17 +16,26 @@ import org.junit.jupiter.params.provider.EnumSource;
 class SimulationBitesTest {
     private static final long SEEDS_MAX = Long.getLong("sluice.simulation.bites", 10_000);
 
+    /** Where the rare mistakes showed last. The search begins there, so a stale entry only costs time. */
+    private static final Map<Mistake, Long> FIRST_SEEDS = Map.of(
+            Mistake.TAKES_LATE_ANSWERS, 944L,
+            Mistake.HELPS_OLDER_SETS, 1_402L,
+            Mistake.REDUCES_A_SET_THAT_IS_NOT_IN_FORCE, 425L,
+            Mistake.REDUCES_TO_WHOEVER_IS_LEFT, 807L);
+
     @ParameterizedTest
     @EnumSource(
             mode = EnumSource.Mode.EXCLUDE,
             names = {"NONE", "DOES_NOT_CONFIRM_PROMISES"})
     void aMistakeIsFound(Mistake mistake) {
         // Given
+        long first = FIRST_SEEDS.getOrDefault(mistake, 0L);
         long seed = -1;
         Violation found = null;
 
         // When
-        while (found == null && ++seed < SEEDS_MAX) {
+        for (long run = 0; found == null && run < SEEDS_MAX; run++) {
+            seed = (first + run) % SEEDS_MAX;
             found = Runs.violation(seed, mistake);
         }
 

@@ -20,6 +20,9 @@ class TransactionSimulationTest {
     private static final long SEEDS_FOR_A_MISTAKE = 2_000;
     private static final Long ONLY = Long.getLong("sluice.simulation.seed");
 
+    /** Where the rare mistakes showed last. The search begins there, so a stale entry only costs time. */
+    private static final Map<Mistake, Long> FIRST_SEEDS = Map.of(Mistake.VERIFIES_FROM_MEMORY, 68L);
+
     private final Map<Occurrence, Long> census = new EnumMap<>(Occurrence.class);
 
     @Test
@@ -51,7 +54,9 @@ class TransactionSimulationTest {
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
     void aMistakeIsFound(Mistake mistake) {
-        for (long seed = 0; seed < SEEDS_FOR_A_MISTAKE; seed++) {
+        long first = FIRST_SEEDS.getOrDefault(mistake, 0L);
+        for (long run = 0; run < SEEDS_FOR_A_MISTAKE; run++) {
+            long seed = (first + run) % SEEDS_FOR_A_MISTAKE;
             try {
                 Simulation.run(seed, mistake, census, null);
             } catch (Violation found) {
