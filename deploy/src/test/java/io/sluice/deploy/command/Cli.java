@@ -14,27 +14,27 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Runs commands in this JVM, with what they read and write. Tests that use it are {@code @Isolated}: there is one System.out. */
-final class Cli {
+public final class Cli {
     private final String bootstrap;
 
-    Cli(String bootstrap) {
+    public Cli(String bootstrap) {
         this.bootstrap = bootstrap;
     }
 
     /** What became of a command. */
-    record Said(int exitCode, String out, String err) {}
+    public record Said(int exitCode, String out, String err) {}
 
     /** Its stdout, if it succeeded. */
-    String out(String... words) {
+    public String out(String... words) {
         return succeeded(run("", words)).out();
     }
 
-    static Said succeeded(Said said) {
+    public static Said succeeded(Said said) {
         assertThat(said.exitCode()).as("exit code of %s", said).isZero();
         return said;
     }
 
-    Said run(String stdin, String... words) {
+    public Said run(String stdin, String... words) {
         List<String> all = new ArrayList<>(List.of(words));
         all.addAll(List.of("--bootstrap", bootstrap));
         return offline(stdin, all.toArray(String[]::new));

@@ -38,6 +38,13 @@ public final class Distribution {
                     .isZero();
             return this;
         }
+
+        /** It said one line that begins like this, and ended with exit code 2. */
+        void refused(String beginning) {
+            assertThat(stderr).startsWith("sluice: " + beginning).hasLineCount(1);
+            assertThat(text()).isEmpty();
+            assertThat(exitCode).isEqualTo(2);
+        }
     }
 
     /** The launcher. */
@@ -157,6 +164,11 @@ public final class Distribution {
 
         public String stderr() {
             return stderr.toString();
+        }
+
+        /** Its stderr, without Akka's warning about a busy machine. */
+        String warnings() {
+            return stderr().replaceAll("(?m)^.*Scheduled sending of heartbeat was delayed.*\\R", "");
         }
 
         public Process process() {

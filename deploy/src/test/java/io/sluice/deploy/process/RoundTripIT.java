@@ -4,6 +4,7 @@ package io.sluice.deploy.process;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.deploy.command.Cli;
 import io.sluice.deploy.process.Distribution.Running;
 import java.nio.file.Path;
 import java.util.Map;
@@ -13,12 +14,14 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What {@code produce} reads comes out of {@code consume} byte for byte. */
 @Tag("slow")
+@Isolated("Cli replaces System.out")
 class RoundTripIT {
     @TempDir
     private static Path data;
@@ -52,11 +55,7 @@ class RoundTripIT {
         return Stream.of(
                 Arguments.of("access-log", accessLog.toString().getBytes(UTF_8)),
                 Arguments.of("no-newline-at-the-end", "first\nlast".getBytes(UTF_8)),
-                Arguments.of("empty-lines", "\n\n\nx\n\n".getBytes(UTF_8)),
-                Arguments.of("crlf", "a\r\nb\r\n\r\n\rc".getBytes(UTF_8)),
-                Arguments.of("binary", random),
-                Arguments.of("one-newline", "\n".getBytes(UTF_8)),
-                Arguments.of("one-line", "x".getBytes(UTF_8)));
+                Arguments.of("binary", random));
     }
 
     @ParameterizedTest(name = "{0}")
@@ -71,5 +70,25 @@ class RoundTripIT {
 
         assertThat(back.length).isEqualTo(bytes.length);
         assertThat(back).isEqualTo(bytes);
+    }
+
+    static Stream<Arguments> texts() {
+        return Stream.of(
+                Arguments.of("empty-lines", "\n\n\nx\n\n"),
+                Arguments.of("crlf", "a\r\nb\r\n\r\n\rc"),
+                Arguments.of("one-newline", "\n"),
+                Arguments.of("one-line", "x"));
+    }
+
+    /** These are about where lines end and not about pipes, so the commands need no process. */
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("texts")
+    void theEndsOfLinesComeOutAsTheyWentIn(String topic, String text) {
+        Cli cli = new Cli(broker.bootstrap());
+        Cli.succeeded(cli.run(text, "produce", topic));
+
+        String back = cli.out("consume", topic);
+
+        assertThat(back).isEqualTo(text);
     }
 }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.cluster.config.BrokerSettings;
+import io.sluice.deploy.command.Cli;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
@@ -20,11 +21,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** {@code config/sluice.properties} of the distribution: its examples work, and whoever edits it gets what is written there. */
 @Tag("slow")
+@Isolated("Cli replaces System.out")
 class ShippedConfigIT {
     private static final Path SHIPPED = Distribution.launcher()
             .resolveSibling("../config/sluice.properties")
@@ -97,12 +100,11 @@ class ShippedConfigIT {
         // When
         try (Distribution.Running broker =
                 Distribution.start(installed.resolve("bin/sluice"), folder.resolve("data"), Map.of())) {
-            Distribution.run("topics", "create", "t", "-b", broker.bootstrap()).succeeded();
+            Cli cli = new Cli(broker.bootstrap());
+            cli.out("topics", "create", "t");
 
             // Then
-            assertThat(Distribution.run("topics", "list", "--json", "-b", broker.bootstrap())
-                            .text())
-                    .contains("\"partitions\" : 7");
+            assertThat(cli.out("topics", "list", "--json")).contains("\"partitions\" : 7");
         }
     }
 

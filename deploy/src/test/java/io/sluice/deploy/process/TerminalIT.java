@@ -4,6 +4,7 @@ package io.sluice.deploy.process;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.deploy.command.Cli;
 import io.sluice.deploy.process.Distribution.Running;
 import io.sluice.testing.Requirement;
 import java.io.BufferedReader;
@@ -18,9 +19,11 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** What a person sees who types: the commands in a terminal, which {@code script} (util-linux) makes for them. */
 @Tag("slow")
+@Isolated("Cli replaces System.out")
 class TerminalIT {
     private static final String END_OF_INPUT = "\u0004";
 
@@ -28,6 +31,9 @@ class TerminalIT {
     private static Path data;
 
     private static Running broker;
+
+    /** For commands that only prepare a topic or look at it. */
+    private final Cli cli = new Cli(broker.bootstrap());
 
     @BeforeAll
     static void start() throws Exception {
@@ -92,11 +98,9 @@ class TerminalIT {
         }
     }
 
-    private static String consume(String topic, String... more) throws Exception {
-        String[] words = new String[4 + more.length];
-        System.arraycopy(new String[] {"consume", topic, "-b", broker.bootstrap()}, 0, words, 0, 4);
-        System.arraycopy(more, 0, words, 4, more.length);
-        return Distribution.run(words).text();
+    /** In a process, which takes long enough for a progress line to be due. */
+    private static String consume(String topic) throws Exception {
+        return Distribution.run("consume", topic, "-b", broker.bootstrap()).text();
     }
 
     @Test
@@ -120,10 +124,9 @@ class TerminalIT {
 
     @Test
     void aDangerousCommandAsks() throws Exception {
-        Distribution.run("a\n".getBytes(UTF_8), java.util.Map.of(), "produce", "purged", "-b", broker.bootstrap())
-                .succeeded();
+        Cli.succeeded(cli.run("a\n", "produce", "purged"));
         for (String answer : new String[] {"\n", "n\n", "y\n"}) {
-            assertThat(consume("purged")).isEqualTo("a\n");
+            assertThat(cli.out("consume", "purged")).isEqualTo("a\n");
             try (Terminal terminal = new Terminal("topics purge purged")) {
                 terminal.await("This will delete 1 record of purged. Continue? [y/N] ");
                 terminal.type(answer);
@@ -131,17 +134,15 @@ class TerminalIT {
                 assertThat(terminal.exitCode()).isEqualTo(answer.equals("y\n") ? 0 : 1);
             }
         }
-        assertThat(consume("purged")).isEmpty();
+        assertThat(cli.out("consume", "purged")).isEmpty();
     }
 
     @Test
     void theLastRecordsAreFollowedByNewOnes() throws Exception {
-        Distribution.run("a\nb\n".getBytes(UTF_8), java.util.Map.of(), "produce", "followed", "-b", broker.bootstrap())
-                .succeeded();
+        Cli.succeeded(cli.run("a\nb\n", "produce", "followed"));
         try (Terminal terminal = new Terminal("consume followed --last 1 --follow --limit 2")) {
             terminal.await("b\r\n");
-            Distribution.run("c\n".getBytes(UTF_8), java.util.Map.of(), "produce", "followed", "-b", broker.bootstrap())
-                    .succeeded();
+            Cli.succeeded(cli.run("c\n", "produce", "followed"));
 
             assertThat(terminal.exitCode()).isZero();
             terminal.await("b\r\nc\r\n");

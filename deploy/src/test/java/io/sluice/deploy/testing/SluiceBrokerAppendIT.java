@@ -13,7 +13,6 @@ import io.sluice.actors.subscription.SubscriptionRequest;
 import io.sluice.cluster.produce.ProducerStream;
 import io.sluice.http.record.NewRecord;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,40 +27,28 @@ import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.utils.Utils;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.reactivestreams.Publisher;
 
-/** Producing inside the JVM. */
+/** Producing inside the JVM. Each test has a topic of its own. */
+@SluiceTest
 @Timeout(300)
 class SluiceBrokerAppendIT {
     private static final int COUNT = 20_000;
 
-    @TempDir
-    private Path data;
+    private final SluiceBroker broker;
 
-    private SluiceBroker broker;
-    private Admin admin;
-
-    @BeforeEach
-    void start() {
-        broker = SluiceBroker.start(data);
-        admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrap()));
-    }
-
-    @AfterEach
-    void stop() {
-        admin.close();
-        broker.close();
+    SluiceBrokerAppendIT(SluiceBroker broker) {
+        this.broker = broker;
     }
 
     private void topic(String name, int partitions, Map<String, String> configs) throws Exception {
-        admin.createTopics(List.of(new NewTopic(name, partitions, (short) 1).configs(configs)))
-                .all()
-                .get(90, TimeUnit.SECONDS);
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrap()))) {
+            admin.createTopics(List.of(new NewTopic(name, partitions, (short) 1).configs(configs)))
+                    .all()
+                    .get(90, TimeUnit.SECONDS);
+        }
     }
 
     private static <T> T get(CompletionStage<T> stage) throws Exception {
@@ -104,17 +91,17 @@ class SluiceBrokerAppendIT {
 
     @Test
     void eachRecordIsAcknowledgedWithItsPlaceAndKeysGoWhereKafkasClientsPutThem() throws Exception {
-        topic("orders", 6, Map.of());
+        topic("keyed", 6, Map.of());
         List<NewRecord> records = IntStream.range(0, 1_000)
                 .mapToObj(i -> NewRecord.of("key-" + i % 50, "v" + i))
                 .toList();
 
         List<Appended> places = get(Source.from(records)
-                .via(broker.appending("orders"))
+                .via(broker.appending("keyed"))
                 .runWith(Sink.seq(), broker.broker().actorSystem()));
 
         assertThat(places).hasSize(1_000);
-        Map<String, String> found = stored("orders", 1_000).stream()
+        Map<String, String> found = stored("keyed", 1_000).stream()
                 .collect(Collectors.toMap(
                         one -> one.partition() + "@" + one.record().offset(), SluiceBrokerAppendIT::value));
         for (int i = 0; i < places.size(); i++) {
@@ -127,13 +114,13 @@ class SluiceBrokerAppendIT {
 
     @Test
     void recordsWithoutKeysTakeTurnsWithThePartitions() throws Exception {
-        topic("orders", 3, Map.of());
+        topic("keyless", 3, Map.of());
         List<NewRecord> records = values(30).stream()
                 .map(value -> record(value + "x".repeat(200_000)))
                 .toList();
 
         List<Appended> places = get(Source.from(records)
-                .via(broker.appending("orders"))
+                .via(broker.appending("keyless"))
                 .runWith(Sink.seq(), broker.broker().actorSystem()));
 
         assertThat(places).extracting(Appended::partition).contains(0, 1, 2);
@@ -154,13 +141,13 @@ class SluiceBrokerAppendIT {
     @Test
     void whoDoesNotTakeAcknowledgementsHoldsThePublisherBack() throws Exception {
         // Given
-        topic("orders", 1, Map.of());
+        topic("endless", 1, Map.of());
         AtomicInteger given = new AtomicInteger();
         int inABatch = ProducerStream.BATCH_BYTES_MAX / 1_000;
 
         // When
         SinkQueueWithCancel<Appended> acknowledgements = Source.fromPublisher(endless(given))
-                .via(broker.appending("orders"))
+                .via(broker.appending("endless"))
                 .runWith(Sink.queue(), broker.broker().actorSystem());
 
         // Then: one batch whose acknowledgements wait, one that is appended, one that has gathered
@@ -168,15 +155,15 @@ class SluiceBrokerAppendIT {
         await().until(() -> given.get() > inABatch / 2);
         await().during(Duration.ofMillis(500)).until(() -> given.get() <= 3 * inABatch + 100);
         for (int i = 0; i < 5 * inABatch; i++) {
-            assertThat(get(acknowledgements.pull())).contains(new Appended("orders", 0, i));
+            assertThat(get(acknowledgements.pull())).contains(new Appended("endless", 0, i));
         }
         acknowledgements.cancel();
     }
 
     @Test
     void aPublisherOfTheJdk() throws Exception {
-        topic("orders", 1, Map.of());
-        AppendingSubscriber subscriber = broker.subscriber("orders");
+        topic("published", 1, Map.of());
+        AppendingSubscriber subscriber = broker.subscriber("published");
 
         try (SubmissionPublisher<NewRecord> publisher = new SubmissionPublisher<>()) {
             publisher.subscribe(subscriber);
@@ -184,7 +171,7 @@ class SluiceBrokerAppendIT {
         }
 
         assertThat(get(subscriber.done())).isEqualTo(1_000);
-        assertThat(stored("orders", 1_000))
+        assertThat(stored("published", 1_000))
                 .extracting(SluiceBrokerAppendIT::value)
                 .isEqualTo(values(1_000));
     }

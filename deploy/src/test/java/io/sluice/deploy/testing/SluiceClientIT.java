@@ -32,15 +32,27 @@ import java.util.concurrent.SubmissionPublisher;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@link SluiceClient} and a whole node: what one of them says the other understands. */
+/** {@link SluiceClient} and a whole node: what one of them says the other understands. Each test has a topic of its own. */
+@SluiceTest
 @Timeout(300)
 class SluiceClientIT {
-    @TempDir
-    Path data;
+    private final URI shared;
+    private String topic;
+
+    SluiceClientIT(SluiceBroker broker) {
+        this.shared = broker.http().orElseThrow();
+    }
+
+    @BeforeEach
+    void nameTheTopic(TestInfo test) {
+        topic = test.getTestMethod().orElseThrow().getName();
+    }
 
     /** Takes what comes. */
     private static final class Taking implements Flow.Subscriber<Record> {
@@ -68,13 +80,13 @@ class SluiceClientIT {
         }
     }
 
-    private static void create(URI node, int partitions) throws Exception {
+    private void create(URI node, int partitions) throws Exception {
         HttpResponse<String> answer = HttpClient.newHttpClient()
                 .send(
                         HttpRequest.newBuilder(node.resolve("/v1/topics"))
                                 .header("Content-Type", "application/json")
                                 .POST(HttpRequest.BodyPublishers.ofString(
-                                        "{\"name\":\"orders\",\"partitions\":" + partitions + "}"))
+                                        "{\"name\":\"" + topic + "\",\"partitions\":" + partitions + "}"))
                                 .build(),
                         HttpResponse.BodyHandlers.ofString());
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(201);
@@ -100,19 +112,18 @@ class SluiceClientIT {
 
     @Test
     void whatIsProducedIsReadWithAllThatItHas() throws Exception {
-        try (SluiceBroker broker = SluiceBroker.start(data);
-                SluiceClient client = client(broker.http().orElseThrow())) {
+        try (SluiceClient client = client(shared)) {
             // Given
-            create(broker.http().orElseThrow(), 3);
+            create(shared, 3);
             List<Acknowledgement> acknowledged = new CopyOnWriteArrayList<>();
 
             // When
-            assertThat(produce(client, Produce.to("orders").onAcknowledged(acknowledged::add), 0, 1_000))
+            assertThat(produce(client, Produce.to(topic).onAcknowledged(acknowledged::add), 0, 1_000))
                     .isEqualTo(1_000);
-            assertThat(produce(client, Produce.to("orders").acks(Acks.LEADER), 1_000, 1_100))
+            assertThat(produce(client, Produce.to(topic).acks(Acks.LEADER), 1_000, 1_100))
                     .isEqualTo(100);
             Taking taking = new Taking();
-            client.subscribe(Subscribe.to("orders").from(StartFrom.earliest()).limit(1_100))
+            client.subscribe(Subscribe.to(topic).from(StartFrom.earliest()).limit(1_100))
                     .subscribe(taking);
 
             // Then
@@ -143,8 +154,8 @@ class SluiceClientIT {
     }
 
     /** Records that are given inside the first request leave as one frame. */
-    private static void produceOneFrame(SluiceClient client) throws Exception {
-        RecordSubscriber subscriber = client.produce(Produce.to("orders").producer("till-7", 0));
+    private void produceOneFrame(SluiceClient client) throws Exception {
+        RecordSubscriber subscriber = client.produce(Produce.to(topic).producer("till-7", 0));
         subscriber.onSubscribe(new Flow.Subscription() {
             @Override
             public void request(long n) {
@@ -163,14 +174,13 @@ class SluiceClientIT {
 
     @Test
     void aFrameThatComesAgainDoublesNothing() throws Exception {
-        try (SluiceBroker broker = SluiceBroker.start(data);
-                SluiceClient client = client(broker.http().orElseThrow())) {
-            create(broker.http().orElseThrow(), 2);
+        try (SluiceClient client = client(shared)) {
+            create(shared, 2);
             produceOneFrame(client);
             produceOneFrame(client);
-            produce(client, Produce.to("orders").producer("till-7", 100), 100, 120);
+            produce(client, Produce.to(topic).producer("till-7", 100), 100, 120);
             Taking taking = new Taking();
-            client.subscribe(Subscribe.to("orders").from(StartFrom.earliest()).limit(120))
+            client.subscribe(Subscribe.to(topic).from(StartFrom.earliest()).limit(120))
                     .subscribe(taking);
             assertThat(taking.end.get(60, TimeUnit.SECONDS)).isEqualTo("complete");
             assertThat(taking.records.stream().map(Record::valueAsString).distinct())
@@ -180,18 +190,17 @@ class SluiceClientIT {
 
     @Test
     void aGroupGoesOnWhereItsMembersHaveCommitted() throws Exception {
-        try (SluiceBroker broker = SluiceBroker.start(data);
-                SluiceClient client = client(broker.http().orElseThrow())) {
+        try (SluiceClient client = client(shared)) {
             // Given
-            create(broker.http().orElseThrow(), 2);
-            produce(client, Produce.to("orders"), 0, 100);
-            Subscribe member = Subscribe.to("orders").from(StartFrom.group("workers"));
+            create(shared, 2);
+            produce(client, Produce.to(topic), 0, 100);
+            Subscribe member = Subscribe.to(topic).from(StartFrom.group("workers"));
             Taking first = new Taking();
             client.subscribe(member.limit(100)).subscribe(first);
             assertThat(first.end.get(60, TimeUnit.SECONDS)).isEqualTo("complete");
 
             // When
-            produce(client, Produce.to("orders"), 100, 120);
+            produce(client, Produce.to(topic), 100, 120);
             Taking second = new Taking();
             client.subscribe(member.limit(20)).subscribe(second);
 
@@ -207,12 +216,11 @@ class SluiceClientIT {
 
     @Test
     void aFilterIsEvaluatedOnTheNode() throws Exception {
-        try (SluiceBroker broker = SluiceBroker.start(data);
-                SluiceClient client = client(broker.http().orElseThrow())) {
-            create(broker.http().orElseThrow(), 2);
-            produce(client, Produce.to("orders"), 0, 500);
+        try (SluiceClient client = client(shared)) {
+            create(shared, 2);
+            produce(client, Produce.to(topic), 0, 500);
             Taking taking = new Taking();
-            client.subscribe(Subscribe.to("orders")
+            client.subscribe(Subscribe.to(topic)
                             .from(StartFrom.earliest())
                             .filter("$.n >= 490 && key != 'key-5'")
                             .fields(Subscribe.Field.KEY)
@@ -230,7 +238,7 @@ class SluiceClientIT {
 
     /** The node stops in the middle and another one comes back at its address, with its data. */
     @Test
-    void aNodeThatComesBackIsNotNoticed() throws Exception {
+    void aNodeThatComesBackIsNotNoticed(@TempDir Path data) throws Exception {
         Taking taking = new Taking();
         int total = 3_000;
         String port = "127.0.0.1:" + ReservedPorts.next();
@@ -245,9 +253,9 @@ class SluiceClientIT {
             URI node = broker.http().orElseThrow();
             create(node, 2);
             client = client(node);
-            client.subscribe(Subscribe.to("orders").from(StartFrom.earliest()).limit(total))
+            client.subscribe(Subscribe.to(topic).from(StartFrom.earliest()).limit(total))
                     .subscribe(taking);
-            subscriber = client.produce(Produce.to("orders").onAcknowledged(acknowledged::add));
+            subscriber = client.produce(Produce.to(topic).onAcknowledged(acknowledged::add));
             publisher.subscribe(subscriber);
             for (int i = 0; i < total / 2; i++) {
                 publisher.submit(Record.of("any", "key-" + i % 10, Integer.toString(i)));
@@ -274,14 +282,13 @@ class SluiceClientIT {
 
     @Test
     void refusalsAreSaid() throws Exception {
-        try (SluiceBroker broker = SluiceBroker.start(data);
-                SluiceClient client = client(broker.http().orElseThrow())) {
+        try (SluiceClient client = client(shared)) {
             Taking nothing = new Taking();
             client.subscribe(Subscribe.to("nothing")).subscribe(nothing);
             assertThat(code(nothing.end)).isEqualTo("UNKNOWN_TOPIC");
-            create(broker.http().orElseThrow(), 1);
+            create(shared, 1);
             Taking wrong = new Taking();
-            client.subscribe(Subscribe.to("orders").filter("$.n >=")).subscribe(wrong);
+            client.subscribe(Subscribe.to(topic).filter("$.n >=")).subscribe(wrong);
             assertThat(code(wrong.end)).isEqualTo("INVALID_FILTER");
             RecordSubscriber producing = client.produce(Produce.to("nothing"));
             try (SubmissionPublisher<Record> publisher = new SubmissionPublisher<>()) {

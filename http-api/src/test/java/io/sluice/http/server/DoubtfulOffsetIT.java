@@ -24,8 +24,9 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,15 +34,14 @@ import org.junit.jupiter.api.io.TempDir;
 class DoubtfulOffsetIT {
     private static final String BEYOND = "/v1/topics/orders/partitions/0/records?offset=7";
 
-    @TempDir
-    Path data;
+    /** The tests only read. Each puts its own server in front of this node. */
+    private static Web web;
 
-    private Web web;
     private HttpServer server;
     private final HttpClient client = HttpClient.newHttpClient();
 
-    @BeforeEach
-    void oneRecord() throws Exception {
+    @BeforeAll
+    static void oneRecord(@TempDir Path data) throws Exception {
         web = Web.start(data, Map.of());
         json(web.send("POST", "/v1/topics", "{\"name\": \"orders\", \"partitions\": 1}"), 201);
         json(web.send("POST", "/v1/topics/orders/records", "[{\"value\": \"a\"}]"), 200);
@@ -52,6 +52,10 @@ class DoubtfulOffsetIT {
         if (server != null) {
             server.close();
         }
+    }
+
+    @AfterAll
+    static void stop() {
         web.close();
     }
 

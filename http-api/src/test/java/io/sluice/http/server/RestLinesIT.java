@@ -28,8 +28,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Producing over REST with bodies of one record a line. Every test has a topic of its own. */
 class RestLinesIT {
-    /** Ten times what a body may be otherwise. */
-    private static final int STREAMED = 200_000;
+    /** Lines of a kilobyte: ten times what a body may be otherwise. */
+    private static final int STREAMED = 20_000;
 
     @RegisterExtension
     static final RestNode NODE = new RestNode();
@@ -98,7 +98,7 @@ class RestLinesIT {
     @Test
     void aStreamOfLinesMayBeOfAnyLength() throws Exception {
         NODE.create("streamed", 1);
-        String line = "{\"value\": \"" + "x".repeat(100) + "\"}\n";
+        String line = "{\"value\": \"" + "x".repeat(1_000) + "\"}\n";
 
         JsonNode summary = json(
                 web.send(web.request("/v1/topics/streamed/records")

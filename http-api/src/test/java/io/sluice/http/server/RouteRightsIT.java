@@ -99,9 +99,13 @@ class RouteRightsIT {
 
     private static SecureWeb node;
 
+    /** The name of the resources for the rows that change nothing. Each row still has its own users. */
+    private static String onlyRead;
+
     @BeforeAll
     static void start(@TempDir Path folder) throws Exception {
         node = new SecureWeb(folder, Map.of());
+        onlyRead = createResources(false);
     }
 
     @AfterAll
@@ -163,8 +167,10 @@ class RouteRightsIT {
         }
 
         boolean queue = row.request().contains("/queues/");
-        String name = createResources(queue);
-        node.add(row.acls("exact-" + name, name));
+        boolean get = row.request().startsWith("GET");
+        String name = get && !queue ? onlyRead : createResources(queue);
+        String exact = newUser("exact");
+        node.add(row.acls(exact, name));
         List<String> refused = usersWithTooFewRights(row, name);
         String before = state(name);
         for (String user : refused) {
@@ -176,8 +182,8 @@ class RouteRightsIT {
                     .as("a missing resource looks like a hidden one")
                     .isEqualTo(send(row, "nobody", name).body());
         }
-        assertServed(row, "exact-" + name, name);
-        assertServed(row, ROOT, row.request().startsWith("GET") ? name : createResources(queue));
+        assertServed(row, exact, name);
+        assertServed(row, ROOT, get ? name : createResources(queue));
     }
 
     @Test
@@ -218,12 +224,16 @@ class RouteRightsIT {
                 .doesNotContain("members");
     }
 
+    private static String newUser(String kind) {
+        return kind + "-" + NAMES.incrementAndGet();
+    }
+
     private static List<String> usersWithTooFewRights(Row row, String name) {
         List<String> users = new ArrayList<>(List.of("nobody"));
         List<Acl> acls = new ArrayList<>();
         for (int right = 0; right < row.acls(name, name).size(); right++) {
-            String lacking = "lacking-" + right + name;
-            String denied = "denied-" + right + name;
+            String lacking = newUser("lacking-" + right);
+            String denied = newUser("denied-" + right);
             List<Acl> others = new ArrayList<>(row.acls(lacking, name));
             Acl needed = others.remove(right);
             ResourceType type = needed.pattern().type();
@@ -269,7 +279,7 @@ class RouteRightsIT {
         if (line.contains("TOKEN")) {
             line = line.replace(
                     "TOKEN",
-                    json(node.send(ROOT, "POST /v1/writers {'name': '" + name + "'}"), 200)
+                    json(node.send(node.asRoot("POST /v1/writers {'name': '" + name + "'}")), 200)
                             .get("token")
                             .asText());
         }
@@ -302,16 +312,17 @@ class RouteRightsIT {
         String group = queue
                 ? "POST /v1/queues/@/lease {'topics': ['@'], 'wait': 1}"
                 : "POST /v1/groups/@/offsets {'topic': '@', 'to': 'earliest'}";
-        json(node.retry(node.request(ROOT, group.replace("@", name))), 200);
+        json(node.retry(node.asRoot(group.replace("@", name))), 200);
         if (queue) {
-            await().until(() -> node.send(ROOT, "GET /v1/queues/" + name).body().contains("\"start\""));
+            await().until(() ->
+                    node.send(node.asRoot("GET /v1/queues/" + name)).body().contains("\"start\""));
         }
         return name;
     }
 
     private static String state(String name) throws Exception {
-        return json(node.send(ROOT, "GET /v1/topics/" + name), 200) + " "
-                + json(node.send(ROOT, "GET /v1/groups/" + name), 200).findValues("offset")
+        return json(node.send(node.asRoot("GET /v1/topics/" + name)), 200) + " "
+                + json(node.send(node.asRoot("GET /v1/groups/" + name)), 200).findValues("offset")
                 + node.web.node.metadata().topic(name + "-new");
     }
 }

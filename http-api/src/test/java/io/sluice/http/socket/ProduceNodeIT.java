@@ -12,6 +12,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,17 +23,25 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Producing over WebSocket, and over HTTP with numbers, into a whole node. */
 @Timeout(300)
 class ProduceNodeIT {
-    @TempDir
-    Path data;
+    /** For the tests that only need their own topic. Only one of them sends a message above its limit. */
+    private static Web shared;
+
+    @BeforeAll
+    static void start(@TempDir Path data) throws Exception {
+        shared = Web.start(data, Map.of("sluice.websocket.produce.max.bytes", "2000"));
+    }
+
+    @AfterAll
+    static void stop() {
+        shared.close();
+    }
 
     private static TestSocket open(Web web, FrameFormat format) {
         return new TestSocket(URI.create(web.uri("/v1/produce").toString().replace("http:", "ws:")), format);
     }
 
-    private static Web start(Path data, Map<String, String> settings) throws Exception {
-        Web web = Web.start(data, settings);
-        Web.json(web.send("POST", "/v1/topics", "{\"name\":\"orders\",\"partitions\":3}"), 201);
-        return web;
+    private static void create(Web web, String topic) throws Exception {
+        Web.json(web.send("POST", "/v1/topics", "{\"name\":\"" + topic + "\",\"partitions\":3}"), 201);
     }
 
     /** Values of all partitions, sorted. */
@@ -50,19 +60,20 @@ class ProduceNodeIT {
     @EnumSource(FrameFormat.class)
     void recordsAreWrittenAndTheAnswerSaysWhere(FrameFormat format) throws Exception {
         // Given
-        try (Web web = start(data, Map.of());
-                TestSocket socket = open(web, format)) {
+        String topic = "written-" + format.name();
+        create(shared, topic);
+        try (TestSocket socket = open(shared, format)) {
             // When
             socket.send(
-                    "{\"type\":\"produce\",\"id\":\"1\",\"topic\":\"orders\",\"records\":["
+                    "{\"type\":\"produce\",\"id\":\"1\",\"topic\":\"" + topic + "\",\"records\":["
                             + "{\"k\":\"a\",\"v\":\"one\",\"h\":[[\"h\",\"x\"]],\"p\":1,\"t\":5},{\"v\":\"two\",\"p\":1},{\"v\":\"three\",\"p\":2}]}");
             JsonNode produced = socket.expect("produced");
             socket.send("{\"type\":\"produce\",\"id\":\"2\",\"topic\":\"nothing\",\"records\":[{\"v\":\"x\"}]}");
             JsonNode unknown = socket.expect("error");
-            socket.send(
-                    "{\"type\":\"produce\",\"id\":\"3\",\"topic\":\"orders\",\"acks\":\"0\",\"records\":[{\"v\":\"four\",\"p\":1}]}");
-            socket.send(
-                    "{\"type\":\"produce\",\"id\":\"4\",\"topic\":\"orders\",\"records\":[{\"v\":\"five\",\"p\":1}]}");
+            socket.send("{\"type\":\"produce\",\"id\":\"3\",\"topic\":\"" + topic
+                    + "\",\"acks\":\"0\",\"records\":[{\"v\":\"four\",\"p\":1}]}");
+            socket.send("{\"type\":\"produce\",\"id\":\"4\",\"topic\":\"" + topic
+                    + "\",\"records\":[{\"v\":\"five\",\"p\":1}]}");
             JsonNode last = socket.expect("produced");
 
             // Then
@@ -73,7 +84,7 @@ class ProduceNodeIT {
             assertThat(unknown.get("fatal").asBoolean()).isFalse();
             assertThat(last.get("id").asText()).isEqualTo("4");
             assertThat(last.get("records").toString()).isEqualTo("[{\"p\":1,\"o\":3}]");
-            JsonNode read = Web.json(web.get("/v1/topics/orders/partitions/1/records?offset=0&limit=1"), 200)
+            JsonNode read = Web.json(shared.get("/v1/topics/" + topic + "/partitions/1/records?offset=0&limit=1"), 200)
                     .get("records")
                     .get(0);
             assertThat(read.toString())
@@ -92,14 +103,15 @@ class ProduceNodeIT {
     }
 
     @Test
-    void framesThatComeAgainOnAnotherSocketAfterARestartAndOverHttpAreWrittenOnce() throws Exception {
+    void framesThatComeAgainOnAnotherSocketAfterARestartAndOverHttpAreWrittenOnce(@TempDir Path data) throws Exception {
         // Given: frames whose answers nobody saw
         List<String> expected = new ArrayList<>();
         for (int i = 0; i < 210; i++) {
             expected.add("%04d".formatted(i));
         }
         JsonNode before;
-        try (Web web = start(data, Map.of())) {
+        try (Web web = Web.start(data, Map.of())) {
+            create(web, "orders");
             try (TestSocket socket = open(web, FrameFormat.JSON)) {
                 for (int sequence = 0; sequence < 200; sequence += 10) {
                     socket.send(named(sequence, 10));
@@ -152,10 +164,10 @@ class ProduceNodeIT {
     @Test
     void whatHasNoPlaceBetweenTheNumbersThatAreWrittenIsRefusedAndWhatStandsBehindItToo() throws Exception {
         // Given
-        try (Web web = start(data, Map.of());
-                TestSocket socket = open(web, FrameFormat.JSON)) {
+        create(shared, "numbered");
+        try (TestSocket socket = open(shared, FrameFormat.JSON)) {
             String frame =
-                    "{\"type\":\"produce\",\"id\":\"%d\",\"topic\":\"orders\",\"producer\":\"x\",\"sequence\":%d,\"records\":[{\"v\":\"a\",\"p\":0}]}";
+                    "{\"type\":\"produce\",\"id\":\"%d\",\"topic\":\"numbered\",\"producer\":\"x\",\"sequence\":%d,\"records\":[{\"v\":\"a\",\"p\":0}]}";
             socket.send(frame.formatted(10, 10));
             socket.send(frame.formatted(20, 20));
             socket.expect("produced");
@@ -178,8 +190,8 @@ class ProduceNodeIT {
     @Test
     void aMessageThatIsTooLongClosesTheSocketAndAWrongOneDoesNot() throws Exception {
         // Given
-        try (Web web = start(data, Map.of("sluice.websocket.produce.max.bytes", "2000"));
-                TestSocket socket = open(web, FrameFormat.JSON)) {
+        create(shared, "orders");
+        try (TestSocket socket = open(shared, FrameFormat.JSON)) {
             // When
             socket.send("{\"type\":\"produce\",\"id\":\"7\",\"topic\":\"orders\"}");
             JsonNode error = socket.expect("error");

@@ -12,59 +12,67 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code sluice.js} in Node, against a whole node with groups and tickets. */
+/** {@code sluice.js} in Node, against a whole node with groups and tickets. Each test has its own topic and group. */
 @Timeout(300)
 class SluiceJsNodeIT {
     private static final int RECORDS = 20;
+    private static final AtomicInteger NAMES = new AtomicInteger();
+
+    private static Web web;
 
     @TempDir
     Path folder;
 
-    @TempDir
-    Path data;
+    private final String topic = "orders-" + NAMES.incrementAndGet();
+    private final String group = "readers-of-" + topic;
 
-    private Web web;
+    @BeforeAll
+    static void start(@TempDir Path data) throws Exception {
+        web = Web.start(data, Map.of());
+    }
 
     @BeforeEach
-    void start() throws Exception {
-        web = Web.start(data, Map.of());
-        Web.json(web.send("POST", "/v1/topics", "{\"name\":\"orders\",\"partitions\":1}"), 201);
+    void fillTopic() throws Exception {
+        Web.json(web.send("POST", "/v1/topics", "{\"name\":\"" + topic + "\",\"partitions\":1}"), 201);
         String records = IntStream.range(0, RECORDS)
                 .mapToObj(i -> "{\"value\":\"" + i + "\"}")
                 .collect(Collectors.joining(",", "[", "]"));
-        Web.json(web.send("POST", "/v1/topics/orders/records", records), 200);
+        Web.json(web.send("POST", "/v1/topics/" + topic + "/records", records), 200);
     }
 
-    @AfterEach
-    void stop() {
+    @AfterAll
+    static void stop() {
         web.close();
     }
 
-    /** Runs a script that has {@code base} and {@code member()}. */
+    /** Runs a script that has {@code base}, {@code topic}, {@code group} and {@code member()}. */
     private List<String> run(String script) throws Exception {
         return NodeScript.start(folder, """
                 import { subscribe } from './sluice.mjs';
-                const base = '%s';
+                const base = '%s', topic = '%s', group = '%s';
                 const onError = (error) => console.log(error.code);
-                const member = () => subscribe(base, { topic: 'orders', from: { group: 'readers' }, onError });
-                """.formatted(web.uri("/")) + script).output();
+                const member = () => subscribe(base, { topic, from: { group }, onError });
+                """.formatted(web.uri("/"), topic, group) + script)
+                .output();
     }
 
     private void awaitCommitted(long offset) {
         await("offset " + offset + " of the group is committed")
                 .atMost(Duration.ofSeconds(90))
                 .untilAsserted(() -> {
-                    JsonNode group = Web.json(web.get("/v1/groups/readers"), 200);
-                    assertThat(group.at("/offsets/0/offset").asLong(-1))
-                            .as("%s", group)
+                    JsonNode described = Web.json(web.get("/v1/groups/" + group), 200);
+                    assertThat(described.at("/offsets/0/offset").asLong(-1))
+                            .as("%s", described)
                             .isEqualTo(offset);
                 });
     }
@@ -86,8 +94,8 @@ class SluiceJsNodeIT {
         List<String> second = run("""
                 const records = member();
                 const { value } = await records.next();
-                records.commit({ orders: { 0: 10 } });
-                records.commit({ orders: { 0: 15 } });
+                records.commit({ [topic]: { 0: 10 } });
+                records.commit({ [topic]: { 0: 15 } });
                 records.close();
                 console.log(value.value);
                 """);
@@ -109,10 +117,10 @@ class SluiceJsNodeIT {
         // When
         List<String> lines = run("""
                 import { produce } from './sluice.mjs';
-                const { results } = await produce(base, 'orders', [{ key: 'ann', value: 'pen' }]);
+                const { results } = await produce(base, topic, [{ key: 'ann', value: 'pen' }]);
                 console.log(results.length);
-                for (const [topic, record] of [['nope', { value: 'x' }], ['orders', { vaule: 'x' }]]) {
-                  await produce(base, topic, [record]).catch(({ name, code }) => console.log(name, code));
+                for (const [to, record] of [['nope', { value: 'x' }], [topic, { vaule: 'x' }]]) {
+                  await produce(base, to, [record]).catch(({ name, code }) => console.log(name, code));
                 }
                 """);
 
@@ -126,12 +134,12 @@ class SluiceJsNodeIT {
         List<String> lines = run("""
                 const records = member();
                 await records.next();
-                await records.commit({ orders: { 7: 1 } }).catch((error) => console.log(error.name, error.code));
+                await records.commit({ [topic]: { 7: 1 } }).catch((error) => console.log(error.name, error.code));
                 await records.commit();
                 console.log((await records.next()).value.value);
                 records.close();
 
-                const alone = subscribe(base, { topic: 'orders', from: 'earliest', onError });
+                const alone = subscribe(base, { topic, from: 'earliest', onError });
                 await alone.next();
                 alone.commit();
                 const values = [];
@@ -164,7 +172,7 @@ class SluiceJsNodeIT {
                     sockets.push(this);
                   }
                 }
-                const records = subscribe(base, { topic: 'orders', from: { group: 'readers' }, onError, WebSocket: Watched });
+                const records = subscribe(base, { topic, from: { group }, onError, WebSocket: Watched });
                 const take = async (count) => {
                   const values = [];
                   while (values.length < count) values.push((await records.next()).value.value);
@@ -178,7 +186,7 @@ class SluiceJsNodeIT {
                 console.log(await take(4), sockets.length);
                 await records.commit();
                 records.close();
-                await records.commit({ orders: { 0: 20 } }).catch((error) => console.log('rejected', error.code));
+                await records.commit({ [topic]: { 0: 20 } }).catch((error) => console.log('rejected', error.code));
                 """);
 
         // Then
@@ -233,7 +241,7 @@ class SluiceJsNodeIT {
     void whoComesBackAfterHisPlaceWasDeletedIsToldAGapAndGetsTheRest() throws Exception {
         // Given
         List<String> before = run("""
-                const records = subscribe(base, { topic: 'orders', from: 'earliest' });
+                const records = subscribe(base, { topic, from: 'earliest' });
                 for (let i = 0; i < 3; i++) await records.next();
                 records.close();
                 console.log(JSON.stringify(records.positions));
@@ -242,18 +250,18 @@ class SluiceJsNodeIT {
         // When: retention goes beyond it
         CompletableFuture<Long> start = new CompletableFuture<>();
         web.node
-                .leader(web.node.metadata().topic("orders").orElseThrow().id(), 0)
+                .leader(web.node.metadata().topic(topic).orElseThrow().id(), 0)
                 .deleteRecords(10, (error, offset) -> start.complete(offset));
         assertThat(start).succeedsWithin(Duration.ofSeconds(20)).isEqualTo(10L);
         List<String> after = run("""
                 const onGap = ({ partition, from, to, reason }) => console.log(partition, from, to, reason);
-                const records = subscribe(base, { topic: 'orders', from: { offsets: %s }, onGap });
+                const records = subscribe(base, { topic, from: { offsets: %s }, onGap });
                 console.log((await records.next()).value.value);
                 records.close();
                 """.formatted(before.get(0)));
 
         // Then
-        assertThat(before).containsExactly("{\"orders\":{\"0\":3}}");
+        assertThat(before).containsExactly("{\"" + topic + "\":{\"0\":3}}");
         assertThat(after).containsExactly("0 3 10 deleted", "10");
     }
 
@@ -261,19 +269,19 @@ class SluiceJsNodeIT {
     void whoComesBackToATopicThatWasMadeAgainReadsItFromItsStart() throws Exception {
         // Given
         List<String> before = run("""
-                const records = subscribe(base, { topic: 'orders', from: 'earliest' });
+                const records = subscribe(base, { topic, from: 'earliest' });
                 for (let i = 0; i < 3; i++) await records.next();
                 records.close();
                 console.log(JSON.stringify({ offsets: records.positions, ids: records.ids }));
                 """);
-        assertThat(web.send("DELETE", "/v1/topics/orders", null).statusCode()).isEqualTo(204);
-        Web.json(web.send("POST", "/v1/topics", "{\"name\":\"orders\",\"partitions\":1}"), 201);
+        assertThat(web.send("DELETE", "/v1/topics/" + topic, null).statusCode()).isEqualTo(204);
+        Web.json(web.send("POST", "/v1/topics", "{\"name\":\"" + topic + "\",\"partitions\":1}"), 201);
         String records = "[{\"value\":\"a\"},{\"value\":\"b\"},{\"value\":\"c\"},{\"value\":\"d\"}]";
-        Web.json(web.send("POST", "/v1/topics/orders/records", records), 200);
+        Web.json(web.send("POST", "/v1/topics/" + topic + "/records", records), 200);
 
         // When
         List<String> after = run("""
-                const records = subscribe(base, { topic: 'orders', from: %s });
+                const records = subscribe(base, { topic, from: %s });
                 console.log((await records.next()).value.value);
                 records.close();
                 """.formatted(before.get(0)));
@@ -292,7 +300,7 @@ class SluiceJsNodeIT {
                   const answer = await fetch(new URL('/v1/tickets', url.replace('ws:', 'http:')), { method: 'POST' });
                   return (await answer.json()).ticket;
                 };
-                const records = subscribe(base, { topic: 'orders', from: 'earliest', ticket });
+                const records = subscribe(base, { topic, from: 'earliest', ticket });
                 console.log((await records.next()).value.value, asked);
                 records.close();
                 """);

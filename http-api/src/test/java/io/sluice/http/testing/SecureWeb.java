@@ -42,6 +42,7 @@ public final class SecureWeb implements AutoCloseable {
     public final Web web;
     public final HttpClient client = client(null);
     private final Map<String, String> tokens = new ConcurrentHashMap<>();
+    private String rootCookie;
 
     public SecureWeb(Path folder, Map<String, String> more) throws Exception {
         Map<String, String> settings = new HashMap<>(AUTHORITY.localhost().settings());
@@ -101,6 +102,21 @@ public final class SecureWeb implements AutoCloseable {
                         "Bearer " + tokens.computeIfAbsent(user, name -> ISSUER.token(name, Duration.ofHours(1))));
     }
 
+    /** A request of the super user that prepares or inspects something. It has a cookie, which is far cheaper to check than a token. */
+    public HttpRequest.Builder asRoot(String line) {
+        return request(line).header("Cookie", rootCookie());
+    }
+
+    private synchronized String rootCookie() {
+        if (rootCookie == null) {
+            HttpResponse<String> login =
+                    retry(request("POST /v1/session {'token': '" + ISSUER.token(ROOT, Duration.ofHours(1)) + "'}"));
+            assertThat(login.statusCode()).as("%s", login.body()).isEqualTo(204);
+            rootCookie = login.headers().firstValue("Set-Cookie").orElseThrow().split(";", -1)[0];
+        }
+        return rootCookie;
+    }
+
     public HttpResponse<String> send(HttpRequest.Builder request) throws Exception {
         return client.send(request.build(), BodyHandlers.ofString());
     }
@@ -116,12 +132,12 @@ public final class SecureWeb implements AutoCloseable {
 
     /** Creates a topic with one partition and one record. */
     public void topic(String name) throws Exception {
-        json(send(ROOT, "POST /v1/topics {'name': '" + name + "', 'partitions': 1, 'replicas': 1}"), 201);
+        json(send(asRoot("POST /v1/topics {'name': '" + name + "', 'partitions': 1, 'replicas': 1}")), 201);
         append(name, "first");
     }
 
     public void append(String topic, String value) throws Exception {
-        json(retry(request(ROOT, "POST /v1/topics/" + topic + "/records [{'value': '" + value + "'}]")), 200);
+        json(retry(asRoot("POST /v1/topics/" + topic + "/records [{'value': '" + value + "'}]")), 200);
     }
 
     public Acl allow(String user, Operation operation, Resource resource) {

@@ -30,30 +30,27 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Readers that have more to read than a response holds. */
+/** Readers that have more to read than a response holds. Each test has its own topic. */
 @Timeout(value = 4, unit = TimeUnit.MINUTES)
 class CatchUpIT {
     private static final short BY_ID = 17;
     private static final int BATCH_BYTES = 10_000;
 
-    @TempDir
-    private Path folder;
+    private static Cluster cluster;
 
-    private Cluster cluster;
-
-    @BeforeEach
-    void start() throws Exception {
+    @BeforeAll
+    static void start(@TempDir Path folder) throws Exception {
         cluster = Cluster.start(folder, 1, id -> Map.of());
     }
 
-    @AfterEach
-    void stop() {
+    @AfterAll
+    static void stop() {
         cluster.close();
     }
 
@@ -118,8 +115,8 @@ class CatchUpIT {
     @Test
     void aBatchThatDoesNotFitStaysForTheNextResponse() throws Exception {
         // Given
-        Uuid topic = cluster.topic("orders", 2, 1).topicId();
-        produce("orders", 2, 2, BATCH_BYTES, 1);
+        Uuid topic = cluster.topic("pair", 2, 1).topicId();
+        produce("pair", 2, 2, BATCH_BYTES, 1);
         int batch = Batches.ofSize(BATCH_BYTES).sizeInBytes();
 
         try (RawClient client = cluster.member(1).client()) {

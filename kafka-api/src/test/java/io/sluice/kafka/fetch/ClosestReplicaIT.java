@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -49,6 +50,7 @@ class ClosestReplicaIT {
     private Member leader;
     private Member follower;
     private KafkaProducer<byte[], byte[]> producer;
+    private KafkaConsumer<byte[], byte[]> consumer;
     private int produced;
 
     @BeforeEach
@@ -65,6 +67,10 @@ class ClosestReplicaIT {
 
     @AfterEach
     void stop() throws Exception {
+        if (consumer != null) {
+            // An ordinary close waits for the last fetch, which takes WAIT_MS.
+            consumer.close(CloseOptions.timeout(Duration.ZERO));
+        }
         if (producer != null) {
             producer.close(Duration.ZERO);
         }
@@ -85,8 +91,8 @@ class ClosestReplicaIT {
         }
     }
 
-    private KafkaConsumer<byte[], byte[]> consumer(String rack) {
-        KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(
+    private void startConsumer(String rack) {
+        consumer = new KafkaConsumer<>(
                 new HashMap<>(Map.of(
                         "bootstrap.servers",
                         cluster.bootstrap(),
@@ -102,10 +108,9 @@ class ClosestReplicaIT {
                 new ByteArrayDeserializer());
         consumer.assign(List.of(PARTITION));
         consumer.seek(PARTITION, 0);
-        return consumer;
     }
 
-    private static void readUpTo(KafkaConsumer<byte[], byte[]> consumer, List<Integer> read, int count) {
+    private void readUpTo(List<Integer> read, int count) {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
         while (read.size() < count && System.nanoTime() < end) {
             for (ConsumerRecord<byte[], byte[]> record : consumer.poll(Duration.ofMillis(100))) {
@@ -114,7 +119,7 @@ class ClosestReplicaIT {
         }
     }
 
-    private static double preferredReplica(KafkaConsumer<byte[], byte[]> consumer) {
+    private double preferredReplica() {
         return consumer.metrics().entrySet().stream()
                 .filter(metric -> metric.getKey().name().equals("preferred-read-replica"))
                 .mapToDouble(metric -> (Integer) metric.getValue().metricValue())
@@ -131,41 +136,41 @@ class ClosestReplicaIT {
         // Given
         produce(FIRST);
         List<Integer> read = new ArrayList<>();
-        try (KafkaConsumer<byte[], byte[]> consumer = consumer("rack-" + follower.id())) {
-            // When it reads what is there
-            readUpTo(consumer, read, FIRST);
+        startConsumer("rack-" + follower.id());
 
-            // Then the follower has served it
-            assertThat(read).isEqualTo(all());
-            assertThat(preferredReplica(consumer)).isEqualTo(follower.id());
-            assertThat(leader.metric("sluice.kafka.fetch.redirects")).isEqualTo(1);
-            assertThat(follower.metric("sluice.kafka.fetch.follower.bytes")).isGreaterThan(FIRST * VALUE_BYTES);
+        // When it reads what is there
+        readUpTo(read, FIRST);
 
-            // When records come one by one
-            List<Long> tookMs = new ArrayList<>();
-            for (int i = 0; i < LIVE; i++) {
-                long begin = System.nanoTime();
-                produce(1);
-                readUpTo(consumer, read, produced);
-                tookMs.add(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin));
-            }
+        // Then the follower has served it
+        assertThat(read).isEqualTo(all());
+        assertThat(preferredReplica()).isEqualTo(follower.id());
+        assertThat(leader.metric("sluice.kafka.fetch.redirects")).isEqualTo(1);
+        assertThat(follower.metric("sluice.kafka.fetch.follower.bytes")).isGreaterThan(FIRST * VALUE_BYTES);
 
-            // Then they come by themselves, most of them, and not because the time of a fetch is over
-            Collections.sort(tookMs);
-            System.out.println("records through the follower took, in ms: " + tookMs);
-            assertThat(read).isEqualTo(all());
-            assertThat(tookMs.get(LIVE / 2)).isLessThan(WAIT_MS / 2L);
-            assertThat(preferredReplica(consumer)).isEqualTo(follower.id());
-
-            // When the follower goes away
-            follower.stop();
-            produce(AFTER);
-            readUpTo(consumer, read, produced);
-
-            // Then the leader serves, without loss or doubling
-            assertThat(read).isEqualTo(all());
-            assertThat(preferredReplica(consumer)).isNotEqualTo(follower.id());
+        // When records come one by one
+        List<Long> tookMs = new ArrayList<>();
+        for (int i = 0; i < LIVE; i++) {
+            long begin = System.nanoTime();
+            produce(1);
+            readUpTo(read, produced);
+            tookMs.add(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin));
         }
+
+        // Then they come by themselves, most of them, and not because the time of a fetch is over
+        Collections.sort(tookMs);
+        System.out.println("records through the follower took, in ms: " + tookMs);
+        assertThat(read).isEqualTo(all());
+        assertThat(tookMs.get(LIVE / 2)).isLessThan(WAIT_MS / 2L);
+        assertThat(preferredReplica()).isEqualTo(follower.id());
+
+        // When the follower goes away
+        follower.stop();
+        produce(AFTER);
+        readUpTo(read, produced);
+
+        // Then the leader serves, without loss or doubling
+        assertThat(read).isEqualTo(all());
+        assertThat(preferredReplica()).isNotEqualTo(follower.id());
     }
 
     @Test
@@ -173,27 +178,25 @@ class ClosestReplicaIT {
         // Given a consumer at the follower
         produce(FIRST);
         List<Integer> read = new ArrayList<>();
-        try (KafkaConsumer<byte[], byte[]> consumer = consumer("rack-" + follower.id())) {
-            readUpTo(consumer, read, FIRST);
-            assertThat(preferredReplica(consumer)).isEqualTo(follower.id());
+        startConsumer("rack-" + follower.id());
+        readUpTo(read, FIRST);
+        assertThat(preferredReplica()).isEqualTo(follower.id());
 
-            // When the leader goes away: one of the two others leads
-            leader.stop();
-            produce(AFTER);
-            readUpTo(consumer, read, produced);
+        // When the leader goes away: one of the two others leads
+        leader.stop();
+        produce(AFTER);
+        readUpTo(read, produced);
 
-            // Then
-            assertThat(read).isEqualTo(all());
-        }
+        // Then
+        assertThat(read).isEqualTo(all());
     }
 
     @Test
     void aConsumerOfNoRackReadsFromTheLeader() throws Exception {
         produce(FIRST);
         List<Integer> read = new ArrayList<>();
-        try (KafkaConsumer<byte[], byte[]> consumer = consumer("")) {
-            readUpTo(consumer, read, FIRST);
-        }
+        startConsumer("");
+        readUpTo(read, FIRST);
         assertThat(read).isEqualTo(all());
         assertThat(leader.metric("sluice.kafka.fetch.redirects")).isZero();
         for (Member member : cluster.members()) {

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.admin.ListGroupsOptions;
@@ -34,37 +35,58 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.coordinator.group.generated.GroupMetadataValue;
 import org.apache.kafka.coordinator.group.generated.OffsetCommitKey;
 import org.apache.kafka.coordinator.group.generated.OffsetCommitValue;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What administrators and their tools do with groups, through Kafka's admin client. */
+/** What administrators and their tools do with groups, through Kafka's admin client. Each test has its own topic and group. */
 class AdminGroupsIT {
-    private static final String TOPIC = "orders";
-    private static final TopicPartition ORDERS_0 = new TopicPartition(TOPIC, 0);
-    private static final String GROUP = "orders-app";
     private static final Duration PATIENCE = Duration.ofSeconds(90);
 
-    @TempDir
-    Path data;
+    private static GroupBroker shared;
 
+    private final String topic = "orders-" + UUID.randomUUID();
+    private final TopicPartition firstPartition = new TopicPartition(topic, 0);
+    private final String group = topic + "-app";
     private GroupBroker broker;
+    private GroupBroker own;
+
+    @BeforeAll
+    static void start(@TempDir Path data) throws Exception {
+        shared = new GroupBroker(data, Map.of("offset.metadata.max.bytes", "100"));
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        shared.close();
+    }
 
     @BeforeEach
-    void start() throws Exception {
-        broker = new GroupBroker(data, Map.of("offset.metadata.max.bytes", "100"));
-        broker.topic(TOPIC, 2);
+    void createTopic() throws Exception {
+        broker = shared;
+        broker.topic(topic, 2);
     }
 
     @AfterEach
-    void stop() throws Exception {
-        broker.close();
+    void stopOwnNode() throws Exception {
+        if (own != null) {
+            own.close();
+        }
+    }
+
+    /** For a test that sees all groups of a node, or its whole offsets topic. */
+    private void useOwnNode(GroupBroker started) throws Exception {
+        own = started;
+        broker = started;
+        broker.topic(topic, 2);
     }
 
     private Map<TopicPartition, OffsetAndMetadata> offsets() throws Exception {
         Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>(broker.admin
-                .listConsumerGroupOffsets(GROUP)
+                .listConsumerGroupOffsets(group)
                 .partitionsToOffsetAndMetadata()
                 .get(90, TimeUnit.SECONDS));
         offsets.values().removeIf(offset -> offset == null);
@@ -73,22 +95,22 @@ class AdminGroupsIT {
 
     private void alter(long offset) throws Exception {
         broker.admin
-                .alterConsumerGroupOffsets(GROUP, Map.of(ORDERS_0, new OffsetAndMetadata(offset, "by hand")))
+                .alterConsumerGroupOffsets(group, Map.of(firstPartition, new OffsetAndMetadata(offset, "by hand")))
                 .all()
                 .get(90, TimeUnit.SECONDS);
     }
 
     private ConsumerGroupDescription description() throws Exception {
         return broker.admin
-                .describeConsumerGroups(List.of(GROUP))
+                .describeConsumerGroups(List.of(group))
                 .all()
                 .get(90, TimeUnit.SECONDS)
-                .get(GROUP);
+                .get(group);
     }
 
     private GroupConsumer activeConsumer() {
         GroupConsumer consumer =
-                new GroupConsumer(broker.bootstrap(), GROUP, Map.of("enable.auto.commit", "false"), List.of(TOPIC));
+                new GroupConsumer(broker.bootstrap(), group, Map.of("enable.auto.commit", "false"), List.of(topic));
         await().atMost(PATIENCE).until(() -> consumer.assigned().equals(Set.of(0, 1)));
         return consumer;
     }
@@ -96,17 +118,15 @@ class AdminGroupsIT {
     @Test
     void theOffsetsTopicMayBeMadeByHand(@TempDir Path other) throws Exception {
         // Given
-        broker.close();
-        broker = new GroupBroker(new Cluster(other, 1, id -> Map.of()).startWithoutInternalTopics(1));
-        broker.topic(TOPIC, 2);
+        useOwnNode(new GroupBroker(new Cluster(other, 1, id -> Map.of()).startWithoutInternalTopics(1)));
         broker.topic("__consumer_offsets", 3);
-        broker.produce(TOPIC, 0, 50);
+        broker.produce(topic, 0, 50);
 
         // When
         alter(7);
 
         // Then
-        assertThat(offsets().get(ORDERS_0).offset()).isEqualTo(7);
+        assertThat(offsets().get(firstPartition).offset()).isEqualTo(7);
         assertThat(broker.node()
                         .metadata()
                         .topic("__consumer_offsets")
@@ -118,19 +138,19 @@ class AdminGroupsIT {
     @Test
     void offsetsAreSetAndReadAndConsumersBeginThere() throws Exception {
         // Given
-        broker.produce(TOPIC, 0, 50);
+        broker.produce(topic, 0, 50);
 
         // When
         alter(0);
         broker.admin
-                .alterConsumerGroupOffsets(GROUP, Map.of(new TopicPartition(TOPIC, 1), new OffsetAndMetadata(0, "")))
+                .alterConsumerGroupOffsets(group, Map.of(new TopicPartition(topic, 1), new OffsetAndMetadata(0, "")))
                 .all()
                 .get(90, TimeUnit.SECONDS);
 
         // Then
-        assertThat(offsets().get(ORDERS_0).metadata()).isEqualTo("by hand");
+        assertThat(offsets().get(firstPartition).metadata()).isEqualTo("by hand");
         try (GroupConsumer consumer =
-                new GroupConsumer(broker.bootstrap(), GROUP, Map.of("auto.offset.reset", "none"), List.of(TOPIC))) {
+                new GroupConsumer(broker.bootstrap(), group, Map.of("auto.offset.reset", "none"), List.of(topic))) {
             await().atMost(PATIENCE).until(() -> consumer.values.size() == 50);
         }
     }
@@ -148,7 +168,8 @@ class AdminGroupsIT {
     @Test
     void tooLongMetadataIsRefused() {
         assertThatThrownBy(() -> broker.admin
-                        .alterConsumerGroupOffsets(GROUP, Map.of(ORDERS_0, new OffsetAndMetadata(1, "x".repeat(101))))
+                        .alterConsumerGroupOffsets(
+                                group, Map.of(firstPartition, new OffsetAndMetadata(1, "x".repeat(101))))
                         .all()
                         .get(90, TimeUnit.SECONDS))
                 .hasCauseInstanceOf(OffsetMetadataTooLarge.class);
@@ -161,21 +182,24 @@ class AdminGroupsIT {
         try (GroupConsumer consumer = activeConsumer()) {
             // When, Then
             assertThatThrownBy(() -> broker.admin
-                            .deleteConsumerGroups(List.of(GROUP))
+                            .deleteConsumerGroups(List.of(group))
                             .all()
                             .get(90, TimeUnit.SECONDS))
                     .hasCauseInstanceOf(GroupNotEmptyException.class);
             assertThatThrownBy(() -> broker.admin
-                            .deleteConsumerGroupOffsets(GROUP, Set.of(ORDERS_0))
+                            .deleteConsumerGroupOffsets(group, Set.of(firstPartition))
                             .all()
                             .get(90, TimeUnit.SECONDS))
                     .hasCauseInstanceOf(GroupSubscribedToTopicException.class);
             assertThat(consumer.assigned()).isNotEmpty();
         }
         await().atMost(PATIENCE).until(() -> description().groupState() == GroupState.EMPTY);
-        broker.admin.deleteConsumerGroupOffsets(GROUP, Set.of(ORDERS_0)).all().get(90, TimeUnit.SECONDS);
+        broker.admin
+                .deleteConsumerGroupOffsets(group, Set.of(firstPartition))
+                .all()
+                .get(90, TimeUnit.SECONDS);
         assertThat(offsets()).isEmpty();
-        broker.admin.deleteConsumerGroups(List.of(GROUP)).all().get(90, TimeUnit.SECONDS);
+        broker.admin.deleteConsumerGroups(List.of(group)).all().get(90, TimeUnit.SECONDS);
         assertThatThrownBy(this::description).hasCauseInstanceOf(GroupIdNotFoundException.class);
     }
 
@@ -183,7 +207,7 @@ class AdminGroupsIT {
     void membersAreRemovedByTheAdministrator() throws Exception {
         // Given
         GroupConsumer consumer =
-                new GroupConsumer(broker.bootstrap(), GROUP, Map.of("group.instance.id", "one"), List.of(TOPIC));
+                new GroupConsumer(broker.bootstrap(), group, Map.of("group.instance.id", "one"), List.of(topic));
         await().atMost(PATIENCE).until(() -> consumer.assigned().equals(Set.of(0, 1)));
         consumer.close();
         GroupState afterClose = description().groupState();
@@ -191,7 +215,7 @@ class AdminGroupsIT {
         // When
         broker.admin
                 .removeMembersFromConsumerGroup(
-                        GROUP, new RemoveMembersFromConsumerGroupOptions(List.of(new MemberToRemove("one"))))
+                        group, new RemoveMembersFromConsumerGroupOptions(List.of(new MemberToRemove("one"))))
                 .all()
                 .get(90, TimeUnit.SECONDS);
 
@@ -201,11 +225,12 @@ class AdminGroupsIT {
     }
 
     @Test
-    void groupsAreListedByStateAndType() throws Exception {
+    void groupsAreListedByStateAndType(@TempDir Path other) throws Exception {
         // Given
+        useOwnNode(new GroupBroker(other, Map.of()));
         alter(1);
         broker.admin
-                .alterConsumerGroupOffsets("another", Map.of(ORDERS_0, new OffsetAndMetadata(1)))
+                .alterConsumerGroupOffsets("another", Map.of(firstPartition, new OffsetAndMetadata(1)))
                 .all()
                 .get(90, TimeUnit.SECONDS);
 
@@ -217,32 +242,33 @@ class AdminGroupsIT {
                 .get(90, TimeUnit.SECONDS);
 
         // Then
-        assertThat(all).extracting(group -> group.groupId()).containsExactlyInAnyOrder(GROUP, "another");
+        assertThat(all).extracting(each -> each.groupId()).containsExactlyInAnyOrder(group, "another");
         assertThat(stable).isEmpty();
     }
 
     @Test
     void offsetsGoWithTheirTopicAndANewTopicOfTheSameNameBeginsAfresh() throws Exception {
         // Given
-        broker.produce(TOPIC, 0, 10);
+        broker.produce(topic, 0, 10);
         alter(5);
 
         // When
-        broker.admin.deleteTopics(List.of(TOPIC)).all().get(90, TimeUnit.SECONDS);
-        broker.topic(TOPIC, 2);
+        broker.admin.deleteTopics(List.of(topic)).all().get(90, TimeUnit.SECONDS);
+        broker.topic(topic, 2);
 
         // Then
         await().atMost(PATIENCE).ignoreExceptions().until(() -> offsets().isEmpty());
-        broker.produce(TOPIC, 100, 4);
-        try (GroupConsumer consumer = new GroupConsumer(broker.bootstrap(), GROUP, Map.of(), List.of(TOPIC))) {
+        broker.produce(topic, 100, 4);
+        try (GroupConsumer consumer = new GroupConsumer(broker.bootstrap(), group, Map.of(), List.of(topic))) {
             await().atMost(PATIENCE).until(() -> consumer.values.size() == 4);
         }
     }
 
     /** Lag tools read the topic itself. */
     @Test
-    void recordsOfTheOffsetsTopicAreKafkas() throws Exception {
+    void recordsOfTheOffsetsTopicAreKafkas(@TempDir Path other) throws Exception {
         // Given
+        useOwnNode(new GroupBroker(other, Map.of()));
         try (GroupConsumer consumer = activeConsumer()) {
             assertThat(consumer.assigned()).hasSize(2);
         }
@@ -261,7 +287,7 @@ class AdminGroupsIT {
             short version = value.getShort();
             if (type == 1) {
                 assertThat(new OffsetCommitKey(new ByteBufferAccessor(key), (short) 0).topic())
-                        .isEqualTo(TOPIC);
+                        .isEqualTo(topic);
                 offsets.add(new OffsetCommitValue(new ByteBufferAccessor(value), version).offset());
             } else {
                 members.add(new GroupMetadataValue(new ByteBufferAccessor(value), version)

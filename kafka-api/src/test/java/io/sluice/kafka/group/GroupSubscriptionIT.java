@@ -39,14 +39,17 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Subscriptions on three nodes share a group with an ordinary Kafka consumer. */
+/** Subscriptions on three nodes share a group with an ordinary Kafka consumer. Each test has its own topic and group. */
 @Tag("slow")
 @Timeout(value = 4, unit = TimeUnit.MINUTES)
 class GroupSubscriptionIT {
@@ -64,8 +67,8 @@ class GroupSubscriptionIT {
                     .node()
                     .subscriptions()
                     .subscribe(new SubscriptionRequest(
-                            List.of(TopicSelection.all("orders")),
-                            new StartPosition.Group("readers", StartPosition.earliest(), autoCommit, "reader-" + node),
+                            List.of(TopicSelection.all(topic)),
+                            new StartPosition.Group(group, StartPosition.earliest(), autoCommit, "reader-" + node),
                             Isolation.READ_COMMITTED,
                             RecordFilter.ALL,
                             SlowReaderPolicy.PAUSE,
@@ -93,22 +96,33 @@ class GroupSubscriptionIT {
         }
     }
 
-    @TempDir
-    private Path folder;
+    private static Cluster cluster;
 
     private final ActorSystem<Void> readers = ActorSystem.create(Behaviors.empty(), "readers");
-    private Cluster cluster;
+    private String topic;
+    private String group;
+
+    @BeforeAll
+    static void start(@TempDir Path folder) throws Exception {
+        cluster = Cluster.start(folder, 3, id -> Map.of("group.initial.rebalance.delay.ms", "200"));
+    }
+
+    @AfterAll
+    static void stop() {
+        cluster.close();
+    }
 
     @BeforeEach
-    void start() throws Exception {
-        cluster = Cluster.start(folder, 3, id -> Map.of("group.initial.rebalance.delay.ms", "200"));
-        cluster.topic("orders", PARTITIONS, 3);
+    void createTopic(TestInfo test) throws Exception {
+        // The name of a group decides where its coordinator is, so it is the same in every run.
+        topic = test.getTestMethod().orElseThrow().getName();
+        group = topic + "-readers";
+        cluster.topic(topic, PARTITIONS, 3);
     }
 
     @AfterEach
-    void stop() {
+    void stopReaders() {
         readers.terminate();
-        cluster.close();
     }
 
     private void produce(int from, int to) throws Exception {
@@ -116,7 +130,7 @@ class GroupSubscriptionIT {
                 Map.of("bootstrap.servers", cluster.bootstrap()), new StringSerializer(), new StringSerializer())) {
             List<Future<RecordMetadata>> sent = new ArrayList<>();
             for (int i = from; i < to; i++) {
-                sent.add(producer.send(new ProducerRecord<>("orders", i % PARTITIONS, null, "v" + i)));
+                sent.add(producer.send(new ProducerRecord<>(topic, i % PARTITIONS, null, "v" + i)));
             }
             for (Future<RecordMetadata> record : sent) {
                 record.get(60, TimeUnit.SECONDS);
@@ -130,7 +144,7 @@ class GroupSubscriptionIT {
                         "bootstrap.servers",
                         cluster.bootstrap(),
                         "group.id",
-                        "readers",
+                        group,
                         "enable.auto.commit",
                         "false",
                         "auto.offset.reset",
@@ -145,7 +159,7 @@ class GroupSubscriptionIT {
 
     private Map<TopicPartition, OffsetAndMetadata> committed() throws Exception {
         try (Admin admin = cluster.admin()) {
-            return admin.listConsumerGroupOffsets("readers")
+            return admin.listConsumerGroupOffsets(group)
                     .partitionsToOffsetAndMetadata()
                     .get(60, TimeUnit.SECONDS);
         }
@@ -202,7 +216,7 @@ class GroupSubscriptionIT {
 
         // When
         try (KafkaConsumer<String, String> consumer = consumer()) {
-            consumer.subscribe(Set.of("orders"));
+            consumer.subscribe(Set.of(topic));
             Awaitility.await().atMost(SOON).untilAsserted(() -> {
                 consumer.poll(Duration.ofMillis(100)).forEach(record -> received.add(record.value()));
                 assertThat(consumer.assignment()).hasSize(PARTITIONS / 2);

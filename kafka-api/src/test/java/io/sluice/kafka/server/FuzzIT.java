@@ -21,6 +21,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -50,6 +51,7 @@ class FuzzIT {
     private static final int SENDERS = 8;
     private static final int MARKER = 0x5AFE;
     private static final int ANSWER_TIMEOUT_MS = 300;
+    private static final int DAMAGED_PER_CLEAN = 50;
 
     private final long seed = Seed.get();
     private final AtomicInteger sent = new AtomicInteger();
@@ -58,6 +60,7 @@ class FuzzIT {
     private final AtomicInteger waiting = new AtomicInteger();
     private final AtomicInteger clean = new AtomicInteger();
     private final AtomicBoolean over = new AtomicBoolean();
+    private final Semaphore cleanTurns = new Semaphore(0);
     private int requests;
     private Cluster.Member broker;
     private List<byte[]> seeds;
@@ -113,6 +116,7 @@ class FuzzIT {
                 sender.get();
             }
             over.set(true);
+            cleanTurns.release();
             cleanClient.get();
         } finally {
             threads.shutdownNow();
@@ -158,6 +162,8 @@ class FuzzIT {
                     String value = "clean " + clean.incrementAndGet();
                     producer.send(new ProducerRecord<>("clean", value)).get(90, TimeUnit.SECONDS);
                     assertThat(next(consumer)).isEqualTo(value);
+                    // It keeps step with the senders. At full speed it takes the CPU from them.
+                    cleanTurns.acquire();
                 }
                 return null;
             }
@@ -184,7 +190,9 @@ class FuzzIT {
                 client.socket().setSoTimeout(ANSWER_TIMEOUT_MS);
             }
             Damaged damaged = Damaged.of(seeds, random);
-            sent.incrementAndGet();
+            if (sent.incrementAndGet() % DAMAGED_PER_CLEAN == 0) {
+                cleanTurns.release();
+            }
             if (!isAnswered(client, damaged)) {
                 client.close();
                 client = null;
