@@ -182,10 +182,13 @@ final class Reference implements AutoCloseable {
     /** The node that coordinates the transactions of a producer; empty if no node knows the producer. */
     Optional<Integer> coordinatorOf(long producerId) {
         var filter = new ListTransactionsOptions().filterProducerIds(List.of(producerId));
-        return ask(admin.listTransactions(filter).allByBrokerId()).entrySet().stream()
-                .filter(node -> !node.getValue().isEmpty())
-                .map(Map.Entry::getKey)
-                .findFirst();
+        // Kafka's client fails with "Unexpected key set" if a node has returned since it last fetched its metadata.
+        try (Admin fresh = Admin.create(Map.of("bootstrap.servers", bootstrap))) {
+            return ask(fresh.listTransactions(filter).allByBrokerId()).entrySet().stream()
+                    .filter(node -> !node.getValue().isEmpty())
+                    .map(Map.Entry::getKey)
+                    .findFirst();
+        }
     }
 
     TransactionDescription transaction(String transactionalId) {

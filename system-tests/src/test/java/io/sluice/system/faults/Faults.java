@@ -133,6 +133,8 @@ final class Faults {
             }
             case KILL_ALL -> cluster.nodes().forEach(TestNode::kill);
             case STOP -> {
+                // After an earlier fault it may be starting again, and only a node that serves stops cleanly.
+                cluster.makeWhole();
                 int code = victim.stop();
                 if (code != 0) {
                     throw new AssertionError(victim + " ended with exit code " + code + " after SIGTERM");
