@@ -26,8 +26,8 @@ record Command(List<String> words, Map<String, String> environment, Duration end
     }
 
     /**
-     * A Java main class with the jars of a folder that install-clients.sh made. Small heap and the first
-     * compiler only, since the process is short-lived.
+     * A Java main class with the jars of a folder that install-clients.sh made. Small heap, the first
+     * compiler only and no verification of classes, since the process is short-lived.
      */
     static Command java(String folder, String... words) {
         Path jars = Installed.folder(folder);
@@ -36,6 +36,8 @@ record Command(List<String> words, Map<String, String> environment, Duration end
                 "-Xmx256m",
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
+                "-XX:+UnlockDiagnosticVMOptions",
+                "-XX:-BytecodeVerificationRemote",
                 "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
                 "-Dlog4j2.configurationFile=" + Installed.program("kafka-tools/log4j2.properties"),
                 "-cp",
