@@ -1,0 +1,77 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.system.readme;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The commands of some guides, from top to bottom. Commands whose output a guide does not show only have to succeed. */
+@Tag("clients")
+class GuidesIT {
+    private static final Path INSTALLED =
+            Path.of(System.getProperty("sluice.clients", "target/clients")).toAbsolutePath();
+
+    @TempDir
+    private Path folder;
+
+    private NewUser user;
+
+    @BeforeEach
+    void open() throws IOException {
+        user = new NewUser(folder);
+    }
+
+    @AfterEach
+    void close() throws Exception {
+        user.close();
+    }
+
+    @Test
+    void theGuidesThatNeedARunningBroker() throws Exception {
+        user.follow(new Step("./sluice start", true, "Sluice ... ready"));
+
+        follow(steps("consumer-groups.md"));
+        follow(steps("rest.md"));
+        user.type("./sluice topics delete orders").awaitEnd(); // the next guide creates it again
+        follow(steps("clients.md"));
+    }
+
+    @Test
+    void kafkasClientsReachASecuredBroker() throws Exception {
+        // Given
+        follow(steps("security.md").subList(0, 2));
+        Files.createSymbolicLink(folder.resolve("node_modules"), INSTALLED.resolve("kafkajs/node_modules"));
+
+        // When
+        follow(steps("kafka-clients.md"));
+
+        // Then: Java, kcat, two libraries for Python, and Node
+        user.follow(new Step("./sluice consume orders --client-config client.properties", false, "hello\n".repeat(5)));
+    }
+
+    private static List<Step> steps(String guide) throws IOException {
+        List<Step> steps = Step.of(Files.readString(Path.of("..", "docs", "guides", guide)));
+        assertThat(steps).as(guide).isNotEmpty();
+        return steps;
+    }
+
+    private void follow(List<Step> steps) throws Exception {
+        for (Step step : steps) {
+            // Debian's Python is the one that has the clients.
+            String commands = step.commands().replaceAll("(?m)^python3 ", "/usr/bin/python3 ");
+            if (step.output().isEmpty()) {
+                user.type(commands).awaitEnd();
+            } else {
+                user.follow(new Step(commands, step.keepsRunning(), step.output()));
+            }
+        }
+    }
+}
