@@ -24,6 +24,7 @@ final class Faults {
     private final Workload workload;
     private final Random random;
     private final Leaders leaders;
+    private final List<FaultKind> wanted;
     private final List<FaultKind> possible;
     private final List<FaultKind> coming = new ArrayList<>();
     private final List<Duration> stableAfter = new ArrayList<>();
@@ -33,21 +34,21 @@ final class Faults {
         this.workload = workload;
         this.random = new Random(seed);
         this.leaders = new Leaders(cluster, topic, workload.groups());
-        List<String> wanted =
+        List<String> names =
                 List.of(System.getProperty("sluice.fault.kinds", "").split(","));
-        this.possible = Arrays.stream(FaultKind.values())
-                .filter(kind -> wanted.contains("") || wanted.contains(kind.name()))
+        this.wanted = Arrays.stream(FaultKind.values())
+                .filter(kind -> names.contains("") || names.contains(kind.name()))
                 .filter(kind -> cluster.canCut() || !kind.cutsLinks())
                 .filter(kind -> cluster.nodes().size() > 2 || !kind.damages()) // one of three may lose what it has
+                .toList();
+        this.possible = wanted.stream()
                 .filter(kind -> cluster.nodes().stream().anyMatch(kind::canHit))
                 .toList();
     }
 
     /** Kinds that this machine can't make. */
     List<FaultKind> impossible() {
-        return Arrays.stream(FaultKind.values())
-                .filter(kind -> !possible.contains(kind))
-                .toList();
+        return wanted.stream().filter(kind -> !possible.contains(kind)).toList();
     }
 
     /** For each fault so far, how long the last stable offsets needed to catch up once all partitions acknowledged again. */

@@ -8,6 +8,7 @@ import io.sluice.system.cluster.Clusters;
 import io.sluice.system.cluster.TestCluster;
 import io.sluice.system.cluster.TestNode;
 import io.sluice.system.workload.Workload;
+import io.sluice.testing.Requirement;
 import io.sluice.testing.Seed;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -53,9 +54,6 @@ class RandomFaultsIT {
             workload.awaitCommits(SERVES_WITHIN);
             workload.startTransactions();
             var faults = new Faults(cluster, workload, TOPIC, seed);
-            if (!faults.impossible().isEmpty()) {
-                System.out.println("not made here (not wanted, no root, or too few nodes): " + faults.impossible());
-            }
             workload.awaitProgress(SERVES_WITHIN);
             workload.awaitTransactions(SERVES_WITHIN);
             workload.awaitCommits(SERVES_WITHIN);
@@ -70,6 +68,10 @@ class RandomFaultsIT {
             assertThat(faults.stableAfter())
                     .as("time until the last stable offsets caught up")
                     .allMatch(time -> time.compareTo(STABLE_WITHIN) <= 0);
+            // Last, so that a machine without root still runs the other faults.
+            Requirement.check(
+                    "root and cgroup v1 for " + faults.impossible(),
+                    faults.impossible().isEmpty());
         }
     }
 }
