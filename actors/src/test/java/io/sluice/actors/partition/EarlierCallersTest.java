@@ -13,7 +13,7 @@ import java.time.InstantSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Signatures that programs outside this repository call. */
+/** Overloads of internal classes that earlier versions had. They stay, and no new ones are added. */
 class EarlierCallersTest {
     @Test
     void aContextTakesABudgetWithoutAnEnroller() {

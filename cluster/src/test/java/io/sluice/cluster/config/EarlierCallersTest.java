@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Signatures that programs outside this repository call. */
+/** Overloads of internal classes that earlier versions had. They stay, and no new ones are added. */
 class EarlierCallersTest {
     @Test
     void theExpirationOfProducersHasAnAccessor() {

@@ -16,7 +16,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Signatures that programs outside this repository call. */
+/** Overloads of internal classes that earlier versions had. They stay, and no new ones are added. */
 class EarlierCallersIT {
     @TempDir
     Path data;

@@ -27,7 +27,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Signatures that programs outside this repository call. */
+/** Overloads of internal classes that earlier versions had. They stay, and no new ones are added. */
 class EarlierCallersTest {
     private static Exchange from(Caller caller) {
         return new Exchange(HttpRequest.GET("/"), action -> () -> {}, Map.of(), Map.of()).from(caller);

@@ -390,7 +390,7 @@ class RemoteLogsIT {
         linkKeys = FakeKeys.OLDER;
         broker.node.linkKeys = linkKeys;
         InetSocketAddress right = address;
-        try (ServerSocket server = new ServerSocket(0)) {
+        try (ServerSocket server = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
             address = new InetSocketAddress(InetAddress.getLoopbackAddress(), server.getLocalPort());
 
             // When

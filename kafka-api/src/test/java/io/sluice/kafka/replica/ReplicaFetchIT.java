@@ -527,7 +527,7 @@ class ReplicaFetchIT {
         // Given a port that takes connections and never answers
         linkKeys = FakeKeys.OLDER;
         broker.node.linkKeys = linkKeys;
-        try (ServerSocket silent = new ServerSocket(0)) {
+        try (ServerSocket silent = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
             address = new InetSocketAddress(InetAddress.getLoopbackAddress(), silent.getLocalPort());
             ReplicaKey key = replicas.partition(0);
             fetcher(new ReplicaFetchLimits(1 << 20, 1 << 20, 300, 1 << 20, 1 << 20));
@@ -559,7 +559,7 @@ class ReplicaFetchIT {
         linkKeys = FakeKeys.OLDER;
         broker.node.linkKeys = linkKeys;
         InetSocketAddress right = address;
-        try (ServerSocket server = new ServerSocket(0)) {
+        try (ServerSocket server = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
             address = new InetSocketAddress(InetAddress.getLoopbackAddress(), server.getLocalPort());
             fetcher(LIMITS);
             follower.fetch(key, LEADER, 0);

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Signatures that programs outside this repository call. */
+/** Overloads of internal classes that earlier versions had. They stay, and no new ones are added. */
 class EarlierCallersTest {
     private final MeterRegistry meters = new SimpleMeterRegistry();
 

@@ -14,7 +14,8 @@ import org.junit.jupiter.params.provider.EnumSource;
  * scenario of its own: {@link WipedReplicaTest}.
  */
 class SimulationBitesTest {
-    private static final long SEEDS_MAX = Long.getLong("sluice.simulation.bites", 10_000);
+    /** As many as {@link ReplicationSimulationTest} runs, so that it would find each mistake too. */
+    private static final long SEEDS_MAX = Long.getLong("sluice.simulation.bites", 3_000);
 
     /** Where the rare mistakes showed last. The search begins there, so a stale entry only costs time. */
     private static final Map<Mistake, Long> FIRST_SEEDS = Map.of(
