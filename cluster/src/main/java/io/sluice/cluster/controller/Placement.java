@@ -82,10 +82,13 @@ final class Placement {
         Racks racks = Racks.of(image);
         Set<Integer> draining = image.draining();
         List<List<Integer>> lists = groups.wanted();
+        // The lists repeat, once for each broker. A last round that is not complete would give some brokers two turns
+        // in a row.
+        int cycle = lists.size() - lists.size() % Set.copyOf(lists).size();
         List<PartitionInfo> partitions = new ArrayList<>(to - from);
         List<Integer> shared = List.of();
         for (int p = from; p < to; p++) {
-            int group = Math.floorMod(startGroup + p, lists.size());
+            int group = Math.floorMod(startGroup + p, cycle);
             List<Integer> list = lists.get(group);
             List<Integer> chosen = first(present(list, replicas, live), replicas, draining, racks);
             try {

@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
@@ -131,12 +132,17 @@ class UpgradeIT {
     /** Forwarded records take the broker link between new nodes, and HTTP to and from an old one. */
     private static void assertEveryNodeWritesToEveryLeader(TestCluster cluster) {
         String topic = "forwarded-" + UUID.randomUUID();
-        String creation = "{\"name\": \"" + topic + "\", \"partitions\": 3, \"replicas\": 1}";
-        Awaitility.await("each node leads one partition").atMost(WITHIN).untilAsserted(() -> {
-            cluster.node(1).post("/v1/topics", creation);
-            assertThat(cluster.node(1).get("/v1/topics/" + topic).findValuesAsText("leader"))
-                    .containsExactlyInAnyOrder("1", "2", "3");
-        });
+        // By hand, because the controller of the earlier version does not always give each node one of three.
+        try (Admin admin = Admin.create(Map.<String, Object>of("bootstrap.servers", cluster.bootstrap()))) {
+            admin.createTopics(List.of(new NewTopic(topic, Map.of(0, List.of(1), 1, List.of(2), 2, List.of(3)))))
+                    .all()
+                    .toCompletionStage()
+                    .toCompletableFuture()
+                    .join();
+        }
+        Awaitility.await("each node leads one partition").atMost(WITHIN).untilAsserted(() -> assertThat(
+                        cluster.node(1).get("/v1/topics/" + topic).findValuesAsText("leader"))
+                .containsExactlyInAnyOrder("1", "2", "3"));
         String records = IntStream.range(0, 3)
                 .mapToObj(partition -> "{%s\"partition\": " + partition + ", \"value\": \"v\"}")
                 .collect(Collectors.joining(",", "[", "]"));
