@@ -40,7 +40,9 @@ const press = (/** @type {any} */ page, /** @type {string} */ name) => page.getB
 async function fill() {
   await rest('POST', '/v1/topics/orders/records', ['old', 'newer', 'newest'].map((value) => ({ key: 'k', value, partition: 1 })));
   await rest('POST', '/v1/topics/ledger/records', [{ value: 'held back', partition: 1 }]);
-  await rest('POST', '/v1/topics/emails/records', Array.from({ length: 1200 }, (_, i) => ({ value: `mail ${i}`, partition: i % 2, timestamp: Date.now() - 60_000 + i * 10 })));
+  // the last hour has 400 records of each partition, so a page of 500 shows both and still has holes
+  const sent = (/** @type {number} */ i) => Date.now() - (i < 400 ? 7_200_000 : 60_000) + i * 10;
+  await rest('POST', '/v1/topics/emails/records', Array.from({ length: 1200 }, (_, i) => ({ value: `mail ${i}`, partition: i % 2, timestamp: sent(i) })));
   await eventually(() => rest('POST', '/v1/groups/reports/offsets', { topic: 'orders', to: 'earliest' }));
   for (let i = 0; i < PAGE; i += 20) await Promise.all(Array.from({ length: 20 }, (_, j) => rest('POST', `/v1/groups/app.${i + j}/offsets`, { topic: 'app.0', to: 'latest' })));
 }
@@ -103,8 +105,9 @@ async function records(/** @type {any} */ page) {
     await heading(page, 'emails');
     await page.getByLabel('Start at').selectOption('hour');
     const note = page.getByText('partitions are read in turn');
-    await note.waitFor();
+    assert.match(await told(note), /^This page is complete only up to /);
     await page.getByLabel('Partition').selectOption('1');
+    await page.getByLabel('Start at').selectOption('earliest');
     await page.getByText('paused: the page is full').waitFor();
     assert.ok(await note.isHidden());
   });

@@ -148,10 +148,10 @@ class ConfigChangesTest {
                 "listener.name.plaintext.max.connections"
             })
     void whatKafkaChangesAtRuntimeIsStoredAndDescribed(String key) {
-        Map<String, String> stored =
-                changes.broker(Map.of(), false, List.of(set(key, "7"))).configs();
+        ConfigChanges.Outcome outcome = changes.broker(Map.of(), false, List.of(set(key, "7")));
 
-        assertThat(new ConfigResolver(BrokerSettings.defaults()).broker(new FakeImage(stored, Map.of())))
+        assertThat(outcome.message()).isNull();
+        assertThat(new ConfigResolver(BrokerSettings.defaults()).broker(new FakeImage(outcome.configs(), Map.of())))
                 .filteredOn(config -> config.source() == ConfigSource.DYNAMIC_BROKER)
                 .map(config -> config.key() + "=" + config.value())
                 .containsExactly(key + "=7");
@@ -176,11 +176,12 @@ class ConfigChangesTest {
     }
 
     @Test
-    void aBrokersWholeConfigurationCanBeWrittenBack() {
+    void aBrokersWholeConfigurationCanBeWrittenBackWithAChange() {
         List<ConfigOp> all = new ConfigResolver(BrokerSettings.defaults())
                 .broker(FakeImage.EMPTY).stream()
                         .filter(config -> config.value() != null)
                         .map(config -> set(config.key().name(), config.value()))
+                        .map(op -> op.key().equals("num.io.threads") ? set(op.key(), "7") : op)
                         .toList();
 
         assertThat(changes.broker(Map.of(), true, all).message()).isNull();

@@ -82,21 +82,29 @@ class ChangedBrokerSettingsIT {
                 .activeProducers();
     }
 
+    private static void writeWithANewProducer(String topic) throws Exception {
+        try (KafkaProducer<String, String> producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", cluster.bootstrap()), new StringSerializer(), new StringSerializer())) {
+            producer.send(new ProducerRecord<>(topic, "key", "value")).get();
+        }
+    }
+
     @Test
     void aShorterExpirationMakesPartitionsForgetSilentProducers() throws Exception {
         // Given
         create("silent", Map.of());
         TopicPartition partition = new TopicPartition("silent", 0);
-        try (KafkaProducer<String, String> producer = new KafkaProducer<>(
-                Map.of("bootstrap.servers", cluster.bootstrap()), new StringSerializer(), new StringSerializer())) {
-            producer.send(new ProducerRecord<>("silent", "key", "value")).get();
-        }
+        writeWithANewProducer("silent");
         assertThat(producers(partition)).hasSize(1);
 
         // When
         alter(ALL_BROKERS, OpType.SET, "producer.id.expiration.ms", "1");
 
         // Then
+        await().untilAsserted(() -> assertThat(producers(partition)).isEmpty());
+
+        // The change itself made the partition look. Only the periodic check finds a later producer.
+        writeWithANewProducer("silent");
         await().untilAsserted(() -> assertThat(producers(partition)).isEmpty());
     }
 
