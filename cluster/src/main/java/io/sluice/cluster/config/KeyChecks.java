@@ -84,19 +84,22 @@ final class KeyChecks {
     }
 
     private void checkUnknown(String name, String value) {
+        Optional<String> line = written.doubtfulLine(name);
         if (FormerKeys.contains(name)) {
             findings.warn(name + ": without effect in Sluice, as in Kafka 4");
         } else if (name.toLowerCase(Locale.ROOT).startsWith("sluice.") || isProtectionOfListener(name, value)) {
-            findings.refuse(ConfigCatalog.BROKER.unknown(name));
+            findings.refuse(line.map(place -> place + ": unknown key; correct or remove it")
+                    .orElseGet(() -> ConfigCatalog.BROKER.unknown(name)));
         } else if (unsetProtection(name).isPresent()) {
             findings.refuse(name + ": unknown key; did you mean "
                     + unsetProtection(name).orElseThrow() + "? Correct or remove it");
-        } else if (looksLikeKey(name, value)) {
+        } else if (line.isEmpty() && looksLikeKey(name, value)) {
             findings.warn(ConfigCatalog.BROKER.unknown(name) + " (ignored)");
         } else {
-            String place = findings.placeOf(name);
+            String place = line.orElse(findings.placeOf(name));
             findings.warn((place.isEmpty() ? "" : place + ": ")
-                    + "a line that is no setting is ignored; to continue a value, end the line before it with \\");
+                    + "a line that is no known setting is ignored;"
+                    + " to continue a value, end the line before it with \\");
         }
     }
 

@@ -40,7 +40,7 @@ public final class ListenerSettings {
         this.prefixes = prefixes;
     }
 
-    private static String prefix(String name) {
+    static String prefix(String name) {
         return ListenerKey.PREFIX + name.toLowerCase(Locale.ROOT) + ".";
     }
 

@@ -39,6 +39,8 @@ public final class SavedText {
     private static final String MARK = "\uFEFF";
     private static final String UTF_8_MARK_AS_LATIN_1 = new String(MARK.getBytes(UTF_8), ISO_8859_1);
     private static final Pattern AFTER_LINE = Pattern.compile("(?<=[\\r\\n])");
+    private static final Pattern COMMENT = Pattern.compile("\\s*[#!]");
+    private static final Pattern CLEAR_SETTING = Pattern.compile("\\s*[\\w-]+\\.[\\w.-]+\\s*=\\s*[^\\s=]");
 
     private final String text;
 
@@ -115,6 +117,32 @@ public final class SavedText {
                 .filter(entry -> !entry.getValue().equals(known.get(entry.getKey())))
                 .map(Map.Entry::getKey)
                 .toList();
+    }
+
+    /**
+     * The keys of {@link #properties} that are not written like {@code dotted.key=value}, with their line numbers.
+     * Java takes the first word of any line for a key, so such a key may be the rest of a password.
+     */
+    public Map<String, Integer> doubtfulKeys() {
+        Map<String, Integer> numbers = new TreeMap<>();
+        List<String> lines = text.lines().toList();
+        int next = 0;
+        while (next < lines.size()) {
+            int first = next++;
+            boolean comment = COMMENT.matcher(lines.get(first)).lookingAt();
+            while (!comment && next < lines.size() && isContinued(lines.get(next - 1))) {
+                next++;
+            }
+            String entry = String.join("\n", lines.subList(first, next));
+            if (!comment && !CLEAR_SETTING.matcher(entry).lookingAt()) {
+                parse(entry, key -> {}).keySet().forEach(key -> numbers.put(key, first + 1));
+            }
+        }
+        return numbers;
+    }
+
+    private static boolean isContinued(String line) {
+        return line.replace("\\\\", "").endsWith("\\");
     }
 
     private static Optional<String> utf16(byte[] bytes) {

@@ -37,6 +37,7 @@ public final class SecuritySettings {
     private final boolean authorizes;
     private final boolean allowsEveryoneIfNoAcl;
     private final Set<Principal> superUsers;
+    private final boolean isNew;
     private final Map<String, Map<String, Secret>> passwords = new HashMap<>();
 
     SecuritySettings(BrokerSettings settings, boolean https, Findings findings) {
@@ -54,6 +55,7 @@ public final class SecuritySettings {
         this.authorizes = !settings.string(AUTHORIZER).isEmpty();
         this.allowsEveryoneIfNoAcl = settings.booleanValue("allow.everyone.if.no.acl.found");
         this.superUsers = parseSuperUsers(findings);
+        this.isNew = !DataFolder.hasRun(settings.dataDirectory());
         all().forEach(listener -> passwords.putIfAbsent(listener.name(), readPasswords(listener, findings)));
         check(protocols, findings);
     }
@@ -114,6 +116,11 @@ public final class SecuritySettings {
     /** The same as lines in a setting; it applies if there is no file. */
     public Optional<Secret> bootstrapUsers() {
         return cluster.secret("sluice.security.bootstrap.users");
+    }
+
+    /** Whether a new node was given no first users. The findings then name each listener that needs some. */
+    public boolean lacksFirstUsers() {
+        return isNew && bootstrapFile().isEmpty() && bootstrapUsers().isEmpty();
     }
 
     /** The passwords from a JAAS text or file that a listener accepts, by user. */
@@ -224,10 +231,9 @@ public final class SecuritySettings {
                 findings.check(() -> JaasText.passwords(key, Secret.of(value)));
             }
         });
-        boolean isNew = !DataFolder.hasRun(settings.dataDirectory());
         for (ListenerSettings listener : all()) {
             ListenerChecks.check(listener, findings);
-            if (isNew && bootstrapFile().isEmpty() && bootstrapUsers().isEmpty()) {
+            if (lacksFirstUsers()) {
                 ListenerChecks.warnOfMissingUsers(
                         listener, !passwords.get(listener.name()).isEmpty(), findings);
             }

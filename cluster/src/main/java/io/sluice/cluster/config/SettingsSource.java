@@ -8,8 +8,14 @@ import java.util.Map;
  * Settings and where they were written, so that an error can name the place.
  *
  * @param where a file's name, a variable or an option; empty if it goes without saying
+ * @param doubtfulKeys see {@link SavedText#doubtfulKeys}
  */
-public record SettingsSource(String where, Map<String, String> values) {
+public record SettingsSource(String where, Map<String, String> values, Map<String, Integer> doubtfulKeys) {
+    /** A source that has no lines. */
+    public SettingsSource(String where, Map<String, String> values) {
+        this(where, values, Map.of());
+    }
+
     /** The keys in this source whose values are secret, sorted. */
     public List<String> secretKeys() {
         return values.keySet().stream()

@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.config;
 
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -12,6 +14,7 @@ final class WrittenSettings {
     private final Map<String, String> defaults;
     private final Map<String, String> values;
     private final Set<String> written = new HashSet<>();
+    private final Map<String, String> doubtfulLines = new HashMap<>();
     private final Findings findings;
 
     /** @param sources later ones win */
@@ -20,6 +23,7 @@ final class WrittenSettings {
         this.values = new TreeMap<>(defaults);
         this.findings = findings;
         for (SettingsSource source : sources) {
+            source.doubtfulKeys().forEach((key, line) -> doubtfulLines.put(key, source.where() + ", line " + line));
             source.values().forEach((key, value) -> {
                 findings.locate(key, source.where());
                 if (value == null) {
@@ -33,6 +37,11 @@ final class WrittenSettings {
 
     Findings findings() {
         return findings;
+    }
+
+    /** File and line of a key that may be the rest of a secret; empty for any other key. */
+    Optional<String> doubtfulLine(String key) {
+        return Optional.ofNullable(doubtfulLines.get(key));
     }
 
     /** A copy, sorted by key. */

@@ -73,8 +73,11 @@ public final class FirstUsers {
         }
     }
 
-    /** Warns of each listener that asks for a login and can accept none. */
+    /** Warns of each listener that asks for a login and can accept none, unless the findings have named it. */
     public static void warnIfMissing(SecuritySettings settings, Users stored) {
+        if (settings.lacksFirstUsers() && stored.isUnused()) {
+            return;
+        }
         for (ListenerSettings listener : settings.kafkaListeners()) {
             if (stored.names().isEmpty()
                     && listener.protocol().isSasl()

@@ -229,6 +229,19 @@ class SecurityChangesTest {
     }
 
     @Test
+    void writingTheVersionBackToOneBrokerKeepsTheSecret() {
+        startController(5);
+        run(new ControllerRequest.RegisterBroker(1, "h", 9092, null, new UUID(0, 1), new MetadataLevels(1, 5)));
+        set(ResourceType.BROKER, "", "sluice.security.secret.version", "1");
+        ClusterSecret before = image.security().secret().orElseThrow();
+
+        ErrorCode error = set(ResourceType.BROKER, "1", "sluice.security.secret.version", "1");
+
+        assertThat(error).isEqualTo(ErrorCode.NONE);
+        assertThat(image.security().secret()).contains(before);
+    }
+
+    @Test
     void aNewVersionRotatesTheSecretOnce() {
         startController(5);
         ClusterSecret before = image.security().secret().orElseThrow();

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.cluster.config.BrokerSettings;
+import io.sluice.cluster.config.Findings;
 import io.sluice.cluster.config.InvalidConfigException;
 import io.sluice.cluster.config.SecuritySettings;
+import io.sluice.cluster.config.SettingsSource;
 import io.sluice.testing.LogLines;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -89,10 +91,30 @@ class FirstUsersTest {
         assertThat(FirstUsers.readAgain(settings).names()).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"PLAIN", "SCRAM-SHA-256"})
+    void aNewNodeWithoutUsersWarnsOnce(String mechanism) {
+        Map<String, String> values = Map.of(
+                "listeners", "ONCE://127.0.0.1:0",
+                "listener.security.protocol.map", "ONCE:SASL_PLAINTEXT",
+                "sasl.enabled.mechanisms", mechanism);
+        Findings findings = new Findings();
+        BrokerSettings settings = BrokerSettings.read(Map.of(), List.of(new SettingsSource("", values)), findings);
+
+        try (LogLines log = new LogLines(FirstUsers.class.getName())) {
+            FirstUsers.warnIfMissing(settings.security(), Users.EMPTY);
+
+            assertThat(findings.warnings()).singleElement().asString().contains("ONCE", "users");
+            assertThat(log.containing("ONCE")).isEmpty();
+        }
+    }
+
     @Test
     void aListenerToWhichNobodyCanLogInIsNamed() {
-        SecuritySettings settings = BrokerSettings.parse(
-                        Map.of("listeners", "SASL_PLAINTEXT://127.0.0.1:0", "sasl.enabled.mechanisms", "SCRAM-SHA-256"))
+        SecuritySettings settings = BrokerSettings.parse(Map.of(
+                        "listeners", "SASL_PLAINTEXT://127.0.0.1:0",
+                        "sasl.enabled.mechanisms", "SCRAM-SHA-256",
+                        "sluice.security.bootstrap.file", "empty"))
                 .security();
         Users one = FirstUsers.parse("f", List.of("SCRAM-SHA-256=[name=a,password=b]"));
 

@@ -320,7 +320,7 @@ final class StartCommand implements Callable<Integer> {
         file.repeated().stream()
                 .filter(known)
                 .forEach(key -> findings.warn(config + ": " + key + ": is set more than once; the last value applies"));
-        return List.of(new SettingsSource(config.toString(), file.values()));
+        return List.of(new SettingsSource(config.toString(), file.values(), file.doubtful()));
     }
 
     /** The one in the distribution; null if there is none, as in a program that is put together in another way. */

@@ -21,7 +21,6 @@ class WiringTest {
                 "listeners", "PLAINTEXT://127.0.0.1:9999",
                 "advertised.listeners", "PLAINTEXT://broker.example:1234",
                 "num.network.threads", "7",
-                "max.connections", "11",
                 "socket.request.max.bytes", "1000000"));
 
         // When
@@ -31,7 +30,6 @@ class WiringTest {
         assertThat(options.listeners()).containsExactly(new Listener("PLAINTEXT", "127.0.0.1", 9999));
         assertThat(options.advertised()).isEqualTo(Map.of("PLAINTEXT", new HostPort("broker.example", 1234)));
         assertThat(options.eventLoops()).isEqualTo(7);
-        assertThat(options.limits().connectionsMax()).isEqualTo(11);
         assertThat(options.limits().requestBytesMax()).isEqualTo(1_000_000);
     }
 }

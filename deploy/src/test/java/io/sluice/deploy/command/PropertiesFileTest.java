@@ -48,7 +48,7 @@ class PropertiesFileTest {
     void aCommentInAnyCodePageIsNoMatter() {
         PropertiesFile read = PropertiesFile.of("# 日志\nnum.partitions=6\n".getBytes(Charset.forName("GBK")));
 
-        assertThat(read).isEqualTo(new PropertiesFile(Map.of("num.partitions", "6"), List.of(), List.of()));
+        assertThat(read).isEqualTo(new PropertiesFile(Map.of("num.partitions", "6"), List.of(), List.of(), Map.of()));
     }
 
     @Test
@@ -61,7 +61,14 @@ class PropertiesFileTest {
 
         assertThat(read)
                 .isEqualTo(new PropertiesFile(
-                        Map.of("broker.rack", "Köln", "log.dirs", "/größe"), List.of("log.dirs"), List.of()));
+                        Map.of("broker.rack", "Köln", "log.dirs", "/größe"), List.of("log.dirs"), List.of(), Map.of()));
+    }
+
+    @Test
+    void aLatin1LineThatMayBeTheRestOfASecretIsNamedByItsNumber() {
+        PropertiesFile read = PropertiesFile.of("ssl.key.password=süß\ngrößer\n".getBytes(ISO_8859_1));
+
+        assertThat(read.namesOfLatin1Lines()).isEqualTo("line 2, ssl.key.password");
     }
 
     @Test

@@ -10,8 +10,11 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -127,6 +130,31 @@ class SluiceCommandTest {
                 .isEqualTo(java.util.Set.of("topics"));
         assertThat(SluiceCommand.commandLine("--help").getSubcommands().keySet())
                 .containsAll(List.of("topics", "produce", "consume", "groups", "cluster"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "hush.hush, 0",
+        "hush.hush=, 0",
+        "hush.hush==, 0",
+        "hush and more words, 0",
+        "hush.hush and more, 0",
+        "hush=more, 0",
+        "sluice.hush, 2"
+    })
+    void aLineThatMayBeTheRestOfASecretIsNamedByItsNumber(String rest, int exitCode, @TempDir Path folder)
+            throws IOException {
+        Path file = Files.writeString(
+                folder.resolve("server.properties"),
+                "# no continuation \\\nssl.key.password=first\\\r\n  second\n" + rest + "\nvendor.key = 1\n");
+
+        int result = run("start", "--check", "--config", file.toString(), "--data", folder.toString());
+
+        assertThat(err.toString())
+                .contains(file + ", line 4: ", "vendor.key: unknown key")
+                .doesNotContain("hush")
+                .hasLineCount(2);
+        assertThat(result).isEqualTo(exitCode);
     }
 
     private int run(String... arguments) {

@@ -39,15 +39,11 @@ final class AlterConfigsHandler implements ApiHandler<AlterConfigsRequestData, A
 
     private static ConfigAlteration.Wanted wanted(AlterConfigsResource resource) {
         List<ConfigOp> ops = new ArrayList<>();
-        String malformed = null;
         for (AlterableConfig config : resource.configs()) {
-            if (config.value() == null) {
-                malformed = config.name() + ": has no value";
-            }
             ops.add(new ConfigOp(config.name(), Operation.SET, config.value()));
         }
         return new ConfigAlteration.Wanted(
-                new ConfigAlteration.Resource(resource.resourceType(), resource.resourceName()), true, ops, malformed);
+                new ConfigAlteration.Resource(resource.resourceType(), resource.resourceName()), true, ops, null);
     }
 
     private static AlterConfigsResponseData response(List<ConfigAlteration.Answer> answers) {

@@ -5,6 +5,8 @@ import io.sluice.cluster.Node;
 import io.sluice.cluster.config.ConfigCatalog;
 import io.sluice.cluster.config.ConfigChanges;
 import io.sluice.cluster.config.ConfigKey;
+import io.sluice.cluster.config.ConfigResolver;
+import io.sluice.cluster.config.ConnectionLimits;
 import io.sluice.cluster.metadata.Controller.ConfigChange;
 import io.sluice.cluster.metadata.Controller.ConfigOp;
 import io.sluice.cluster.metadata.Controller.ConfigResult;
@@ -34,10 +36,12 @@ final class ConfigAlteration {
 
     private final Node node;
     private final ConfigChanges rules;
+    private final ConfigResolver resolver;
 
     ConfigAlteration(Node node) {
         this.node = node;
         this.rules = new ConfigChanges(node.settings());
+        this.resolver = new ConfigResolver(node.settings());
     }
 
     /** A resource of a request. */
@@ -58,7 +62,8 @@ final class ConfigAlteration {
         Map<Resource, Answer> answers = new LinkedHashMap<>();
         Map<Resource, ConfigChange> changes = new HashMap<>();
         MetadataImage image = node.metadata();
-        for (Wanted wanted : request) {
+        for (Wanted written : request) {
+            Wanted wanted = withoutPlaceholders(image, written);
             Resource resource = wanted.resource();
             if (answers.containsKey(resource)) {
                 changes.remove(resource);
@@ -84,6 +89,27 @@ final class ConfigAlteration {
                     }
                     return merged(answers, results);
                 });
+    }
+
+    /**
+     * Tools write a whole description back. That of a broker has null for secrets and for keys without a value, and a
+     * warning that is no setting.
+     */
+    private Wanted withoutPlaceholders(MetadataImage image, Wanted wanted) {
+        if (wanted.resource().type() != ConfigResourceType.BROKER) {
+            return wanted;
+        }
+        List<ConfigOp> ops = wanted.ops().stream()
+                .filter(op -> op.operation() != Operation.SET || !isPlaceholder(image, op))
+                .toList();
+        return new Wanted(wanted.resource(), wanted.replaceAll(), ops, wanted.malformed());
+    }
+
+    private boolean isPlaceholder(MetadataImage image, ConfigOp op) {
+        return op.key().equals(DescribeConfigsHandler.EXPOSURE)
+                || (op.value() == null
+                        && ConfigCatalog.BROKER.find(op.key()).isPresent()
+                        && resolver.brokerKey(image, op.key()).value() == null);
     }
 
     private void report(RequestContext context, ErrorCode error, ConfigChange change) {
@@ -117,6 +143,11 @@ final class ConfigAlteration {
         Resource resource = wanted.resource();
         if (wanted.malformed() != null) {
             return new Answer(resource, ErrorCode.INVALID_REQUEST, wanted.malformed());
+        }
+        for (ConfigOp op : wanted.ops()) {
+            if (op.operation() != Operation.DELETE && op.value() == null) {
+                return new Answer(resource, ErrorCode.INVALID_REQUEST, op.key() + ": has no value");
+            }
         }
         return switch (resource.type()) {
             case ConfigResourceType.TOPIC -> topic(image, wanted);
@@ -170,7 +201,21 @@ final class ConfigAlteration {
                 return new Answer(resource, ErrorCode.INVALID_REQUEST, "Broker " + id + " does not exist");
             }
         }
-        return answer(resource, rules.in(image).broker(image.brokerConfig(id), wanted.replaceAll(), wanted.ops()));
+        var outcome = rules.in(image).broker(image.brokerConfig(id), wanted.replaceAll(), wanted.ops());
+        Optional<String> lockout = outcome.configs() == null ? Optional.empty() : lockout(image, id, outcome.configs());
+        return lockout.isPresent()
+                ? new Answer(resource, ErrorCode.INVALID_CONFIG, lockout.get())
+                : answer(resource, outcome);
+    }
+
+    /** A change outlives a restart and overrides the file, so only a client could take it back. */
+    private Optional<String> lockout(MetadataImage image, Integer broker, Map<String, String> changed) {
+        ConnectionLimits limits = broker == null
+                ? new ConnectionLimits(node.settings(), image.brokerConfig(node.id()), changed)
+                : new ConnectionLimits(node.settings(), changed, image.brokerConfig(null));
+        return limits.lockout()
+                .map(limit -> limit + ": the broker would admit no connection, so nobody could undo this;"
+                        + " leave room for an administrator");
     }
 
     private static Answer answer(Resource resource, ConfigChanges.Outcome outcome) {

@@ -29,7 +29,7 @@ import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfi
  * client metrics are not configured through the protocol here, so they have no keys.
  */
 final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequestData, DescribeConfigsResponseData> {
-    private static final String EXPOSURE = "sluice.security.exposure";
+    static final String EXPOSURE = "sluice.security.exposure";
 
     private final Node node;
     private final ConfigResolver resolver;

@@ -48,8 +48,6 @@ final class IncrementalAlterConfigsHandler
             Operation operation = ConfigAlteration.operation(config.configOperation());
             if (operation == null) {
                 malformed = config.name() + ": unknown operation " + config.configOperation();
-            } else if (operation != Operation.DELETE && config.value() == null) {
-                malformed = config.name() + ": has no value";
             }
             ops.add(new ConfigOp(config.name(), operation, config.value()));
         }

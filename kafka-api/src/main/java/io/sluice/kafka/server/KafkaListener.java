@@ -75,13 +75,17 @@ public final class KafkaListener implements AutoCloseable {
         workers = new RequestWorkers(options.meters());
         blocking = pool("sluice-kafka-blocking", options.blockingThreads(), BLOCKING_QUEUE_MAX);
         // A wave of new clients gets at most half of the processors.
-        handshakes = pool(
-                "sluice-kafka-tls",
-                Math.max(1, Runtime.getRuntime().availableProcessors() / 2),
-                Math.max(1, options.limits().connectionsMax()));
-        handshakes.setRejectedExecutionHandler((step, pool) -> {
+        int handshakeThreads = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+        handshakes = pool("sluice-kafka-tls", handshakeThreads, Integer.MAX_VALUE);
+    }
+
+    /** The limit of the queue follows {@code max.connections}, which may change at runtime. */
+    private void runHandshake(Runnable step) {
+        int waitingMax = Math.max(1, context.connections().limits().total().max());
+        if (handshakes.getQueue().size() >= waitingMax) {
             throw new RejectedExecutionException("more TLS handshakes are waiting than max.connections allows");
-        });
+        }
+        handshakes.execute(step);
     }
 
     /** Its threads exist only while there is work. */
@@ -122,7 +126,7 @@ public final class KafkaListener implements AutoCloseable {
                 node, new AdvertisedAddress(node.id(), rules(options)), blocking, options.clock(), options.meters());
         ApiRegistry registry = KafkaApis.of(services);
         ConnectionLog log = new ConnectionLog();
-        OpenConnections connections = new OpenConnections(options.limits(), node.settings(), metrics);
+        OpenConnections connections = new OpenConnections(node, metrics);
         context = new ListenerContext(
                 options.limits(),
                 memory,
@@ -201,7 +205,7 @@ public final class KafkaListener implements AutoCloseable {
         if (listener.tls().isPresent()) {
             channel.config().setAllocator(loop.allocator);
             channel.pipeline()
-                    .addLast(new ServerHandshake(listener.tls().get(), handshakes, connection.authentication));
+                    .addLast(new ServerHandshake(listener.tls().get(), this::runHandshake, connection.authentication));
         } else {
             channel.config().setRecvByteBufAllocator(new FrameReceiveAllocator(connection, LoopContext.SCRATCH_BYTES));
         }

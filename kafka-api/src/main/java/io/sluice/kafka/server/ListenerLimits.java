@@ -15,8 +15,6 @@ import io.sluice.cluster.config.BrokerSettings;
  * @param responseBufferBytes {@code sluice.connection.response.buffer.bytes}: unsent responses of one connection, after which it is not read
  * @param receiveTimeoutMs {@code sluice.request.receive.timeout.ms}: from the first byte of a request to its last; the same for a request that waits for memory
  * @param maxIdleMs {@code connections.max.idle.ms}
- * @param connectionsMax {@code max.connections}
- * @param connectionsPerAddressMax {@code max.connections.per.ip}
  */
 public record ListenerLimits(
         int requestBytesMax,
@@ -27,9 +25,7 @@ public record ListenerLimits(
         int inFlightMax,
         int responseBufferBytes,
         long receiveTimeoutMs,
-        long maxIdleMs,
-        int connectionsMax,
-        int connectionsPerAddressMax) {
+        long maxIdleMs) {
 
     public static ListenerLimits of(BrokerSettings settings) {
         return new ListenerLimits(
@@ -41,8 +37,6 @@ public record ListenerLimits(
                 settings.connectionRequestsMax(),
                 settings.connectionResponseBufferBytes(),
                 settings.requestReceiveTimeoutMs(),
-                settings.connectionsMaxIdleMs(),
-                settings.maxConnections(),
-                settings.maxConnectionsPerIp());
+                settings.connectionsMaxIdleMs());
     }
 }

@@ -1,56 +1,57 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.server;
 
-import io.sluice.cluster.config.BrokerSettings;
-import io.sluice.cluster.config.ListenerSettings;
+import io.sluice.cluster.Node;
+import io.sluice.cluster.config.ConnectionLimits;
+import io.sluice.cluster.config.ConnectionLimits.Limit;
 import io.sluice.cluster.config.SecuritySettings;
-import io.sluice.cluster.security.acl.AddressBlock;
+import io.sluice.cluster.metadata.MetadataImage;
 import java.net.InetAddress;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Limits the number of connections: of the broker, of each listener and from each address. Thread-safe. */
+/**
+ * Limits the number of connections: of the broker, of each listener and from each address. A limit that is lowered at
+ * runtime applies to new connections. Thread-safe.
+ */
 final class OpenConnections {
     private static final Logger LOG = LoggerFactory.getLogger(OpenConnections.class);
-    private static final String MAX = "max.connections";
-    private static final String OVERRIDES = "max.connections.per.ip.overrides";
 
-    private final ListenerLimits limits;
+    private final Node node;
     private final SecuritySettings listeners;
     private final ListenerMetrics metrics;
-    private final Map<AddressBlock, Integer> overrides = new LinkedHashMap<>();
     private final Map<InetAddress, Integer> byAddress = new HashMap<>();
     private final Map<String, Set<Connection>> byListener = new HashMap<>();
+    private ConnectionLimits limits;
 
-    OpenConnections(ListenerLimits limits, BrokerSettings settings, ListenerMetrics metrics) {
-        this.limits = limits;
-        this.listeners = settings.security();
+    OpenConnections(Node node, ListenerMetrics metrics) {
+        this.node = node;
+        this.listeners = node.settings().security();
         this.metrics = metrics;
-        Arrays.stream(settings.string(OVERRIDES).split(","))
-                .filter(entry -> !entry.isBlank())
-                .forEach(this::addOverride);
+        this.limits = new ConnectionLimits(node.settings(), Map.of(), Map.of());
+        limits.warnings().forEach(warning -> LOG.warn("{}", warning));
     }
 
-    /** Older releases accepted any text here, so a bad entry must not prevent the start. */
-    private void addOverride(String entry) {
-        int colon = entry.lastIndexOf(':');
-        String count = entry.substring(colon + 1).trim();
-        AddressBlock.parse(entry.substring(0, Math.max(0, colon)).replaceAll("[\\[\\]\\s]", ""))
-                .filter(block -> count.matches("\\d{1,10}"))
-                .ifPresentOrElse(
-                        block -> overrides.put(block, (int) Math.min(Integer.MAX_VALUE, Long.parseLong(count))),
-                        () -> LOG.warn(
-                                "{}: ignoring {}; expected an IP address and a number, like 192.0.2.7:100",
-                                OVERRIDES,
-                                entry));
+    /** The limits in force. They are computed again only when broker settings have changed. */
+    synchronized ConnectionLimits limits() {
+        MetadataImage image = node.metadata();
+        Map<String, String> ofBroker = image.brokerConfig(node.id());
+        Map<String, String> ofAll = image.brokerConfig(null);
+        if (!limits.isOf(ofBroker, ofAll)) {
+            List<String> logged = limits.warnings();
+            limits = new ConnectionLimits(node.settings(), ofBroker, ofAll);
+            limits.warnings().stream()
+                    .filter(warning -> !logged.contains(warning))
+                    .forEach(warning -> LOG.warn("{}", warning));
+        }
+        return limits;
     }
 
     /** Whether nodes have this listener while clients have another. Clients must not be able to crowd them out. */
@@ -63,20 +64,18 @@ final class OpenConnections {
     synchronized String admit(Connection connection) {
         String name = connection.info().listener();
         InetAddress address = connection.info().clientAddress().getAddress();
-        Optional<Integer> override = overrides.entrySet().stream()
-                .filter(entry -> entry.getKey().contains(address))
-                .map(Map.Entry::getValue)
-                .findFirst();
-        int addressMax = override.orElse(limits.connectionsPerAddressMax());
-        if (byAddress.getOrDefault(address, 0) >= addressMax) {
-            return "more than " + (override.isPresent() ? OVERRIDES : "max.connections.per.ip") + "=" + addressMax;
+        ConnectionLimits inForce = limits();
+        Limit ofAddress = inForce.ofAddress(address);
+        if (byAddress.getOrDefault(address, 0) >= ofAddress.max()) {
+            return "more than " + ofAddress;
         }
-        ListenerSettings listener = listeners.listener(name);
-        if (listener.own(MAX).isPresent() && count(name) >= listener.intValue(MAX)) {
-            return "more than " + listener.keyOf(MAX) + "=" + listener.intValue(MAX);
+        Optional<Limit> ofListener = inForce.ofListener(name);
+        if (ofListener.isPresent() && count(name) >= ofListener.get().max()) {
+            return "more than " + ofListener.get();
         }
-        if (metrics.connections.get() >= limits.connectionsMax() && !(isReservedForNodes(name) && displaceClient())) {
-            return "more than " + MAX + "=" + limits.connectionsMax();
+        Limit total = inForce.total();
+        if (metrics.connections.get() >= total.max() && !(isReservedForNodes(name) && displaceClient(total))) {
+            return "more than " + total;
         }
         of(name).add(connection);
         byAddress.merge(address, 1, Integer::sum);
@@ -84,7 +83,7 @@ final class OpenConnections {
         return null;
     }
 
-    private boolean displaceClient() {
+    private boolean displaceClient(Limit total) {
         long nowNanos = System.nanoTime();
         Optional<Connection> idlest = byListener.entrySet().stream()
                 .filter(entry -> !isReservedForNodes(entry.getKey()))
@@ -96,8 +95,7 @@ final class OpenConnections {
             connection
                     .loop()
                     .eventLoop
-                    .execute(() -> connection.close(
-                            "the listener for nodes needs its place within " + MAX + "=" + limits.connectionsMax()));
+                    .execute(() -> connection.close("the listener for nodes needs its place within " + total));
         });
         return idlest.isPresent();
     }

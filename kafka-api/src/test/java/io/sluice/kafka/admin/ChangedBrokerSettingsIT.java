@@ -3,15 +3,19 @@ package io.sluice.kafka.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.kafka.testing.Cluster;
+import io.sluice.kafka.testing.RawClient;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
+import org.apache.kafka.clients.admin.AlterConfigsOptions;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.ProducerState;
@@ -19,12 +23,16 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.message.ApiVersionsRequestData;
+import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Broker settings that are changed on a running node count at once. Each test changes other settings. */
 @Timeout(180)
@@ -118,6 +126,51 @@ class ChangedBrokerSettingsIT {
         alter(topic, OpType.SET, "min.compaction.lag.ms", "2500000");
         assertThatThrownBy(() -> alter(topic, OpType.SET, "min.compaction.lag.ms", "4000000"))
                 .hasMessageContaining("must not be larger than max.compaction.lag.ms=3000000");
+    }
+
+    private static boolean admitsANewConnection() {
+        try (RawClient client = new RawClient(cluster.member(1).listener().address())) {
+            client.call(new ApiVersionsRequestData(), new ApiVersionsResponseData(), (short) 0);
+            return true;
+        } catch (IOException closed) {
+            return false;
+        }
+    }
+
+    @Test
+    void aLimitOfConnectionsAppliesUntilItIsDeleted() throws Exception {
+        alter(BROKER, OpType.SET, "max.connections.per.ip", "1");
+        try {
+            await().until(() -> !admitsANewConnection());
+        } finally {
+            alter(BROKER, OpType.DELETE, "max.connections.per.ip", null);
+        }
+        await().until(ChangedBrokerSettingsIT::admitsANewConnection);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "max.connections, '', false",
+        "listener.name.plaintext.max.connections, '', false",
+        "max.connections.per.ip, '', false",
+        "max.connections.per.ip, 'host.invalid:5,127.0.0.1:0', false",
+        "max.connections.per.ip, 127.0.0.1:5, true"
+    })
+    void aLimitOfZeroIsAcceptedOnlyIfSomebodyCanStillConnect(String key, String overrides, boolean accepted) {
+        List<AlterConfigOp> ops = List.of(
+                new AlterConfigOp(new ConfigEntry(key, "0"), OpType.SET),
+                new AlterConfigOp(new ConfigEntry("max.connections.per.ip.overrides", overrides), OpType.SET));
+
+        Throwable refusal = catchThrowable(() -> admin.incrementalAlterConfigs(
+                        Map.of(ALL_BROKERS, ops), new AlterConfigsOptions().validateOnly(true))
+                .all()
+                .get());
+
+        if (accepted) {
+            assertThat(refusal).isNull();
+        } else {
+            assertThat(refusal).hasMessageContaining("would admit no connection");
+        }
     }
 
     @Test

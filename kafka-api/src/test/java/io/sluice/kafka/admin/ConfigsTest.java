@@ -32,6 +32,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -77,6 +78,23 @@ class ConfigsTest {
         return fixture.call(request, new DescribeConfigsResponseData(), version)
                 .results()
                 .get(0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"sluice.security.exposure, a port is open, NONE", "num.io.threads, , INVALID_REQUEST"})
+    void theWarningOfOpenPortsCanBeWrittenBackButAMissingValueIsRefused(String key, String value, ErrorCode error)
+            throws Exception {
+        var resource = new AlterConfigsRequestData.AlterConfigsResource()
+                .setResourceType((byte) 4)
+                .setResourceName("1");
+        resource.configs()
+                .add(new AlterConfigsRequestData.AlterableConfig().setName(key).setValue(value));
+        AlterConfigsRequestData request = new AlterConfigsRequestData();
+        request.resources().add(resource);
+
+        AlterConfigsResponseData response = fixture.call(request, new AlterConfigsResponseData(), 2);
+
+        assertThat(response.responses().get(0).errorCode()).isEqualTo(error.code());
     }
 
     private static DescribeConfigsResourceResult key(DescribeConfigsResult result, String name) {

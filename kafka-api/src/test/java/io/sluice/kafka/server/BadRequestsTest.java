@@ -36,8 +36,8 @@ class BadRequestsTest {
     void start() throws Exception {
         log.start();
         ((Logger) LoggerFactory.getLogger(ConnectionLog.class)).addAppender(log);
-        broker = new Broker(ListenerLimits.of(BrokerSettings.parse(
-                Map.of("sluice.request.receive.timeout.ms", "1500", "max.connections.per.ip", "3"))));
+        broker = new Broker(BrokerSettings.parse(
+                Map.of("sluice.request.receive.timeout.ms", "1500", "max.connections.per.ip", "3")));
     }
 
     @AfterEach

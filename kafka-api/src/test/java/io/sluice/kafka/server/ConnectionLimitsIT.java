@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.cluster.config.BrokerSettings;
+import io.sluice.kafka.testing.FakeImage;
 import io.sluice.kafka.testing.FakeNode;
 import io.sluice.kafka.testing.RawClient;
 import java.io.IOException;
@@ -18,12 +19,14 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How many connections a broker with a listener for nodes and one for clients accepts, and how fast. */
 class ConnectionLimitsIT {
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     private final List<RawClient> clients = new ArrayList<>();
+    private final FakeNode node = new FakeNode();
     private KafkaListener listener;
 
     private void start(Map<String, String> more) throws IOException {
@@ -31,7 +34,6 @@ class ConnectionLimitsIT {
         settings.put("listeners", "NODES://127.0.0.1:0,CLIENTS://127.0.0.1:0,SASL://127.0.0.1:0");
         settings.put("listener.security.protocol.map", "NODES:PLAINTEXT,CLIENTS:PLAINTEXT,SASL:SASL_PLAINTEXT");
         settings.put("sasl.enabled.mechanisms", "PLAIN");
-        FakeNode node = new FakeNode();
         node.settings = BrokerSettings.parse(settings);
         listener = KafkaListener.start(node, ListenerOptions.of(node.settings, meters));
     }
@@ -48,6 +50,46 @@ class ConnectionLimitsIT {
         RawClient client = new RawClient(listener.address(name));
         clients.add(client);
         return client;
+    }
+
+    private void changeAtRuntime(Map<String, String> ofBroker, Map<String, String> ofAll) {
+        FakeImage next = new FakeImage();
+        next.brokers.putAll(node.image.brokers);
+        next.brokerConfigs.putAll(Map.of(FakeNode.ID, ofBroker, -1, ofAll));
+        node.image = next;
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "max.connections, 1",
+        "max.connections.per.ip, 1",
+        "max.connections.per.ip.overrides, 127.0.0.1:1",
+        "listener.name.clients.max.connections, 1"
+    })
+    void aLimitThatIsSetAtRuntimeCountsOpenConnectionsAndKeepsThem(String key, String value) throws IOException {
+        start(Map.of());
+        List<RawClient> open = List.of(connect("CLIENTS"), connect("CLIENTS"));
+        for (RawClient client : open) {
+            assertServed(client);
+        }
+
+        changeAtRuntime(Map.of(), Map.of(key, value));
+
+        assertNotServed(connect("CLIENTS"));
+        for (RawClient client : open) {
+            assertServed(client);
+        }
+    }
+
+    @Test
+    void aLimitForThisBrokerWinsOverThatForAllAndOverTheFile() throws IOException {
+        start(Map.of("max.connections", "1"));
+        assertServed(connect("CLIENTS"));
+
+        changeAtRuntime(Map.of("max.connections", "2"), Map.of("max.connections", "3"));
+
+        assertServed(connect("CLIENTS"));
+        assertNotServed(connect("CLIENTS"));
     }
 
     @Test

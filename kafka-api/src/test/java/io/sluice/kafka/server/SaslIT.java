@@ -17,15 +17,21 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.UserScramCredentialDeletion;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.message.AlterConfigsRequestData;
+import org.apache.kafka.common.message.AlterConfigsResponseData;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.MetadataRequestData;
@@ -52,6 +58,7 @@ class SaslIT {
     private static final TestCertificate SERVER =
             TestCertificate.authority("CN=ca").localhost();
     private static final TokenIssuer TOKENS = new TokenIssuer();
+    private static final ConfigResource NODE = new ConfigResource(ConfigResource.Type.BROKER, "1");
     private static SecuredBroker broker;
 
     private final List<RawClient> clients = new ArrayList<>();
@@ -420,6 +427,47 @@ class SaslIT {
         produceThrough("SOAK", 22);
 
         assertThat(broker.metric("sluice.kafka.requests.unauthenticated")).isEqualTo(before);
+    }
+
+    private static Map<String, String> described() throws Exception {
+        Map<String, String> values = new HashMap<>();
+        broker.admin
+                .describeConfigs(List.of(NODE))
+                .all()
+                .get()
+                .get(NODE)
+                .entries()
+                .forEach(entry -> values.put(entry.name(), entry.value()));
+        return values;
+    }
+
+    @Test
+    void theWholeConfigurationCanBeWrittenBackWithItsHiddenSecrets() throws Exception {
+        // Given
+        Map<String, String> before = described();
+        assertThat(before).containsEntry("sasl.jaas.config", null).containsEntry("ssl.keystore.key", null);
+        var resource = new AlterConfigsRequestData.AlterConfigsResource()
+                .setResourceType(NODE.type().id())
+                .setResourceName(NODE.name());
+        List<AlterConfigOp> ops = new ArrayList<>();
+        before.forEach((key, value) -> {
+            resource.configs()
+                    .add(new AlterConfigsRequestData.AlterableConfig()
+                            .setName(key)
+                            .setValue(value));
+            ops.add(new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET));
+        });
+        AlterConfigsRequestData replaceAll = new AlterConfigsRequestData();
+        replaceAll.resources().add(resource);
+
+        // When
+        var replaced = connect("ADMIN").call(replaceAll, new AlterConfigsResponseData(), (short) 2);
+        broker.admin.incrementalAlterConfigs(Map.of(NODE, ops)).all().get();
+
+        // Then
+        assertThat(replaced.responses().get(0).errorCode()).as("%s", replaced).isZero();
+        assertThat(described()).isEqualTo(before);
+        assertThat(logIn(connect("SASL"), "PLAIN", ALICE).errorCode()).isZero();
     }
 
     private static void produceThrough(String listener, int reauthentications) throws Exception {
