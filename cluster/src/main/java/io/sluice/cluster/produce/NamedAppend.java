@@ -47,7 +47,9 @@ record NamedAppend(
 
     private CompletionStage<ProducerLookup.Result> lookUp(PartitionRecords records, int timeoutMs) {
         return CompletableFuture.supplyAsync(
-                        () -> new ProducerLookup(producer.id(), gapless, timeoutMs, fingerprints(records)), executor)
+                        () -> new ProducerLookup(
+                                ProducerLookup.Kind.REPEATS, producer.id(), gapless, timeoutMs, fingerprints(records)),
+                        executor)
                 .thenCompose(leader.lookups());
     }
 

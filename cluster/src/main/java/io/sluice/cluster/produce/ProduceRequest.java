@@ -35,6 +35,13 @@ public final class ProduceRequest {
         }
     }
 
+    /** Can refuse the whole request before any of it is written. */
+    @FunctionalInterface
+    interface Precondition {
+        /** @param partitions of the records, by their places in the request */
+        CompletionStage<Optional<ProduceException>> refusal(int[] partitions, int timeoutMs);
+    }
+
     /** The records for one partition, by their places in the request. */
     private static final class Part {
         final Writer writer;
@@ -51,6 +58,7 @@ public final class ProduceRequest {
     private final long batchBytesMax;
     private final long nowMs;
     private final Map<Integer, Part> parts = new TreeMap<>();
+    private Precondition precondition;
 
     private ProduceRequest(List<ProducerRecord> records, ProducerIdentity producer, long batchBytesMax, long nowMs) {
         this.records = records;
@@ -99,6 +107,10 @@ public final class ProduceRequest {
         return request;
     }
 
+    void require(Precondition condition) {
+        precondition = condition;
+    }
+
     /** The partitions that get records. */
     public Set<Integer> partitions() {
         return Collections.unmodifiableSet(parts.keySet());
@@ -113,6 +125,22 @@ public final class ProduceRequest {
         if (producer != null && acks != Acks.ALL) {
             throw new IllegalArgumentException("Records with sequence numbers need acks=all.");
         }
+        if (precondition == null) {
+            return write(acks, timeoutMs);
+        }
+        int[] partitions = new int[records.size()];
+        parts.forEach((partition, part) -> part.places.forEach(place -> partitions[place] = partition));
+        return precondition
+                .refusal(partitions, timeoutMs)
+                .thenCompose(refusal -> refusal.map(this::refuse).orElseGet(() -> write(acks, timeoutMs)));
+    }
+
+    private CompletionStage<Void> refuse(ProduceException refusal) {
+        parts.values().forEach(part -> part.result = CompletableFuture.completedFuture(AppendOutcome.refused(refusal)));
+        return CompletableFuture.completedFuture(null);
+    }
+
+    private CompletionStage<Void> write(Acks acks, int timeoutMs) {
         List<CompletableFuture<AppendOutcome>> results = new ArrayList<>();
         for (Part part : parts.values()) {
             PartitionRecords own = new PartitionRecords(records, part.places, producer, batchBytesMax, nowMs);

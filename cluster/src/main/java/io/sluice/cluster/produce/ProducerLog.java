@@ -31,7 +31,12 @@ final class ProducerLog {
      * @param sequence number of its first record
      * @param count of its records when it was written
      */
-    record Header(int sequence, long baseOffset, int count) {}
+    record Header(int sequence, long baseOffset, int count) {
+        static Header of(BatchMetadata batch) {
+            int count = Sequences.distance(batch.baseSequence(), batch.lastSequence()) + 1;
+            return new Header(batch.baseSequence(), batch.baseOffset(), count);
+        }
+    }
 
     /** The records of a batch, by their place in it. One that compaction has removed is null. */
     record Content(List<Record> records, boolean logAppendTime) {}
@@ -42,12 +47,11 @@ final class ProducerLog {
     private final Decompressor decompressor;
     private long steps;
 
-    /** @param last committed */
-    ProducerLog(LogView view, long producerId, BatchMetadata last, Decompressor decompressor) {
+    /** @param last committed; the search goes back from it */
+    ProducerLog(LogView view, long producerId, Header last, Decompressor decompressor) {
         this.view = view;
         this.producerId = producerId;
-        int count = Sequences.distance(last.baseSequence(), last.lastSequence()) + 1;
-        this.last = new Header(last.baseSequence(), last.baseOffset(), count);
+        this.last = last;
         this.decompressor = decompressor;
     }
 
@@ -60,21 +64,17 @@ final class ProducerLog {
      * The batches that can hold a range of numbers, and the next one if there is one.
      *
      * @param to inclusive
-     * @return empty if the log has no batch that begins at or before {@code from}
      */
     List<Header> covering(int from, int to) throws IOException {
-        Header first = floor(from);
         List<Header> headers = new ArrayList<>();
-        if (first != null) {
-            scan(first.baseOffset(), last.baseOffset() + last.count(), header -> {
-                headers.add(header);
-                return Sequences.difference(to, header.sequence()) <= 0;
-            });
-        }
+        scan(floor(from).baseOffset(), last.baseOffset() + last.count(), header -> {
+            headers.add(header);
+            return Sequences.difference(to, header.sequence()) <= 0;
+        });
         return headers;
     }
 
-    /** The latest batch that begins at or before a number; null if there is none. */
+    /** The latest batch that begins at or before a number; the first batch if there is none. */
     private Header floor(int sequence) throws IOException {
         if (Sequences.difference(sequence, last.sequence()) <= 0) {
             return last;
@@ -88,7 +88,7 @@ final class ProducerLog {
             end -= window;
             window = Math.min(2 * window, WINDOW_MAX);
         }
-        return search.found;
+        return search.found == null ? search.lowest : search.found;
     }
 
     /** Looks at the batches of one window after another, each in the order of the log. */

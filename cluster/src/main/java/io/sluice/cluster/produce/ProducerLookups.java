@@ -5,11 +5,14 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.sluice.actors.partition.DataWaiter;
 import io.sluice.actors.partition.PartitionHandle;
+import io.sluice.cluster.produce.ProducerLog.Header;
+import io.sluice.cluster.produce.ProducerLookup.Kind;
 import io.sluice.cluster.produce.ProducerLookup.Result;
 import io.sluice.log.ErrorCode;
 import io.sluice.log.LogView;
 import io.sluice.log.batch.Decompressor;
 import io.sluice.log.producer.BatchMetadata;
+import io.sluice.log.producer.Sequences;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -19,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Answers a {@link ProducerLookup} for the partitions that this node leads. Only committed records count, because a failover may lose the others. Any thread. */
 public final class ProducerLookups {
-    private static final Result NOT_LEADER =
+    static final Result NOT_LEADER =
             Result.failed(ErrorCode.NOT_LEADER_OR_FOLLOWER, "The partition's leader has changed: try again.");
     private static final Result NOT_COMMITTED = Result.failed(
             ErrorCode.REQUEST_TIMED_OUT, "The producer's last records have not reached enough replicas: try again.");
@@ -50,13 +53,23 @@ public final class ProducerLookups {
                 .map(PartitionHandle.ProducerInfo::lastBatch)
                 .orElse(null)));
         return lastBatch
-                .thenCompose(last -> last == null
-                        // A leader that has resigned knows no producers either.
-                        ? CompletableFuture.completedFuture(leader.isClosed() ? NOT_LEADER : Result.UNKNOWN_PRODUCER)
-                        : committed(leader, last.lastOffset(), lookup.timeoutMs())
-                                .thenApplyAsync(done -> read(leader, last, lookup), blocking))
+                .thenCompose(last -> answerFrom(leader, last, lookup))
                 .exceptionally(failure ->
                         Result.failed(ErrorCode.UNKNOWN_SERVER_ERROR, "The producer was not looked up: " + failure));
+    }
+
+    /** @param last null if the partition does not know the producer */
+    private CompletionStage<Result> answerFrom(PartitionHandle leader, BatchMetadata last, ProducerLookup lookup) {
+        if (last == null && leader.isClosed()) {
+            // A leader that has resigned knows no producers either.
+            return CompletableFuture.completedFuture(NOT_LEADER);
+        } else if (lookup.kind() == Kind.LAST_NUMBER || (last == null && lookup.kind() != Kind.COPIES)) {
+            return CompletableFuture.completedFuture(result(last, lookup, List.of()));
+        } else if (last == null) {
+            return CompletableFuture.supplyAsync(() -> read(leader, null, lookup), blocking);
+        }
+        return committed(leader, last.lastOffset(), lookup.timeoutMs())
+                .thenApplyAsync(done -> read(leader, last, lookup), blocking);
     }
 
     /** Also completes when the time or the leadership is over. */
@@ -72,20 +85,42 @@ public final class ProducerLookups {
 
     private Result read(PartitionHandle leader, BatchMetadata last, ProducerLookup lookup) {
         LogView view = leader.view();
-        if (view.highWatermark() <= last.lastOffset()) {
+        if (last != null && view.highWatermark() <= last.lastOffset()) {
             return leader.isClosed() ? NOT_LEADER : NOT_COMMITTED;
         }
-        ProducerLog log = new ProducerLog(view, lookup.producerId(), last, new Decompressor(decompressedBytesMax));
+        Header start = last == null ? endOfLog(view, lookup.records()) : Header.of(last);
+        ProducerLog log = new ProducerLog(view, lookup.producerId(), start, new Decompressor(decompressedBytesMax));
         try {
-            List<AppendOutcome.Batch> repeated = new RepeatCheck(log, lookup).repeated();
-            return new Result(last.lastSequence(), repeated, null);
+            List<AppendOutcome.Batch> repeated = List.of();
+            switch (lookup.kind()) {
+                case COPIES -> new CopySearch(log, lookup.records()).refuseCopies();
+                case REST_OF_LAST_BATCH -> new CopySearch(log, lookup.records()).refuseRestOfLastBatch();
+                default -> repeated = new RepeatCheck(log, lookup).repeated();
+            }
+            return result(last, lookup, repeated);
         } catch (ProduceException undecided) {
             (log.isExhausted() ? limited : refused).increment();
-            return new Result(-1, List.of(), undecided);
+            // The search for a record that is really missing ends like this in every long log, and it must be written.
+            return log.isExhausted() && lookup.kind() == Kind.COPIES
+                    ? result(last, lookup, List.of())
+                    : new Result(-1, true, List.of(), undecided);
         } catch (IOException e) {
             return leader.isClosed()
                     ? NOT_LEADER
                     : Result.failed(ErrorCode.KAFKA_STORAGE_ERROR, "The log can't be read: " + e.getMessage());
         }
+    }
+
+    /** Stands for the last batch of a producer that the partition may have forgotten. */
+    private static Header endOfLog(LogView view, List<Fingerprint> records) {
+        return new Header(Sequences.plus(records.get(records.size() - 1).sequence(), 1), view.highWatermark(), 0);
+    }
+
+    private static Result result(BatchMetadata last, ProducerLookup lookup, List<AppendOutcome.Batch> repeated) {
+        if (last == null) {
+            return Result.UNKNOWN_PRODUCER;
+        }
+        boolean exact = lookup.gapless() || last.baseSequence() == last.lastSequence();
+        return new Result(last.lastSequence(), exact, repeated, null);
     }
 }

@@ -29,6 +29,7 @@ public final class RecordProducer {
     private final Node node;
     private final Leaders leaders;
     private final ProducerLookups lookups;
+    private final RestartChecks restarts;
     private final Executor background;
     private final TopicConfigs configs;
     private final InstantSource clock;
@@ -56,6 +57,7 @@ public final class RecordProducer {
         this.node = node;
         this.leaders = leaders;
         this.lookups = lookups;
+        this.restarts = new RestartChecks(node, leaders, background);
         this.background = background;
         this.configs = new TopicConfigs(node.settings());
         this.clock = clock;
@@ -110,7 +112,7 @@ public final class RecordProducer {
      */
     public ProduceRequest prepare(TopicInfo topic, List<ProducerRecord> records, ProducerIdentity producer) {
         if (producer instanceof IdempotentProducer named) {
-            return ProduceRequest.of(
+            ProduceRequest request = ProduceRequest.of(
                     partition -> writer(topic, partition, named),
                     topic,
                     records,
@@ -118,6 +120,8 @@ public final class RecordProducer {
                     named.keyless(topic.partitions().size()),
                     batchBytesMax(topic),
                     clock.millis());
+            restarts.of(topic, named, records).ifPresent(request::require);
+            return request;
         }
         int keyless = records.stream().anyMatch(ProducerRecord::goesAnywhere) ? keyless(topic) : 0;
         return prepare(topic, records, producer, keyless);
@@ -163,7 +167,8 @@ public final class RecordProducer {
      * @return fails, as the call itself may, with a {@link ProduceException} if a partition cannot tell
      */
     public CompletionStage<ProducerPosition> position(TopicInfo topic, IdempotentProducer producer, int timeoutMs) {
-        ProducerLookup lookup = new ProducerLookup(producer.id(), isGapless(topic), timeoutMs, List.of());
+        ProducerLookup lookup =
+                new ProducerLookup(ProducerLookup.Kind.REPEATS, producer.id(), isGapless(topic), timeoutMs, List.of());
         List<CompletableFuture<ProducerLookup.Result>> results = new ArrayList<>();
         for (PartitionInfo partition : topic.partitions()) {
             Leaders.Leader leader = leaders.current(topic, partition.partition())

@@ -27,7 +27,7 @@ import java.util.List;
  */
 final class RepeatCheck {
     /** So many comparisons cost about as much as reading a header. */
-    private static final int COMPARISONS_PER_STEP = 256;
+    static final int COMPARISONS_PER_STEP = 256;
 
     private static final String WHAT_TO_DO = " Ask where to continue, or use a new name.";
 
@@ -49,7 +49,7 @@ final class RepeatCheck {
     List<AppendOutcome.Batch> repeated() throws IOException {
         Header last = log.last();
         if (sent.isEmpty() && !isGapless(last)) {
-            throw lastNumberUnknown();
+            throw lastNumberUnknown(log.last());
         } else if (sent.isEmpty() || place(0, last) >= last.count()) {
             return List.of();
         }
@@ -62,7 +62,7 @@ final class RepeatCheck {
                 throw notInLog(first);
             }
             Header batch = stored.get(i);
-            if (i > 0 && place(first, batch) != 0) {
+            if (i == 0 ? place(first, batch) < 0 : place(first, batch) != 0) {
                 throw notInLog(first);
             }
             AppendOutcome.Batch found = find(first, batch, span(first, stored, i));
@@ -95,7 +95,7 @@ final class RepeatCheck {
             return place(first + batch.count() - 1, batch) + 1;
         }
         // The rest of the batch would look new when it comes again, and be written twice.
-        throw lastNumberUnknown();
+        throw lastNumberUnknown(log.last());
     }
 
     /** Compares the records from {@code first} on that lie within the span of a batch. */
@@ -118,7 +118,7 @@ final class RepeatCheck {
         List<Fingerprint> stored = fingerprints(content);
         int found = -1;
         for (int at = lowest; at <= highest; at++) {
-            if (matches(sent.subList(first, first + count), stored, at)) {
+            if (matches(log, sent.subList(first, first + count), stored, at)) {
                 if (found >= 0) {
                     // Equal records: they are there, but their offsets are not certain.
                     return new AppendOutcome.Batch(count, -1, true);
@@ -133,7 +133,7 @@ final class RepeatCheck {
     }
 
     /** Without numbers, and without times that are the broker's. */
-    private static List<Fingerprint> fingerprints(Content content) {
+    static List<Fingerprint> fingerprints(Content content) {
         List<Fingerprint> fingerprints = new ArrayList<>();
         for (Record record : content.records()) {
             fingerprints.add(
@@ -147,7 +147,7 @@ final class RepeatCheck {
         return fingerprints;
     }
 
-    private boolean matches(List<Fingerprint> records, List<Fingerprint> stored, int at) {
+    static boolean matches(ProducerLog log, List<Fingerprint> records, List<Fingerprint> stored, int at) {
         int same = 0;
         while (same < records.size() && records.get(same).isSameRecord(stored.get(at + same))) {
             same++;
@@ -167,10 +167,10 @@ final class RepeatCheck {
                 + WHAT_TO_DO);
     }
 
-    private ProduceException lastNumberUnknown() {
+    static ProduceException lastNumberUnknown(Header last) {
         return refusal("The number of the producer's last record is unknown: an earlier version wrote its last frame,"
                 + " or a failover cut it short. Send the frame that contains number "
-                + log.last().sequence() + " again as a whole, or use a new name.");
+                + last.sequence() + " again as a whole, or use a new name.");
     }
 
     private static ProduceException refusal(String message) {

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.sluice.cluster.metadata.Controller.NewPartitions;
 import io.sluice.http.testing.Web;
 import io.sluice.log.batch.BatchBuilder;
 import io.sluice.log.producer.ProducerStates;
@@ -35,7 +36,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A named producer that restarts. Each test has its own topic. */
 class NamedProducerIT {
-    private static final Map<String, String> SETTINGS = Map.of("log.cleaner.backoff.ms", "50");
+    private static final Map<String, String> SETTINGS =
+            Map.of("log.cleaner.backoff.ms", "50", "sluice.producers.max.per.partition", "1");
 
     @TempDir
     private static Path data;
@@ -105,6 +107,31 @@ class NamedProducerIT {
         return stored(partition).stream()
                 .map(record -> record.path("value").asText())
                 .toList();
+    }
+
+    /** As an earlier version writes a request, and as a failover leaves it: the last record has no batch of its own. */
+    private void writeOneBatch(int partition, int sequence, String... values) throws Exception {
+        byte[] hash = MessageDigest.getInstance("SHA-256").digest("sluice producer till".getBytes(UTF_8));
+        long id = ProducerStates.FIRST_NAMED_ID | (ByteBuffer.wrap(hash).getLong() >>> 2);
+        BatchBuilder batch = BatchBuilder.create().producer(id, (short) 0, sequence);
+        for (String value : values) {
+            batch.add(5, null, value.getBytes(UTF_8));
+        }
+        json(
+                web.send(web.request("/v1/topics/" + topic + "/partitions/" + partition + "/batches")
+                        .header("Content-Type", "application/vnd.sluice.batches")
+                        .POST(BodyPublishers.ofByteArray(batch.build().array()))),
+                200);
+    }
+
+    private void grow(int partitions) throws Exception {
+        web.node
+                .controller()
+                .createPartitions(List.of(new NewPartitions(topic, partitions, List.of())), false, 90_000)
+                .toCompletableFuture()
+                .join();
+        String last = "/v1/topics/" + topic + "/partitions/" + (partitions - 1) + "/records?offset=0";
+        await().until(() -> web.get(last).statusCode() == 200 && position(0).statusCode() == 200);
     }
 
     private static String refusal(HttpResponse<String> response) throws Exception {
@@ -277,19 +304,11 @@ class NamedProducerIT {
     void ofAnEarlierVersionsLastBatchOnlyAWholeRepeatIsRecognised() throws Exception {
         // Given: the numbers 0, 2 and 4 in one batch, which says only that it has three records from 0 on
         create(2, "");
-        byte[] hash = MessageDigest.getInstance("SHA-256").digest("sluice producer till".getBytes(UTF_8));
-        BatchBuilder batch = BatchBuilder.create()
-                .producer(ProducerStates.FIRST_NAMED_ID | (ByteBuffer.wrap(hash).getLong() >>> 2), (short) 0, 0);
+        writeOneBatch(0, 0, "a", "b", "c");
         List<String> records = new ArrayList<>();
         for (String value : List.of("a", "b", "c")) {
-            batch.add(5, null, value.getBytes(UTF_8));
             records.addAll(List.of(record(0, value), record(1, value)));
         }
-        json(
-                web.send(web.request("/v1/topics/" + topic + "/partitions/0/batches")
-                        .header("Content-Type", "application/vnd.sluice.batches")
-                        .POST(BodyPublishers.ofByteArray(batch.build().array()))),
-                200);
         assertThat(refusal(position(0))).contains("earlier version");
         assertThat(refusal(send(0, records.subList(0, 3)))).contains("earlier version");
 
@@ -301,6 +320,94 @@ class NamedProducerIT {
         assertThat(values(0)).containsExactly("a", "b", "c", "d");
         assertThat(values(1)).containsExactly("a", "b", "c");
         assertThat(json(position(0), 200).path("next").asLong()).isEqualTo(7);
+    }
+
+    @Test
+    void aRestartInsideALastBatchWithGapsIsRefused() throws Exception {
+        // Given: the numbers 0, 2, 4 and 6 in one batch, and those between in another
+        create(2, "");
+        writeOneBatch(0, 0, "a", "c", "e", "g");
+        writeOneBatch(1, 1, "b", "d", "f");
+
+        // When, then
+        assertThat(refusal(send(4, record(0, "e")))).contains("contains number 0");
+        assertThat(refusal(send(5, record(1, "f"), record(0, "g"), record(0, "h"))))
+                .contains("earlier version");
+        json(send(7, record(0, "h"), record(1, "i")), 200);
+        assertThat(values(0)).containsExactly("a", "c", "e", "g", "h");
+        assertThat(values(1)).containsExactly("b", "d", "f", "i");
+    }
+
+    @Test
+    void aProducerThatSendsEqualRecordsContinuesAfterAnEarlierVersionsBatch() throws Exception {
+        create(2, "");
+        writeOneBatch(0, 0, "tick", "tick");
+        writeOneBatch(1, 1, "tick", "tick");
+
+        json(send(4, record(0, "tick"), record(1, "tick")), 200);
+
+        assertThat(values(0)).hasSize(3);
+    }
+
+    @Test
+    void aProducerThatUsesOnePartitionContinuesAfterAnEarlierVersionsBatch() throws Exception {
+        create(2, "");
+        writeOneBatch(0, 0, "on", "off");
+
+        json(send(2, record(0, "off")), 200);
+
+        assertThat(values(0)).containsExactly("on", "off", "off");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 2", "2, 3"})
+    void recordsThatGoElsewhereAfterPartitionsWereAddedAreNotWrittenAgain(int before, int after) throws Exception {
+        // Given
+        create(before, "");
+        List<String> records = IntStream.range(0, 16)
+                .mapToObj(i -> "{'key': 'k" + i + "', 'value': '" + i + "'}")
+                .toList();
+        json(send(0, records.subList(0, 12)), 200);
+        grow(after);
+
+        // When
+        List<String> answers = new ArrayList<>();
+        for (int sequence = 0; sequence < 12; sequence++) {
+            answers.add(send(sequence, records.get(sequence)).body());
+        }
+        answers.add(send(0, records).body());
+        json(send(12, records.subList(12, 16)), 200);
+
+        // Then
+        List<String> values = new ArrayList<>();
+        for (int partition = 0; partition < after; partition++) {
+            values.addAll(values(partition));
+        }
+        assertThat(values).doesNotHaveDuplicates().hasSize(16);
+        assertThat(answers).anyMatch(answer -> answer.contains("partitions were added"));
+    }
+
+    @Test
+    void aRecordIsNotWrittenAgainWhileAnyPartitionRemembersThatItsNumberIsUsed() throws Exception {
+        // Given: another producer has taken the only place in partition 0
+        create(2, "");
+        json(send(0, record(0, "a"), record(0, "b"), record(1, "c")), 200);
+        json(post("?producer=other&sequence=0", List.of(record(0, "other"))), 200);
+
+        // When, then
+        assertThat(refusal(send(1, record(0, "b"), record(1, "c")))).contains("forgotten");
+        json(send(3, record(0, "d")), 200);
+        assertThat(values(0)).containsExactly("a", "b", "other", "d");
+    }
+
+    @Test
+    void thePositionShowsThatAllPartitionsHaveForgottenTheProducer() throws Exception {
+        create(2, "");
+        json(send(0, record(0, "a"), record(1, "b")), 200);
+
+        json(post("?producer=other&sequence=0", List.of(record(0, "other"), record(1, "other"))), 200);
+
+        assertThat(json(position(1), 200).path("next").asLong()).isEqualTo(1);
     }
 
     @Test

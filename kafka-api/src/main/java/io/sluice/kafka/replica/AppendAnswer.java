@@ -20,7 +20,7 @@ import java.util.Objects;
  * <pre>
  *  int64 number | int16 error
  *  an append: int8 kind (0 written, 1 duplicate) | int64 base offset | int64 last offset | int64 log append time ms | int64 log start offset
- *  a lookup:  int8 kind = 2 | int32 last sequence | int32 count | { int32 records | int64 base offset } ...
+ *  a lookup:  int8 kind = 2 | int32 last sequence | int8 exact | int32 count | { int32 records | int64 base offset } ...
  *  an error:  string message
  *  int32 length of the records = 0
  * </pre>
@@ -68,7 +68,7 @@ record AppendAnswer(long number, AppendResult result, ProducerLookup.Result foun
         if (result instanceof AppendResult.Rejected rejected) {
             body = WireWriter.sizeOfString(message(rejected), false);
         } else if (found != null) {
-            body = 1 + 2 * Integer.BYTES + REPEATED_BYTES * found.repeated().size();
+            body = 2 + 2 * Integer.BYTES + REPEATED_BYTES * found.repeated().size();
         }
         return Long.BYTES + Short.BYTES + body;
     }
@@ -89,7 +89,8 @@ record AppendAnswer(long number, AppendResult result, ProducerLookup.Result foun
             out.writeLong(was.logAppendTimeMs()).writeLong(was.logStartOffset());
         } else {
             out.writeShort(ErrorCode.NONE.code()).writeByte(LOOKUP);
-            out.writeInt(found.lastSequence()).writeInt(found.repeated().size());
+            out.writeInt(found.lastSequence()).writeBoolean(found.exact());
+            out.writeInt(found.repeated().size());
             found.repeated().forEach(batch -> out.writeInt(batch.records()).writeLong(batch.baseOffset()));
         }
     }
@@ -119,10 +120,11 @@ record AppendAnswer(long number, AppendResult result, ProducerLookup.Result foun
                             : new AppendResult.Duplicate(in.readLong(), in.readLong(), in.readLong(), in.readLong()));
         }
         int lastSequence = in.readInt();
+        boolean exact = in.readByte() != 0;
         List<AppendOutcome.Batch> repeated = new ArrayList<>();
         for (int left = LinkRequest.readCount(in, REPEATED_BYTES); left > 0; left--) {
             repeated.add(new AppendOutcome.Batch(in.readInt(), in.readLong(), true));
         }
-        return of(number, new ProducerLookup.Result(lastSequence, repeated, null));
+        return of(number, new ProducerLookup.Result(lastSequence, exact, repeated, null));
     }
 }

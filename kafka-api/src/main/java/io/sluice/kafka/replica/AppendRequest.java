@@ -6,6 +6,7 @@ import io.sluice.actors.partition.Enrolment;
 import io.sluice.actors.replication.ReplicaKey;
 import io.sluice.cluster.produce.Fingerprint;
 import io.sluice.cluster.produce.ProducerLookup;
+import io.sluice.cluster.produce.ProducerLookup.Kind;
 import io.sluice.cluster.produce.RemoteAppends.Append;
 import io.sluice.cluster.produce.RemoteAppends.Call;
 import io.sluice.kafka.wire.MalformedRequestException;
@@ -25,7 +26,8 @@ import java.util.List;
  *  kind 0, an append:  int16 acks | int32 timeout ms
  *                      | nullable string transactional id | if it is not null: int64 producer id | int16 epoch | int8 mode (0 verify, 1 add)
  *                      | int32 length | batches
- *  kind 1, a lookup:   int64 producer id | int8 gapless | int32 timeout ms | int32 count | { int32 sequence | int64 timestamp ms | int64 digest } ...
+ *  kind 1, a lookup:   int8 place in LOOKUP_KINDS | int64 producer id | int8 gapless | int32 timeout ms
+ *                      | int32 count | { int32 sequence | int64 timestamp ms | int64 digest } ...
  * </pre>
  */
 record AppendRequest(LinkRequest link, List<Entry> entries) implements LinkTraffic.Request {
@@ -33,9 +35,11 @@ record AppendRequest(LinkRequest link, List<Entry> entries) implements LinkTraff
 
     private static final int ENTRY_BYTES = 8 + 16 + 4 + 1;
     private static final int APPEND_BYTES = 2 + 4 + 4;
-    private static final int LOOKUP_BYTES = 8 + 1 + 4 + 4;
+    private static final int LOOKUP_BYTES = 1 + 8 + 1 + 4 + 4;
     private static final int FINGERPRINT_BYTES = 4 + 8 + 8;
     private static final int ENROLMENT_BYTES = 8 + 2 + 1;
+    private static final List<Kind> LOOKUP_KINDS =
+            List.of(Kind.REPEATS, Kind.LAST_NUMBER, Kind.COPIES, Kind.REST_OF_LAST_BATCH);
 
     /** A call and its number. */
     record Entry(long number, ReplicaKey key, Call call) {
@@ -81,6 +85,7 @@ record AppendRequest(LinkRequest link, List<Entry> entries) implements LinkTraff
     }
 
     private static void writeLookup(ByteBuf out, ProducerLookup lookup) {
+        out.writeByte(LOOKUP_KINDS.indexOf(lookup.kind()));
         out.writeLong(lookup.producerId()).writeBoolean(lookup.gapless()).writeInt(lookup.timeoutMs());
         out.writeInt(lookup.records().size());
         for (Fingerprint record : lookup.records()) {
@@ -122,6 +127,10 @@ record AppendRequest(LinkRequest link, List<Entry> entries) implements LinkTraff
     }
 
     private static ProducerLookup readLookup(WireReader in) {
+        int kind = in.readByte();
+        if (kind < 0 || kind >= LOOKUP_KINDS.size()) {
+            throw new MalformedRequestException("invalid lookup: kind " + kind);
+        }
         long producerId = in.readLong();
         boolean gapless = in.readByte() != 0;
         int timeoutMs = in.readInt();
@@ -130,7 +139,7 @@ record AppendRequest(LinkRequest link, List<Entry> entries) implements LinkTraff
         for (int left = in.readInt(); left > 0; left--) {
             records.add(new Fingerprint(in.readInt(), in.readLong(), in.readLong()));
         }
-        return new ProducerLookup(producerId, gapless, timeoutMs, records);
+        return new ProducerLookup(LOOKUP_KINDS.get(kind), producerId, gapless, timeoutMs, records);
     }
 
     private static Append readAppend(WireReader in) {
