@@ -19,7 +19,7 @@ public non-sealed interface FrameHandler extends Api {
      *
      * @param body its reader index is after the request header, and must not be moved
      */
-    default boolean isLarge(short version, ByteBuf body) {
+    default boolean isLarge(RequestContext context, ByteBuf body) {
         return body.readableBytes() > SMALL_BYTES;
     }
 

@@ -128,10 +128,11 @@ public final class FetchHandler implements FrameHandler {
     }
 
     @Override
-    public boolean isLarge(short version, ByteBuf body) {
+    public boolean isLarge(RequestContext context, ByteBuf body) {
         if (body.readableBytes() > SMALL_REQUEST_BYTES) {
             return true;
         }
+        short version = context.apiVersion();
         int offset = BYTES_BEFORE_SESSION_ID + (version < WITHOUT_REPLICA_ID ? Integer.BYTES : 0);
         return version >= SESSIONS
                 && body.readableBytes() >= offset + Integer.BYTES

@@ -64,8 +64,9 @@ public final class ProduceHandler implements FrameHandler {
 
     /** The size of a request says little, because most of it is records. */
     @Override
-    public boolean isLarge(short version, ByteBuf body) {
-        return body.readableBytes() > SMALL_BYTES && ProduceDecoder.hasMoreEntries(body, version, SMALL_ENTRIES);
+    public boolean isLarge(RequestContext context, ByteBuf body) {
+        return body.readableBytes() > SMALL_BYTES
+                && ProduceDecoder.hasMoreEntries(body, context.apiVersion(), SMALL_ENTRIES);
     }
 
     @Override

@@ -4,6 +4,7 @@ package io.sluice.kafka.server;
 import io.netty.buffer.ByteBuf;
 import io.sluice.kafka.api.Api;
 import io.sluice.kafka.api.FrameHandler;
+import io.sluice.kafka.api.RequestContext;
 import org.apache.kafka.common.message.ApiMessageType;
 
 /**
@@ -17,10 +18,10 @@ final class OffloadPolicy {
     private OffloadPolicy() {}
 
     /** @param body its reader index is after the request header, and is not moved */
-    static boolean offloads(Api api, short version, ByteBuf body) {
+    static boolean offloads(Api api, RequestContext context, ByteBuf body) {
         if (api instanceof FrameHandler handler) {
             // The links between nodes keep their state on the network thread, and have limits of their own.
-            return api.isAdvertised() && handler.isLarge(version, body);
+            return api.isAdvertised() && handler.isLarge(context, body);
         }
         return switch (ApiMessageType.fromApiKey(api.apiKey())) {
             // These have no arrays, and use the state of the login.

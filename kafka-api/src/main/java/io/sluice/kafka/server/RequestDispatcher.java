@@ -135,7 +135,7 @@ final class RequestDispatcher {
                 connection.throttle.chargeTo(context);
             }
         }
-        if (OffloadPolicy.offloads(api, version, frame)) {
+        if (OffloadPolicy.offloads(api, context, frame)) {
             ByteBuf body = owned ? frame.retain() : frame.copy();
             OffloadedRequest.start(workers, reply, context, body, (there, via) -> serve(api, there, body, reply, via));
         } else {

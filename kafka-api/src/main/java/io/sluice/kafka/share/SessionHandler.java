@@ -28,6 +28,11 @@ record SessionHandler(ApiMessageType api, HandlerServices services, ShareSession
     /** A session with more partitions that it can't read is closed, so that its size is bounded by the cluster's. */
     private static final int MAX_UNREADABLE_PARTITIONS = 1_000;
 
+    /** A partition takes six bytes in a request, and its first fetch starts an actor. */
+    private static final int SMALL_REQUEST_BYTES = 2 << 10;
+
+    private static final int SMALL_SESSION_PARTITIONS = 250;
+
     @Override
     public short apiKey() {
         return api.apiKey();
@@ -41,6 +46,13 @@ record SessionHandler(ApiMessageType api, HandlerServices services, ShareSession
     @Override
     public boolean carriesRecords() {
         return false;
+    }
+
+    /** A fetch visits every partition of its session, and the last request releases the records of all of them. */
+    @Override
+    public boolean isLarge(RequestContext context, ByteBuf body) {
+        return body.readableBytes() > SMALL_REQUEST_BYTES
+                || sessions.partitions(SessionRequest.sessionId(context, body)) > SMALL_SESSION_PARTITIONS;
     }
 
     @Override

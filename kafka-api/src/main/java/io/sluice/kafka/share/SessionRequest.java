@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.share;
 
+import io.netty.buffer.ByteBuf;
 import io.sluice.kafka.api.RequestContext;
 import io.sluice.kafka.wire.MalformedRequestException;
 import io.sluice.kafka.wire.WireReader;
@@ -64,6 +65,12 @@ final class SessionRequest {
             readTopics(in, forgotten, none -> List.of());
         }
         in.skipTaggedFields();
+    }
+
+    /** The session that a request names. The reader index of the body stays. */
+    static ShareSession.Id sessionId(RequestContext context, ByteBuf body) {
+        WireReader in = new WireReader(body.duplicate());
+        return new ShareSession.Id(context.session().principal(), string(in), string(in));
     }
 
     static boolean isFetch(RequestContext context) {

@@ -68,6 +68,11 @@ final class ShareSession {
         return List.copyOf(fetched);
     }
 
+    /** The partitions that a request may have to visit. A forgotten one may still hold records. */
+    synchronized int size() {
+        return Math.max(fetched.size(), holding.size());
+    }
+
     synchronized boolean isClosed() {
         return closed;
     }

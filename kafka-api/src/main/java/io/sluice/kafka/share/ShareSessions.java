@@ -93,6 +93,12 @@ final class ShareSessions {
         return session;
     }
 
+    /** The size of a session; 0 if there is none. */
+    int partitions(ShareSession.Id id) {
+        ShareSession session = sessions.get(id);
+        return session == null ? 0 : session.size();
+    }
+
     void close(ShareSession session) {
         sessions.remove(session.id, session);
         session.siblings.remove(session);
