@@ -6,6 +6,9 @@ public final class DispatcherNames {
     /** Partitions: they write to the page cache, and now and then wait for the disk (recovery, {@code flush.messages}). */
     public static final String PARTITION = "sluice.partition-dispatcher";
 
+    /** The mailbox of partitions on that dispatcher. */
+    public static final String PARTITION_MAILBOX = "sluice.partition-mailbox";
+
     /** Whatever waits for the disk: the replica-state journal, compaction, removal of folders. */
     public static final String BACKGROUND = "sluice.background-dispatcher";
 

@@ -7,7 +7,7 @@ package io.sluice.actors.dispatch;
  * its round instead, together with all else that the round brought.
  *
  * <p>Nothing changes for the partition: its mailbox is run by one thread at a time, in the order of its messages. If another thread
- * runs it already, that one takes the message too.
+ * runs it already, that one takes the message too. A {@link PartitionMailbox} keeps large work from callers.
  */
 public interface PartitionCaller {
     /** Whether this thread lends itself now, see {@link #runHere}; only on this thread. */

@@ -69,6 +69,12 @@ public final class Enrolments<W> {
         return waiting.writes.size() == 1 ? Optional.of(waiting.question) : Optional.empty();
     }
 
+    /** The writes of this transaction that wait. */
+    List<W> held(Enrolment enrolment) {
+        Waiting<W> waiting = waitingOf(enrolment.producerId()).get(enrolment);
+        return waiting == null ? List.of() : waiting.writes;
+    }
+
     /**
      * Releases the writes that waited for this answer; there are none if the question has expired. A void answer becomes the retriable
      * {@code CONCURRENT_TRANSACTIONS}, because some of the writes may belong to the next transaction.

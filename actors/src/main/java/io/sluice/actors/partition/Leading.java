@@ -55,7 +55,7 @@ final class Leading implements Term {
         transactions = new TransactionGate(node, store, handle, appends);
         readers = new Readers(handle, node);
         service = new ServiceKeeper(actor, node.services(), handle);
-        handle.callersRun(!upkeep.mayWaitForDisk());
+        handle.configure(!upkeep.mayWaitForDisk(), upkeep.compression());
     }
 
     private void serve() {
@@ -191,7 +191,7 @@ final class Leading implements Term {
 
     @Override
     public void configure(LogConfig config) {
-        handle.callersRun(!upkeep.mayWaitForDisk());
+        handle.configure(!upkeep.mayWaitForDisk(), upkeep.compression());
     }
 
     void epochStands() {

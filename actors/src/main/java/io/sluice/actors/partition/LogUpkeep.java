@@ -3,6 +3,7 @@ package io.sluice.actors.partition;
 
 import akka.actor.typed.javadsl.ActorContext;
 import io.sluice.log.LogConfig;
+import io.sluice.log.batch.Compression;
 import io.sluice.log.file.DiskFullException;
 import java.io.IOException;
 import java.time.Duration;
@@ -14,6 +15,7 @@ final class LogUpkeep {
     private final PartitionStore store;
     private final Forcing forcing;
     private final Compactions compactions;
+    private Compression compression;
 
     LogUpkeep(ActorContext<PartitionCommand> actor, PartitionContext node, PartitionSpec spec, PartitionStore store) {
         this.actor = actor;
@@ -21,6 +23,7 @@ final class LogUpkeep {
         this.store = store;
         this.forcing = new Forcing(spec.config());
         this.compactions = new Compactions(actor, store, node.compactions(), node.meters());
+        this.compression = spec.config().compression();
     }
 
     /** Whether a write forces now and then. */
@@ -33,9 +36,15 @@ final class LogUpkeep {
         return forcing.isOn();
     }
 
+    /** The codec of the topic; null if it keeps the producer's. */
+    Compression compression() {
+        return compression;
+    }
+
     void configure(LogConfig config) throws IOException {
         store.configure(config);
         forcing.configure(config);
+        compression = config.compression();
         if (store.view().logEndOffset() > store.view().logStartOffset()) {
             written();
         }

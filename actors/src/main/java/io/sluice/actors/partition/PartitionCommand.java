@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.partition;
 
+import io.sluice.actors.dispatch.Weighed;
 import io.sluice.actors.replication.FetchReply;
 import io.sluice.actors.replication.ReplicaCore;
 import io.sluice.actors.replication.ReplicaMessage;
@@ -136,7 +137,7 @@ public sealed interface PartitionCommand
     }
 
     /** Batches or a marker to write. A class, not a record: it is claimed once, by the actor or by a caller who sees that the actor stops. */
-    final class Append implements PartitionCommand {
+    final class Append implements PartitionCommand, Weighed {
         private static final VarHandle CLAIMED;
 
         static {
@@ -159,6 +160,9 @@ public sealed interface PartitionCommand
 
         /** Null unless this is a marker; then there are no batches. */
         final TransactionMarker marker;
+
+        /** See {@link AppendWork}. Set before the append is sent. */
+        long work;
 
         @SuppressWarnings("UnusedVariable") // through the VarHandle
         private volatile boolean claimed;
@@ -191,6 +195,11 @@ public sealed interface PartitionCommand
             this.bytes = batches.remaining();
             this.enrolment = enrolment;
             this.marker = marker;
+        }
+
+        @Override
+        public boolean isLarge() {
+            return work > AppendWork.CALLER_MAX;
         }
 
         /** Whoever gets true answers the append. */

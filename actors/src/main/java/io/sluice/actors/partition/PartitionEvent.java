@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.partition;
 
+import io.sluice.actors.dispatch.Weighed;
 import io.sluice.actors.replication.ReplicaState;
 
 /** What a partition tells itself. */
@@ -52,9 +53,13 @@ sealed interface PartitionEvent extends PartitionCommand {
         INSTANCE
     }
 
-    /** A transaction's coordinator has answered the leader of this epoch. */
-    record Enrolled(int leaderEpoch, Enrolments.Question question, Enroller.Verdict verdict)
-            implements PartitionEvent {}
+    /**
+     * A transaction's coordinator has answered the leader of this epoch.
+     *
+     * @param isLarge whether the batches that wait for it have turned out to be too much work for a network thread
+     */
+    record Enrolled(int leaderEpoch, Enrolments.Question question, Enroller.Verdict verdict, boolean isLarge)
+            implements PartitionEvent, Weighed {}
 
     /** A compaction has run. */
     record Compacted(PartitionStore.CompactionRun run, Throwable failure) implements PartitionEvent {}

@@ -7,6 +7,7 @@ import io.sluice.log.AppendOrigin;
 import io.sluice.log.AppendResult;
 import io.sluice.log.ErrorCode;
 import io.sluice.log.LogView;
+import io.sluice.log.batch.Compression;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Consumer;
@@ -20,12 +21,6 @@ import java.util.function.Consumer;
  * agree by a claim on the message who answers.
  */
 final class ReadablePartition implements PartitionHandle {
-    /**
-     * An append up to this size is done by the thread that brings it, if it can (see {@link PartitionCaller}): to check and to
-     * write it takes about as long as it took that thread to read it from its socket.
-     */
-    static final int CALLER_APPEND_MAX_BYTES = 256 << 10;
-
     /** How long a marker waits for its commit. After that its sender retries. */
     private static final int MARKER_TIMEOUT_MS = 20_000;
 
@@ -44,6 +39,7 @@ final class ReadablePartition implements PartitionHandle {
     private volatile boolean caughtUp;
     private volatile boolean closed;
     private volatile boolean callersRun;
+    private volatile Compression compression;
 
     ReadablePartition(
             TopicPartition partition,
@@ -121,15 +117,16 @@ final class ReadablePartition implements PartitionHandle {
                             + " (sluice.partition.mailbox.max.bytes, sluice.inflight.max.bytes): retry"));
             return;
         }
-        send(append, append.bytes);
+        append.work = callersRun ? AppendWork.of(append.batches, compression) : AppendWork.LARGE;
+        send(append, append.isLarge());
         if (closed && append.claim()) {
             answer(append, NOT_LEADER);
         }
     }
 
-    /** Sends a message that causes a write of about this size. The calling thread may do a small write itself. */
-    void send(PartitionCommand message, int bytes) {
-        PartitionCaller.send(callersRun && bytes <= CALLER_APPEND_MAX_BYTES, () -> actor.tell(message));
+    /** Sends a message that causes a write. The calling thread may do a small write itself. */
+    void send(PartitionCommand message, boolean large) {
+        PartitionCaller.send(callersRun && !large, () -> actor.tell(message));
     }
 
     @Override
@@ -238,9 +235,13 @@ final class ReadablePartition implements PartitionHandle {
         view = newView;
     }
 
-    /** Whether callers may run this partition's mailbox: not where it waits for the disk. */
-    void callersRun(boolean may) {
-        callersRun = may;
+    /**
+     * @param mayRun whether callers may run this partition's mailbox: not where it waits for the disk
+     * @param stored the codec of the topic; null if it keeps the producer's
+     */
+    void configure(boolean mayRun, Compression stored) {
+        callersRun = mayRun;
+        compression = stored;
     }
 
     /** From now on every caller is refused. */

@@ -34,25 +34,35 @@ final class TransactionGate {
 
     void onBatch(Append append) throws IOException {
         if (enrolments.isWaiting(append.enrolment) || store.needsEnrolment(append.batches)) {
-            enrolments
-                    .hold(append.enrolment, append, node.clock().millis())
-                    .ifPresent(question -> ask(question, append.bytes));
+            enrolments.hold(append.enrolment, append, node.clock().millis()).ifPresent(this::ask);
         } else {
             appends.gather(append, false);
         }
     }
 
-    private void ask(Enrolments.Question question, int bytes) {
-        node.enroller()
-                .enrol(
-                        question.enrolment(),
-                        handle.partition(),
-                        verdict -> handle.send(
-                                new PartitionEvent.Enrolled(handle.leaderEpoch(), question, verdict), bytes));
+    private void ask(Enrolments.Question question) {
+        node.enroller().enrol(question.enrolment(), handle.partition(), verdict -> send(question, verdict, false));
+    }
+
+    private void send(Enrolments.Question question, Enroller.Verdict verdict, boolean large) {
+        handle.send(new PartitionEvent.Enrolled(handle.leaderEpoch(), question, verdict, large), large);
+    }
+
+    private boolean releasesMuchWork(Enrolments.Question question) {
+        long work = 0;
+        for (Append append : enrolments.held(question.enrolment())) {
+            work += append.work;
+        }
+        return work > AppendWork.CALLER_MAX;
     }
 
     void onEnrolled(PartitionEvent.Enrolled answer) throws IOException {
         if (answer.leaderEpoch() != handle.leaderEpoch()) {
+            return;
+        }
+        // Only now is it known which batches wait. Later ones queue behind them until the answer comes again.
+        if (!answer.isLarge() && releasesMuchWork(answer.question())) {
+            send(answer.question(), answer.verdict(), true);
             return;
         }
         Enrolments.Outcome<Append> outcome = enrolments.answered(answer.question(), answer.verdict());

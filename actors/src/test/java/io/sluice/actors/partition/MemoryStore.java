@@ -33,6 +33,7 @@ final class MemoryStore implements PartitionStore {
     volatile LogConfig config;
     volatile int epoch = -1;
     volatile int maintained;
+    volatile Thread preparedBy;
     volatile CompactionRun compaction;
     volatile CountDownLatch closing = new CountDownLatch(0);
 
@@ -50,6 +51,7 @@ final class MemoryStore implements PartitionStore {
         if (!batches.hasRemaining()) {
             return new AppendResult.Rejected(ErrorCode.CORRUPT_MESSAGE, "empty");
         }
+        preparedBy = Thread.currentThread();
         long offset = logEnd + prepared++;
         return new AppendResult.Appended(offset, offset, -1, logStart);
     }

@@ -122,7 +122,8 @@ class PartitionCommandsTest {
                 () -> new PartitionEvent.Enrolled(
                         0,
                         new Enrolments.Question(new Enrolment("t", 1, (short) 0, Enrolment.Mode.ADD), 0),
-                        Enroller.Verdict.enrolled(new TransactionNumber(0, 0))));
+                        Enroller.Verdict.enrolled(new TransactionNumber(0, 0)),
+                        false));
         all.put(PartitionEvent.Seek.class, () -> PartitionEvent.Seek.INSTANCE);
         all.put(PartitionEvent.Retry.class, () -> PartitionEvent.Retry.INSTANCE);
         all.put(PartitionEvent.SpreadHighWatermark.class, () -> PartitionEvent.SpreadHighWatermark.INSTANCE);

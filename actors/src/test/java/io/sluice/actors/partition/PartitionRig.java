@@ -3,6 +3,7 @@ package io.sluice.actors.partition;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.typed.ActorRef;
+import akka.actor.typed.MailboxSelector;
 import io.sluice.actors.Limits;
 import io.sluice.actors.replication.ReplicaKey;
 import io.sluice.actors.replication.ReplicaLink;
@@ -89,14 +90,15 @@ final class PartitionRig implements PartitionObserver, AutoCloseable {
                         background,
                         clock)
                 .withEnroller(enroller);
-        return kit.spawn(Partition.create(
-                node,
-                new PartitionSpec(
-                        new TopicPartition(TOPIC, "t", partition),
-                        Path.of("t", "" + partition),
-                        config,
-                        set,
-                        ReplicaOrigin.UNQUESTIONED)));
+        PartitionSpec spec = new PartitionSpec(
+                new TopicPartition(TOPIC, "t", partition),
+                Path.of("t", "" + partition),
+                config,
+                set,
+                ReplicaOrigin.UNQUESTIONED);
+        return kit.spawn(
+                Partition.create(node, spec),
+                MailboxSelector.fromConfig("rig-mailbox").withDispatcherFromConfig("rig-dispatcher"));
     }
 
     PartitionHandle lead(int partition) throws InterruptedException {

@@ -2,12 +2,17 @@
 package io.sluice.actors.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import akka.actor.typed.ActorRef;
+import io.sluice.actors.dispatch.CallerThread;
 import io.sluice.actors.replication.ReplicaSet;
 import io.sluice.log.AppendResult;
 import io.sluice.log.ErrorCode;
+import io.sluice.log.batch.BatchBuilder;
+import io.sluice.log.batch.Compression;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -60,6 +65,33 @@ class TransactionGateTest {
                 .extracting(result -> ((AppendResult.Appended) result).baseOffset())
                 .containsExactly(0L, 1L, 2L);
         assertThat(questions).isEmpty();
+    }
+
+    @Test
+    void aNetworkThreadThatBringsTheAnswerDoesNotCheckALargeBatchBehindIt() throws Exception {
+        // Given
+        CompletableFuture<AppendResult> large = new CompletableFuture<>();
+        ByteBuffer batch = BatchBuilder.create()
+                .compression(Compression.LZ4)
+                .add(0, null, new byte[AppendWork.CALLER_MAX])
+                .build();
+        leader.append(batch, ENROLMENT, (short) 1, 1_000, large::complete);
+
+        try (CallerThread network = new CallerThread("network")) {
+            // The mailbox is idle once the network thread has run it.
+            await().pollInterval(Duration.ofMillis(1)).until(() -> {
+                network.round(() -> PartitionRig.append(leader, 1)).get();
+                return rig.store(0).preparedBy == network;
+            });
+
+            // When
+            network.round(() -> coordinator.accept(SECOND_TRANSACTION)).get();
+
+            // Then
+            assertThat(((AppendResult.Appended) large.get()).baseOffset())
+                    .isEqualTo(((AppendResult.Appended) waiting.get()).baseOffset() + 1);
+            assertThat(rig.store(0).preparedBy).isNotSameAs(network);
+        }
     }
 
     @Test

@@ -3,7 +3,7 @@ package io.sluice.cluster.sharding;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
-import akka.actor.typed.DispatcherSelector;
+import akka.actor.typed.MailboxSelector;
 import io.sluice.actors.DispatcherNames;
 import io.sluice.actors.partition.LogSnapshots;
 import io.sluice.actors.partition.Partition;
@@ -101,7 +101,8 @@ public final class LocalReplicas {
         ActorRef<PartitionCommand> actor = system.systemActorOf(
                 Partition.create(node, spec),
                 "replica-" + topicId + "-" + partition + "-" + starts.incrementAndGet(),
-                DispatcherSelector.fromConfig(DispatcherNames.PARTITION));
+                MailboxSelector.fromConfig(DispatcherNames.PARTITION_MAILBOX)
+                        .withDispatcherFromConfig(DispatcherNames.PARTITION));
         partitions.started(topicId, partition, actor);
     }
 }
