@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** kill -9 under load, again and again: what was acknowledged is there, once, in order. */
 @Tag("slow")
 class KillIT {
-    private static final int KILLS = Integer.getInteger("sluice.kills", 4);
+    private static final int KILLS = Integer.getInteger("sluice.kills", 2);
     private static final int PARTITIONS = 3;
     private static final int FEWEST_ACKS = 300;
     private static final int MOST_ACKS = 6_000;

@@ -80,6 +80,7 @@ class MissingReplicasIT {
     }
 
     @Test
+    @Tag("soak")
     void ofThreeReplicasTheLastOneGoesOn() throws Exception {
         // Given: 4 and 5 have no vote on the metadata
         TestCluster cluster = clusters.start(5, builder -> {});

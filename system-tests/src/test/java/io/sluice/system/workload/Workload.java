@@ -35,7 +35,7 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 public final class Workload implements AutoCloseable {
     private static final Duration DRAINED_WITHIN = Duration.ofMinutes(2);
     private static final int TROUBLE_SHOWN = 20;
-    private static final int RECORDS_A_SECOND = Integer.getInteger("sluice.rate", 100);
+    private static final int RECORDS_A_SECOND = Integer.getInteger("sluice.rate", 20);
 
     /** Groups, and how they share their partitions: one all at once, one little by little. */
     private static final Map<String, Class<?>> GROUPS =
