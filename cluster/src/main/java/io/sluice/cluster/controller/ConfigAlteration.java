@@ -80,7 +80,8 @@ final class ConfigAlteration {
         MetadataRecord set = new MetadataRecord.ConfigSet(change.type(), name, Map.copyOf(outcome.configs()));
         String secretVersion = outcome.configs().get(SECRET_VERSION);
         // A tool may write the version of all brokers back to one of them.
-        String inForce = current.getOrDefault(SECRET_VERSION, image.brokerConfig(null).get(SECRET_VERSION));
+        String inForce =
+                current.getOrDefault(SECRET_VERSION, image.brokerConfig(null).get(SECRET_VERSION));
         if (secretVersion == null || secretVersion.equals(inForce)) {
             return List.of(set);
         }

@@ -33,7 +33,8 @@ public record ProducerLookup(Kind kind, long producerId, boolean gapless, int ti
      * @param repeated where the first of the records are; those after them are new
      * @param failure why the question has no answer; else null
      */
-    public record Result(int lastSequence, boolean exact, List<AppendOutcome.Batch> repeated, ProduceException failure) {
+    public record Result(
+            int lastSequence, boolean exact, List<AppendOutcome.Batch> repeated, ProduceException failure) {
         static final Result UNKNOWN_PRODUCER = new Result(-1, true, List.of(), null);
 
         public static Result failed(ErrorCode error, String message) {

@@ -143,7 +143,8 @@ class NetworkThreadIT {
     /** Appends the batches in one round of the network thread. */
     private static List<Answer> round(String topic, ByteBuffer... batches) throws Exception {
         var node = cluster.member(1).node();
-        PartitionHandle leader = node.leader(node.metadata().topic(topic).orElseThrow().id(), 0);
+        PartitionHandle leader =
+                node.leader(node.metadata().topic(topic).orElseThrow().id(), 0);
         var answers = loop.submit(
                 () -> Stream.of(batches).map(batch -> append(leader, batch)).toList());
         return answers.get().stream().map(CompletableFuture::join).toList();
