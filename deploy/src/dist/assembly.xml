@@ -14,6 +14,21 @@
       <outputDirectory>lib</outputDirectory>
       <destName>sluice.jar</destName>
     </file>
+    <file>
+      <source>${maven.multiModuleProjectDirectory}/connect-worker/target/sluice-connect-worker-${project.version}.jar</source>
+      <outputDirectory>lib/connect</outputDirectory>
+      <destName>sluice-connect-worker.jar</destName>
+    </file>
+    <file>
+      <source>${maven.multiModuleProjectDirectory}/connect-install/target/sluice-connect-install-${project.version}.jar</source>
+      <outputDirectory>lib/connect</outputDirectory>
+      <destName>sluice-connect-install.jar</destName>
+    </file>
+    <file>
+      <source>${maven.multiModuleProjectDirectory}/connectors/target/sluice-connectors-${project.version}.jar</source>
+      <outputDirectory>lib/connect</outputDirectory>
+      <destName>sluice-connectors.jar</destName>
+    </file>
     <file><source>${maven.multiModuleProjectDirectory}/LICENSE</source><outputDirectory>/</outputDirectory></file>
     <file><source>${maven.multiModuleProjectDirectory}/NOTICE</source><outputDirectory>/</outputDirectory></file>
   </files>
@@ -30,6 +45,14 @@
     <fileSet>
       <directory>${maven.multiModuleProjectDirectory}/docs</directory>
       <outputDirectory>docs</outputDirectory>
+    </fileSet>
+    <fileSet>
+      <directory>${maven.multiModuleProjectDirectory}/connect-worker/target/dependency</directory>
+      <outputDirectory>lib/connect</outputDirectory>
+    </fileSet>
+    <fileSet>
+      <directory>${maven.multiModuleProjectDirectory}/connect-install/target/dependency</directory>
+      <outputDirectory>lib/connect</outputDirectory>
     </fileSet>
   </fileSets>
   <dependencySets>

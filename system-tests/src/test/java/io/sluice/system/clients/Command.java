@@ -18,10 +18,10 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** A command line of a client, run to its end or kept running; immutable. */
-record Command(List<String> words, Map<String, String> environment, Duration endsWithin) {
+public record Command(List<String> words, Map<String, String> environment, Duration endsWithin) {
     private static final Duration ENDS_WITHIN = Duration.ofMinutes(2);
 
-    static Command of(String... words) {
+    public static Command of(String... words) {
         return new Command(List.of(words), Map.of(), ENDS_WITHIN);
     }
 
@@ -29,7 +29,7 @@ record Command(List<String> words, Map<String, String> environment, Duration end
      * A Java main class with the jars of a folder that install-clients.sh made. Small heap, the first
      * compiler only and no verification of classes, since the process is short-lived.
      */
-    static Command java(String folder, String... words) {
+    public static Command java(String folder, String... words) {
         Path jars = Installed.folder(folder);
         var command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -47,45 +47,45 @@ record Command(List<String> words, Map<String, String> environment, Duration end
     }
 
     /** A program of the matrix, run by Debian's Python, which sees Debian's packages. */
-    static Command python(String program) {
+    public static Command python(String program) {
         return of("/usr/bin/python3", Installed.program(program).toString());
     }
 
     /** A program in {@code clients/kafkajs}. */
-    static Command kafkajs(String program) {
+    public static Command kafkajs(String program) {
         String modules = Installed.folder("kafkajs").resolve("node_modules").toString();
         return of("node", Installed.program("kafkajs/" + program).toString()).withEnvironment("NODE_PATH", modules);
     }
 
     /** One of Kafka's command line tools, by its class below {@code org.apache.kafka.tools}. */
-    static Command kafkaTool(String mainClass, String bootstrap) {
+    public static Command kafkaTool(String mainClass, String bootstrap) {
         return java("kafka-tools-4.3.1", "org.apache.kafka.tools." + mainClass, "--bootstrap-server", bootstrap);
     }
 
-    Command with(String... more) {
+    public Command with(String... more) {
         var all = new ArrayList<>(words);
         all.addAll(Arrays.asList(more));
         return new Command(List.copyOf(all), environment, endsWithin);
     }
 
-    Command withEnvironment(String name, String value) {
+    public Command withEnvironment(String name, String value) {
         var all = new LinkedHashMap<>(environment);
         all.put(name, value);
         return new Command(words, Map.copyOf(all), endsWithin);
     }
 
     /** For one that takes longer. */
-    Command within(Duration limit) {
+    public Command within(Duration limit) {
         return new Command(words, environment, limit);
     }
 
     /** Starts it; standard output and error apart. */
-    Process start() {
+    public Process start() {
         return start(new ProcessBuilder(words));
     }
 
     /** Starts it with standard output and error in files. */
-    Process start(Path output, Path errors) {
+    public Process start(Path output, Path errors) {
         return start(new ProcessBuilder(words).redirectOutput(output.toFile()).redirectError(errors.toFile()));
     }
 
@@ -99,14 +99,14 @@ record Command(List<String> words, Map<String, String> environment, Duration end
     }
 
     /** Runs it to its end and returns the lines of its standard output; a code other than 0 is a failure. */
-    List<String> run(String input) {
+    public List<String> run(String input) {
         Result result = tryRun(input);
         assertThat(result.exitCode()).as("exit code of %s", result).isZero();
         return result.lines();
     }
 
     /** Runs it to its end, whatever its exit code. */
-    Result tryRun(String input) {
+    public Result tryRun(String input) {
         try {
             Path out = Files.createTempFile("sluice-client", ".out");
             Path err = Files.createTempFile("sluice-client", ".err");
@@ -133,7 +133,7 @@ record Command(List<String> words, Map<String, String> environment, Duration end
     }
 
     /** How a command ended. */
-    record Result(List<String> words, int exitCode, List<String> lines, String errors) {
+    public record Result(List<String> words, int exitCode, List<String> lines, String errors) {
         String text() {
             return String.join("\n", lines);
         }

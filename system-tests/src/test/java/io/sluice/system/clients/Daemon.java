@@ -11,7 +11,7 @@ import java.time.Duration;
 import org.awaitility.core.ConditionFactory;
 
 /** A program that runs until the test ends it. Its output is kept in {@code target/programs}. */
-final class Daemon implements AutoCloseable {
+public final class Daemon implements AutoCloseable {
     private static final Path LOGS = Path.of("target", "programs");
     private static final Duration PATIENCE = Duration.ofMinutes(3);
     private static final int ERROR_CHARACTERS_SHOWN = 8_000;
@@ -22,24 +22,24 @@ final class Daemon implements AutoCloseable {
     private int starts;
 
     /** Starts the program. The name is used for its log files. */
-    Daemon(String name, Command command) throws IOException {
+    public Daemon(String name, Command command) throws IOException {
         this.name = name;
         this.command = command;
         Files.createDirectories(LOGS);
         start();
     }
 
-    void start() {
+    public void start() {
         starts++;
         process = command.start(log("out"), log("err"));
     }
 
-    boolean isAlive() {
+    public boolean isAlive() {
         return process.isAlive();
     }
 
     /** Fails with the program's last errors if it has exited. */
-    void assertAlive() throws IOException {
+    public void assertAlive() throws IOException {
         if (!isAlive()) {
             String errors = Files.readString(log("err"));
             throw new AssertionError("%s exited with code %d:%n%s"
@@ -51,17 +51,17 @@ final class Daemon implements AutoCloseable {
     }
 
     /** Begins a wait that fails at once if the program exits. */
-    ConditionFactory awaiting(String what) {
+    public ConditionFactory awaiting(String what) {
         return await(what + "; see " + log("err")).atMost(PATIENCE).failFast(this::assertAlive);
     }
 
     /** What the program has printed since its last start. */
-    String output() throws IOException {
+    public String output() throws IOException {
         return Files.readString(log("out"));
     }
 
     /** Writes a line to the program and returns the next line that it prints. */
-    String ask(String line) throws IOException {
+    public String ask(String line) throws IOException {
         int before = output().length();
         process.outputWriter(UTF_8).append(line).append('\n').flush();
         return awaiting("answer to " + line)
@@ -71,7 +71,7 @@ final class Daemon implements AutoCloseable {
     }
 
     /** Sends SIGKILL and waits for the exit. */
-    void kill() {
+    public void kill() {
         process.destroyForcibly().onExit().join();
     }
 

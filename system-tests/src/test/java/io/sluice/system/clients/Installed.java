@@ -7,11 +7,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Where install-clients.sh has put the clients, and where the small programs that use them are. */
-final class Installed {
+public final class Installed {
     private Installed() {}
 
     /** A folder that install-clients.sh made; a missing one fails the test that needs it. */
-    static Path folder(String name) {
+    public static Path folder(String name) {
         Path folder = Path.of(System.getProperty("sluice.clients", "target/clients"), name)
                 .toAbsolutePath();
         assertThat(Files.isDirectory(folder))
@@ -21,7 +21,7 @@ final class Installed {
     }
 
     /** A file below {@code system-tests/clients}. */
-    static Path program(String name) {
+    public static Path program(String name) {
         return Path.of(System.getProperty("sluice.client.programs", "clients"), name)
                 .toAbsolutePath();
     }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** A private server from Debian's PostgreSQL package, with logical decoding, on a free loopback port. */
-final class Postgres implements AutoCloseable {
+public final class Postgres implements AutoCloseable {
     private static final Path VERSIONS = Path.of("/usr/lib/postgresql");
     private static final String USER = "postgres";
 
@@ -22,7 +22,7 @@ final class Postgres implements AutoCloseable {
     private final String port = Integer.toString(ReservedPorts.next());
 
     /** Starts a server in an empty folder, whose parent all users can enter. */
-    Postgres(Path data) throws IOException {
+    public Postgres(Path data) throws IOException {
         this.data = data;
         try (Stream<Path> versions = Files.list(VERSIONS)) {
             programs = versions.map(version -> version.resolve("bin"))
@@ -43,12 +43,12 @@ final class Postgres implements AutoCloseable {
         asOwner("pg_ctl").with("start", "--options", options).run("");
     }
 
-    String port() {
+    public String port() {
         return port;
     }
 
     /** Runs a script as the superuser and returns the rows, with {@code |} between the columns. */
-    List<String> sql(String database, String script) {
+    public List<String> sql(String database, String script) {
         return Command.of(programs.resolve("psql").toString(), "--host", data.toString(), "--port", port)
                 .with("--no-psqlrc", "--quiet", "--tuples-only", "--no-align", "--set=ON_ERROR_STOP=1", database, USER)
                 .run(script);

@@ -1,0 +1,3 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/** Kafka Connect as the node sees it. */
+package io.sluice.connect;

@@ -1,0 +1,3 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/** Engines: child JVMs that a node starts and owns. */
+package io.sluice.engine;
