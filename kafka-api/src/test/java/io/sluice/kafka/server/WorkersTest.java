@@ -27,6 +27,8 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.message.ApiMessageType;
+import org.apache.kafka.common.message.ApiVersionsRequestData;
+import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
@@ -90,6 +92,8 @@ class WorkersTest {
                 BrokerSettings.parse(Map.of("num.network.threads", "1", "listeners", "PLAINTEXT://127.0.0.1:0"));
         listener = KafkaListener.start(node, ListenerOptions.of(node.settings, meters));
         client = new RawClient(listener.address());
+        // Admitting the connection reads the metadata too.
+        client.call(new ApiVersionsRequestData(), new ApiVersionsResponseData(), (short) 0);
         pools.clear();
     }
 
