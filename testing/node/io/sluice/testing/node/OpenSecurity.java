@@ -16,7 +16,11 @@ public final class OpenSecurity {
 
     public static Security create() {
         return new Security(
-                BrokerSettings.defaults(), () -> ClusterImage.EMPTY, new SimpleMeterRegistry(), InstantSource.system());
+                BrokerSettings.defaults(),
+                () -> ClusterImage.EMPTY,
+                listener -> null,
+                new SimpleMeterRegistry(),
+                InstantSource.system());
     }
 
     /** The rights of an anonymous client on this machine. */

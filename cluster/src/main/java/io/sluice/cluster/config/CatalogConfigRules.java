@@ -76,7 +76,9 @@ public final class CatalogConfigRules implements ConfigRules {
 
     @Override
     public int partitions(InternalTopic topic) {
-        return settings.intValue(topic.settingsPrefix() + "num.partitions");
+        return topic.partitions() > 0
+                ? topic.partitions()
+                : settings.intValue(topic.settingsPrefix() + "num.partitions");
     }
 
     @Override

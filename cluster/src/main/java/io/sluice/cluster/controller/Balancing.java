@@ -5,6 +5,7 @@ import io.sluice.cluster.metadata.ClusterImage;
 import io.sluice.cluster.metadata.ConfigRules;
 import io.sluice.cluster.metadata.Controller.ResourceType;
 import io.sluice.cluster.metadata.InternalTopic;
+import io.sluice.cluster.metadata.InternalTopics;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
@@ -101,6 +102,12 @@ final class Balancing {
                 if (topics.get(t).name().equals(internal.topic())) {
                     balancer.widen(t, rules.replicationFactor(internal));
                 }
+            }
+        }
+        for (int t = 0; t < topics.size(); t++) {
+            InternalTopic ofEngine = InternalTopics.ofEngine(topics.get(t)).orElse(null);
+            if (ofEngine != null) {
+                balancer.widen(t, rules.replicationFactor(ofEngine));
             }
         }
     }

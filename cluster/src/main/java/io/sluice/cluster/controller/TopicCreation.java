@@ -10,6 +10,7 @@ import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
 import io.sluice.cluster.metadata.MetadataRecord;
 import io.sluice.cluster.metadata.TopicNames;
+import io.sluice.cluster.security.EngineResources;
 import io.sluice.log.ErrorCode;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -54,7 +55,8 @@ final class TopicCreation {
                 Map<String, String> configs = configs(image, topic);
                 int partitions = partitions(topic);
                 room.check(partitions, partitions);
-                MetadataRecord.TopicCreated created = create(image, groups, topic, configs, partitions, live);
+                boolean internal = rules.internalTopics().named(topic.name()).isPresent();
+                MetadataRecord.TopicCreated created = create(image, groups, topic, internal, configs, partitions, live);
                 room.take(partitions);
                 takenKeys.put(TopicNames.collisionKey(topic.name()), topic.name());
                 records.add(created);
@@ -69,7 +71,10 @@ final class TopicCreation {
 
     /** A topic that is there already is answered as if it had been made. */
     Decision<TopicResult> decide(ClusterImage image, ControllerRequest.CreateInternalTopic request, Set<Integer> live) {
-        InternalTopic internal = rules.internalTopics().named(request.topic()).orElse(null);
+        InternalTopic internal = rules.internalTopics()
+                .named(request.topic())
+                .or(() -> EngineResources.topicNamed(request.topic()).filter(topic -> topic.isInUse(image)))
+                .orElse(null);
         if (internal == null) {
             return Decision.nothing(TopicResults.failure(
                     request.topic(),
@@ -94,7 +99,7 @@ final class TopicCreation {
             checkName(image, collisionKeys(image), wanted.name());
             Groups groups = new Groups(image);
             MetadataRecord.TopicCreated created =
-                    create(image, groups, wanted, configs(image, wanted), partitions(wanted), live);
+                    create(image, groups, wanted, true, configs(image, wanted), partitions(wanted), live);
             List<MetadataRecord> records = new ArrayList<>();
             groups.change().ifPresent(records::add);
             records.add(created);
@@ -148,6 +153,7 @@ final class TopicCreation {
             ClusterImage image,
             Groups groups,
             NewTopic topic,
+            boolean internal,
             Map<String, String> configs,
             int count,
             Set<Integer> live)
@@ -163,8 +169,7 @@ final class TopicCreation {
                         0,
                         topic.assignments(),
                         topic.assignments().get(0).size());
-        return new MetadataRecord.TopicCreated(
-                id, topic.name(), rules.internalTopics().named(topic.name()).isPresent(), partitions, configs);
+        return new MetadataRecord.TopicCreated(id, topic.name(), internal, partitions, configs);
     }
 
     private static void checkName(ClusterImage image, Map<String, String> takenKeys, String name) throws Refusal {

@@ -104,7 +104,7 @@ public interface MetadataImage {
     /**
      * A topic.
      *
-     * @param internal only the broker itself writes it
+     * @param internal only the broker itself writes it, or the engine that owns it
      * @param configs only what was set for the topic
      */
     record TopicInfo(

@@ -13,6 +13,7 @@ package io.sluice.cluster.metadata;
  *   level 4   users, ACLs, quotas and the cluster secret; nodes must authenticate to each other
  *   level 5   the consumer group protocol, share groups and settings of groups
  *   level 6   logouts
+ *   level 7   derived logins, and internal topics that belong to an engine
  * </pre>
  *
  * @param min lowest that it can work at
@@ -26,7 +27,7 @@ public record MetadataLevels(short min, short max) {
     public static final MetadataLevels FIRST = new MetadataLevels(1, 1);
 
     /** Of this program. */
-    public static final MetadataLevels KNOWN = new MetadataLevels(1, 6);
+    public static final MetadataLevels KNOWN = new MetadataLevels(1, 7);
 
     /** From this level on a registered broker has an address for each of its listeners. */
     public static final short LISTENERS = 2;
@@ -45,6 +46,9 @@ public record MetadataLevels(short min, short max) {
 
     /** From this level on the metadata holds the sessions that were ended by a logout. */
     public static final short LOGOUTS = 6;
+
+    /** From this level on engines can run. An older node would refuse their logins, and let clients read their topics. */
+    public static final short ENGINES = 7;
 
     public MetadataLevels {
         if (min < 1 || max < min) {

@@ -145,7 +145,7 @@ final class NodeParts {
         this.directory = directory;
         this.system = system;
         this.ports = ports;
-        this.security = new Security(settings, images::image, options.metrics(), options.clock());
+        this.security = new Security(settings, images::image, ports::tls, options.metrics(), options.clock());
         this.quotas = new Quotas(
                 () -> security.image().quotas(),
                 QuotaSettings.of(settings),

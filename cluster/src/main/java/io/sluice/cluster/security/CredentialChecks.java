@@ -5,6 +5,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.config.SecuritySettings;
 import io.sluice.cluster.config.TokenSettings;
+import java.net.InetAddress;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
@@ -56,6 +57,14 @@ final class CredentialChecks implements AutoCloseable {
     Optional<TokenValidator> tokens(String listener) {
         return tokens.computeIfAbsent(listener, name -> settings.tokens(name)
                 .map(found -> validators.computeIfAbsent(found, this::startValidator)));
+    }
+
+    /** Moves the steps of an exchange to the login threads. Each step must be complete when it returns. */
+    SaslExchange queued(SaslExchange exchange, InetAddress address) {
+        return token -> queue.submit(
+                address,
+                () -> exchange.next(token).toCompletableFuture().join(),
+                reason -> new SaslExchange.Failed(reason, true));
     }
 
     private TokenValidator startValidator(TokenSettings token) {

@@ -3,6 +3,7 @@ package io.sluice.cluster.security;
 
 import io.sluice.cluster.metadata.ByteReader;
 import io.sluice.cluster.metadata.ByteWriter;
+import java.util.Optional;
 
 /**
  * What a login has proven, and what is needed to tell later whether it is still valid.
@@ -16,11 +17,23 @@ import io.sluice.cluster.metadata.ByteWriter;
  * @param credentialId changes with the password but reveals nothing about it; 0 if no password was used
  * @param sessionId names a login that a {@linkplain Logouts logout} can end, and is higher for later ones; otherwise
  *     {@link #NO_SESSION}. It is an i64 at the very end of a message, where earlier releases ignore it
+ * @param connector the connector that acts for the user with a {@link DerivedLogin}. It is not written
  */
-public record Identity(Principal principal, long expiresAtMs, boolean stored, long credentialId, long sessionId) {
+public record Identity(
+        Principal principal,
+        long expiresAtMs,
+        boolean stored,
+        long credentialId,
+        long sessionId,
+        Optional<String> connector) {
     public static final long NEVER = Long.MAX_VALUE;
     public static final long NO_SESSION = 0;
     public static final Identity ANONYMOUS = of(Principal.ANONYMOUS);
+
+    /** The identity of a client that acts for itself. */
+    public Identity(Principal principal, long expiresAtMs, boolean stored, long credentialId, long sessionId) {
+        this(principal, expiresAtMs, stored, credentialId, sessionId, Optional.empty());
+    }
 
     /** An identity that depends on no password and does not expire. */
     public static Identity of(Principal principal) {
@@ -29,11 +42,15 @@ public record Identity(Principal principal, long expiresAtMs, boolean stored, lo
 
     /** The same identity, expiring at the given time at the latest. */
     public Identity withExpiry(long atMs) {
-        return new Identity(principal, Math.min(expiresAtMs, atMs), stored, credentialId, sessionId);
+        return new Identity(principal, Math.min(expiresAtMs, atMs), stored, credentialId, sessionId, connector);
     }
 
     public Identity withSession(long id) {
-        return new Identity(principal, expiresAtMs, stored, credentialId, id);
+        return new Identity(principal, expiresAtMs, stored, credentialId, id, connector);
+    }
+
+    Identity withoutConnector() {
+        return new Identity(principal, expiresAtMs, stored, credentialId, sessionId);
     }
 
     /** The same identity in the session that ends a message. The messages of earlier releases have none. */

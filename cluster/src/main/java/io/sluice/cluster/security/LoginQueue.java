@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,8 +22,7 @@ import org.slf4j.LoggerFactory;
  */
 final class LoginQueue {
     private static final Logger LOG = LoggerFactory.getLogger(LoginQueue.class);
-    private static final Login BUSY =
-            new Login.Unavailable("Too many logins are waiting (sluice.authentication.waiting.max). Retry later.");
+    private static final String BUSY = "Too many logins are waiting (sluice.authentication.waiting.max). Retry later.";
 
     private final Executor threads;
     private final int waitingMax;
@@ -38,25 +38,30 @@ final class LoginQueue {
 
     /** Runs a check when it is the address's turn. The stage never fails. */
     CompletionStage<Login> submit(InetAddress address, Supplier<Login> check) {
-        CompletableFuture<Login> result = new CompletableFuture<>();
-        if (!add(address, () -> result.complete(run(check)))) {
+        return submit(address, check, Login.Unavailable::new);
+    }
+
+    /** @param unavailable makes the result from the reason why the check did not run */
+    <T> CompletionStage<T> submit(InetAddress address, Supplier<T> check, Function<String, T> unavailable) {
+        CompletableFuture<T> result = new CompletableFuture<>();
+        if (!add(address, () -> result.complete(run(check, unavailable)))) {
             meters.counter("sluice.authentication.refused").increment();
-            return CompletableFuture.completedFuture(BUSY);
+            return CompletableFuture.completedFuture(unavailable.apply(BUSY));
         }
         try {
             threads.execute(() -> take().run());
         } catch (RejectedExecutionException stopped) {
-            result.complete(new Login.Unavailable("The node is stopping."));
+            result.complete(unavailable.apply("The node is stopping."));
         }
         return result;
     }
 
-    private static Login run(Supplier<Login> check) {
+    private static <T> T run(Supplier<T> check, Function<String, T> unavailable) {
         try {
             return check.get();
         } catch (RuntimeException bug) {
             LOG.error("could not check a login", bug);
-            return new Login.Unavailable("The credentials could not be checked.");
+            return unavailable.apply("The credentials could not be checked.");
         }
     }
 

@@ -7,6 +7,7 @@ import java.util.Optional;
 public record Principal(String type, String name) {
     private static final String USER = "User";
     private static final String NODE = "Node";
+    private static final String ENGINE = "Engine";
 
     /** A client that has not authenticated. */
     public static final Principal ANONYMOUS = user("ANONYMOUS");
@@ -20,6 +21,11 @@ public record Principal(String type, String name) {
         return new Principal(NODE, Integer.toString(id));
     }
 
+    /** A process that nodes start, such as the worker of Connect. Only a {@link DerivedLogin} results in this type. */
+    public static Principal engine(String name) {
+        return new Principal(ENGINE, name);
+    }
+
     /** Empty if the text has no colon. */
     public static Optional<Principal> parse(String text) {
         int colon = text.indexOf(':');
@@ -30,6 +36,15 @@ public record Principal(String type, String name) {
 
     public boolean isNode() {
         return type.equals(NODE);
+    }
+
+    public boolean isEngine() {
+        return type.equals(ENGINE);
+    }
+
+    /** The user whose quotas apply. An engine must not share those of a user who has its name. */
+    public String quotaUser() {
+        return isEngine() ? toString() : name;
     }
 
     public boolean isAnonymous() {

@@ -7,7 +7,7 @@ import java.util.Base64;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -32,8 +32,7 @@ final class ScramExchange implements SaslExchange {
             Pattern.compile("(?<signed>c=(?<binding>[^,]++),r=(?<nonce>[^,]++).*),p=(?<proof>[^,]++)");
 
     private final ScramMechanism mechanism;
-    private final Supplier<Users> users;
-    private final ClusterSecret secret;
+    private final Function<String, ScramAccount> accounts;
     private final String serverNonce;
     private final LoginAudit audit;
 
@@ -42,14 +41,9 @@ final class ScramExchange implements SaslExchange {
     private String challenge;
 
     ScramExchange(
-            ScramMechanism mechanism,
-            Supplier<Users> users,
-            ClusterSecret secret,
-            String serverNonce,
-            LoginAudit audit) {
+            ScramMechanism mechanism, Function<String, ScramAccount> accounts, String serverNonce, LoginAudit audit) {
         this.mechanism = mechanism;
-        this.users = users;
-        this.secret = secret;
+        this.accounts = accounts;
         this.serverNonce = serverNonce;
         this.audit = audit;
     }
@@ -76,7 +70,7 @@ final class ScramExchange implements SaslExchange {
             return fail("delegation tokens are not supported");
         }
         first = message;
-        ScramCredential credential = users.get().forScram(user, mechanism, secret);
+        ScramCredential credential = accounts.apply(user).credential();
         challenge = "r=" + message.group("nonce") + serverNonce + ",s="
                 + base64(credential.salt().bytes()) + ",i=" + credential.iterations();
         return new Challenge(challenge.getBytes(UTF_8));
@@ -88,17 +82,17 @@ final class ScramExchange implements SaslExchange {
             return fail("the final message does not match the first one");
         }
         // The password may have changed since the challenge.
-        Users current = users.get();
-        ScramCredential credential = current.forScram(user, mechanism, secret);
+        ScramAccount account = accounts.apply(user);
+        ScramCredential credential = account.credential();
         String conversation = first.group("bare") + "," + challenge + "," + message.group("signed");
         if (!proves(message.group("proof"), credential, conversation)) {
-            return fail(
-                    current.credential(user, mechanism).isPresent()
-                            ? "wrong password"
-                            : "unknown user for this mechanism");
+            return fail(account.exists() ? "wrong password" : "unknown user for this mechanism");
         }
         String signature = "v=" + base64(mechanism.hmac(credential.serverKey(), conversation));
-        return new Done(signature.getBytes(UTF_8), current.identity(user, secret));
+        return account.identity()
+                .get()
+                .<Step>map(identity -> new Done(signature.getBytes(UTF_8), identity))
+                .orElseGet(() -> fail("the user has been deleted"));
     }
 
     /** librdkafka before 2.6.1 sends its own nonce twice. Both forms are compared in full. */

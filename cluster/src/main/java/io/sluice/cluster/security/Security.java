@@ -11,11 +11,14 @@ import io.sluice.cluster.metadata.MetadataEntries;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.security.acl.Access;
 import io.sluice.cluster.security.acl.Authorizer;
+import io.sluice.cluster.security.acl.EngineRights;
+import io.sluice.cluster.tls.TlsSource;
 import java.time.InstantSource;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,11 +36,14 @@ public final class Security implements AutoCloseable {
     private final AuditLog audit;
     private final Authorizer authorizer;
     private final CredentialChecks checks;
+    private final DerivedLogins derivedLogins;
     private ClusterSecret localSecret;
 
+    /** @param tls the certificates of a listener that uses TLS */
     public Security(
             BrokerSettings broker,
             Supplier<? extends MetadataImage> metadata,
+            Function<String, TlsSource> tls,
             MeterRegistry meters,
             InstantSource clock) {
         this.broker = broker;
@@ -48,6 +54,7 @@ public final class Security implements AutoCloseable {
         this.authorizer = new Authorizer(
                 settings.authorizes(), settings.superUsers(), settings.allowsEveryoneIfNoAcl(), () -> image().acls());
         this.checks = new CredentialChecks(broker, this::users, this::secret, meters, clock);
+        this.derivedLogins = new DerivedLogins(settings, metadata, new EngineConnection(broker, tls));
         for (MetadataEntries kind : MetadataEntries.values()) {
             Gauge.builder("sluice.metadata.entries", () -> kind.count(metadata.get()))
                     .tag("kind", kind.label())
@@ -81,30 +88,45 @@ public final class Security implements AutoCloseable {
         return audit;
     }
 
+    public DerivedLogins derivedLogins() {
+        return derivedLogins;
+    }
+
     /** The rights of a session. The result caches its decisions, so keep it as long as the session. */
     public Access access(Session session) {
-        return new Access(session, authorizer, audit);
+        return new Access(session, authorizer, new EngineRights(session.identity(), metadata), audit);
     }
 
     /** Begins a SASL authentication. Empty if the peer's listener does not offer the mechanism. */
     public Optional<SaslExchange> exchange(String mechanism, Session peer) {
-        if (!settings().listener(peer.listener()).mechanisms().contains(mechanism)) {
+        LoginAudit failures = auditOf(peer, mechanism);
+        if (isDerived(mechanism)) {
+            var scram = new ScramExchange(ScramMechanism.SHA_256, derivedLogins::account, nonce(), failures);
+            return Optional.of(checks.queued(scram, peer.address()));
+        } else if (!settings().listener(peer.listener()).mechanisms().contains(mechanism)) {
             return Optional.empty();
         }
-        LoginAudit failures = auditOf(peer, mechanism);
         return Optional.of(
                 switch (mechanism) {
                     case ListenerSettings.PLAIN ->
                         new PlainExchange((user, password) -> checkPassword(user, password, peer), failures);
                     case ListenerSettings.OAUTHBEARER -> new BearerExchange(token -> checkToken(token, peer), failures);
-                    default ->
-                        new ScramExchange(
-                                ScramMechanism.named(mechanism).orElseThrow(),
-                                this::users,
-                                secret(),
-                                HexFormat.of().formatHex(Secret.random().bytes()),
-                                failures);
+                    default -> scram(ScramMechanism.named(mechanism).orElseThrow(), failures);
                 });
+    }
+
+    /** Whether this is the mechanism that every listener accepts and none lists. */
+    public boolean isDerived(String mechanism) {
+        return mechanism.equals(DerivedLogins.MECHANISM) && derivedLogins.isAvailable();
+    }
+
+    private SaslExchange scram(ScramMechanism mechanism, LoginAudit failures) {
+        ClusterSecret secret = secret();
+        return new ScramExchange(mechanism, user -> users().forScram(user, mechanism, secret), nonce(), failures);
+    }
+
+    private static String nonce() {
+        return HexFormat.of().formatHex(Secret.random().bytes());
     }
 
     /** Checks a password and audits a refusal. The stage never fails, and it may complete on another thread. */
@@ -118,6 +140,15 @@ public final class Security implements AutoCloseable {
         return checks.tokens(peer.listener())
                 .map(validator -> validator.check(token, peer.address(), auditOf(peer, ListenerSettings.OAUTHBEARER)))
                 .orElseGet(() -> CompletableFuture.completedFuture(new Login.Refused("Tokens are not enabled")));
+    }
+
+    /** Checks a token for which {@link DerivedLogins#isToken} is true, and audits a refusal. */
+    public Optional<Identity> checkDerivedToken(Secret token, Session peer) {
+        Optional<Identity> identity = derivedLogins.checkToken(token);
+        if (identity.isEmpty()) {
+            auditOf(peer, DerivedLogins.MECHANISM).failed(null, "the token is invalid, or its user has been deleted");
+        }
+        return identity;
     }
 
     /** Whether a JWKS is configured for a listener. The first call starts loading it. */
@@ -158,6 +189,16 @@ public final class Security implements AutoCloseable {
 
     public boolean verify(String purpose, byte[] data, byte[] signature) {
         return secret().verify(purpose, data, signature);
+    }
+
+    /**
+     * A key of 256 bits that is the same on all nodes, and that no rotation of the cluster secret changes.
+     *
+     * @param purpose each one has another key
+     * @throws IllegalStateException below the metadata level for engines
+     */
+    public Secret permanentKey(String purpose) {
+        return Secret.of(derivedLogins.secret().derive("key", purpose, new byte[0]));
     }
 
     @Override

@@ -68,9 +68,13 @@ public final class Users {
                 .findFirst();
     }
 
-    /** The credential for a SCRAM login, or a mock. The mock is always computed, so that both cases take the same time. */
-    ScramCredential forScram(String user, ScramMechanism mechanism, ClusterSecret secret) {
-        return credential(user, mechanism).orElse(mock(user, usualCosts.get(mechanism), secret));
+    /** The account for a SCRAM login, or a mock. The mock is always computed, so that both cases take the same time. */
+    ScramAccount forScram(String user, ScramMechanism mechanism, ClusterSecret secret) {
+        Optional<ScramCredential> stored = credential(user, mechanism);
+        return new ScramAccount(
+                stored.orElse(mock(user, usualCosts.get(mechanism), secret)),
+                stored.isPresent(),
+                () -> Optional.of(identity(user, secret)));
     }
 
     /** The credential against which a plain password is checked, or a mock. */

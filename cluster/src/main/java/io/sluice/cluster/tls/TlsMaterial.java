@@ -10,13 +10,17 @@ import java.security.PrivateKey;
 import java.security.Signature;
 import java.security.SignatureException;
 import java.security.cert.Certificate;
+import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
@@ -135,6 +139,28 @@ public final class TlsMaterial {
 
     public TrustManagerFactory trustManagers() {
         return trustManagers;
+    }
+
+    /**
+     * What a client must trust to reach this listener on every node, in PEM format. The own chain is included, because
+     * a single node needs no trust store.
+     */
+    public String trustedPem() {
+        X509TrustManager trust = (X509TrustManager) trustManagers.getTrustManagers()[0];
+        return Stream.concat(
+                        Arrays.stream(trust.getAcceptedIssuers()), chains.stream().map(own -> own.get(own.size() - 1)))
+                .distinct()
+                .map(TlsMaterial::pem)
+                .collect(Collectors.joining());
+    }
+
+    private static String pem(X509Certificate certificate) {
+        try {
+            String body = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(certificate.getEncoded());
+            return "-----BEGIN CERTIFICATE-----\n" + body + "\n-----END CERTIFICATE-----\n";
+        } catch (CertificateEncodingException e) {
+            throw new IllegalStateException("a certificate that was read can't be written", e);
+        }
     }
 
     /** The JDK's context with these keys and trusted certificates. */

@@ -34,7 +34,7 @@ class ScramExchangeTest {
     private ClusterSecret secret = ClusterSecret.create(Secret::random);
 
     private SaslExchange exchange() {
-        return new ScramExchange(SHA, () -> users, secret, SERVER_NONCE, (user, reason) -> {});
+        return new ScramExchange(SHA, user -> users.forScram(user, SHA, secret), SERVER_NONCE, (user, reason) -> {});
     }
 
     /** A client that knows the password and signs whatever it sends. */

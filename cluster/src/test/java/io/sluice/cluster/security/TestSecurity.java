@@ -37,7 +37,7 @@ final class TestSecurity implements AutoCloseable {
         Map<String, String> settings = new HashMap<>(
                 Map.of("listeners", "SASL_PLAINTEXT://127.0.0.1:0", "sasl.enabled.mechanisms", "PLAIN,SCRAM-SHA-256"));
         settings.putAll(more);
-        security = new Security(BrokerSettings.parse(settings), () -> image, meters, () -> now);
+        security = new Security(BrokerSettings.parse(settings), () -> image, listener -> null, meters, () -> now);
         appender.start();
         logger.addAppender(appender);
         logger.setLevel(ch.qos.logback.classic.Level.INFO);

@@ -3,7 +3,12 @@ package io.sluice.deploy.stored;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.cluster.security.DerivedLogins;
+import io.sluice.cluster.security.EngineResources;
+import io.sluice.cluster.security.Principal;
+import io.sluice.cluster.security.Security;
 import io.sluice.deploy.testing.SluiceBroker;
+import io.sluice.testing.Patience;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -13,8 +18,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.quota.ClientQuotaFilter;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -123,6 +132,39 @@ class StoredDataIT {
 
         // Then
         assertThat(statuses).containsExactly(401, 200);
+    }
+
+    @Test
+    void theStoredLoginOfAConnectorStillReadsItsOffsets(@TempDir Path data) throws Exception {
+        // Given a mechanism, a JAAS text, a token and a key
+        StoredVersion.unpack("version-1-level-7", data);
+        List<String> derived = Files.readAllLines(StoredVersion.resource("version-1-level-7-login.txt"));
+
+        // When
+        try (SluiceBroker broker = start(data);
+                var consumer = new KafkaConsumer<>(
+                        Map.<String, Object>of(
+                                "bootstrap.servers", broker.bootstrap(),
+                                "security.protocol", "SASL_PLAINTEXT",
+                                "sasl.mechanism", derived.get(0),
+                                "sasl.jaas.config", derived.get(1),
+                                "auto.offset.reset", "earliest"),
+                        new StringDeserializer(),
+                        new StringDeserializer())) {
+            consumer.assign(List.of(new TopicPartition("__connect_offsets", 0)));
+
+            // Then
+            assertThat(consumer.poll(Patience.WITHIN))
+                    .extracting(ConsumerRecord::value)
+                    .containsExactly("stored");
+            Security security = broker.broker().node().security();
+            DerivedLogins logins = security.derivedLogins();
+            assertThat(EngineResources.CONNECT.isClaimed(broker.broker().node().metadata()))
+                    .isTrue();
+            assertThat(logins.authorization(logins.ofConnector(Principal.user("ann"), "shop")))
+                    .isEqualTo(derived.get(2));
+            assertThat(security.permanentKey("sample").bytes()).asHexString().isEqualToIgnoringCase(derived.get(3));
+        }
     }
 
     private static SluiceBroker start(Path data) throws Exception {

@@ -34,7 +34,7 @@ import java.util.concurrent.CompletionStage;
 
 /**
  * Authenticates requests. A request from another node carries a proof. Any other may have a password or token, a ticket, a cookie and a client certificate; all that it has must
- * name the same principal.
+ * name the same principal. The token of a derived login is always accepted, even if the node asks for no login.
  *
  * <p>A browser adds cookies and certificates to requests from any page. They count only for pages that the node knows, which prevents cross-site request forgery.
  */
@@ -76,9 +76,9 @@ public final class Logins implements Authenticator {
         if (isRequired() || security.settings().authorizes()) {
             requireMetadata();
         }
-        Optional<Session> forwarded = forwarded(endpoint, exchange, peer);
-        if (forwarded.isPresent()) {
-            return CompletableFuture.completedFuture(caller(endpoint, exchange, forwarded.get()));
+        Optional<Session> proven = forwarded(endpoint, exchange, peer).or(() -> derived(exchange, peer));
+        if (proven.isPresent()) {
+            return CompletableFuture.completedFuture(caller(endpoint, exchange, proven.get()));
         }
         List<Identity> shown = new ArrayList<>();
         if (endpoint.query().contains(Tickets.PARAMETER)) {
@@ -130,6 +130,17 @@ public final class Logins implements Authenticator {
             security.audit().refused(peer, endpoint.name(), invalid.problem().detail());
             throw invalid;
         }
+    }
+
+    private Optional<Session> derived(Exchange exchange, Session peer) {
+        return exchange.header("Authorization")
+                .flatMap(Credentials::parse)
+                .filter(credentials -> credentials.method() == LoginMethod.BEARER)
+                .map(Credentials::secret)
+                .filter(security.derivedLogins()::isToken)
+                .map(token -> security.checkDerivedToken(token, peer)
+                        .orElseThrow(() -> unauthorized("The token is invalid, or its user has been deleted.")))
+                .map(identity -> new Session(identity, peer.address(), peer.listener()));
     }
 
     private Caller caller(Endpoint endpoint, Exchange exchange, Session session) {

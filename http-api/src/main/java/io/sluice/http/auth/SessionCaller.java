@@ -48,7 +48,7 @@ record SessionCaller(Node node, Tickets tickets, Access access, String action, S
     @Override
     public int charge(QuotaType type, long amount) {
         Principal principal = identity().principal();
-        return principal.isNode() ? 0 : node.quotas().record(type, principal.name(), clientId, amount);
+        return principal.isNode() ? 0 : node.quotas().record(type, principal.quotaUser(), clientId, amount);
     }
 
     @Override

@@ -11,7 +11,7 @@ interface Guard<Q extends ApiMessage, R extends ApiMessage> {
     /** The result is complete at once, unless the guard has to ask another node. */
     CompletableFuture<Verdict<R>> decide(Node node, Check check, Q request);
 
-    /** This is not part of {@link ApiRule}, so that a broker without an authorizer never loads the guards. */
+    /** This is not part of {@link ApiRule}, so that a broker without an authorizer loads the guards only when it needs one. */
     static Guard<?, ?> of(ApiRule rule) {
         return switch (rule) {
             case LIST_OFFSETS -> guard(TopicGuards::listOffsets);

@@ -17,7 +17,8 @@ record GuardedHandler<Q extends ApiMessage, R extends ApiMessage>(ApiRule rule, 
     @Override
     @SuppressWarnings("unchecked") // guard, handler and messages have the same API key
     public CompletionStage<R> handle(RequestContext context, Q request) {
-        if (context.access().isUnrestricted()) {
+        // A member of an engine's group could become its leader, and would then receive the requests of the others.
+        if (context.access().isUnrestricted() && rule != ApiRule.JOIN_GROUP) {
             return handler.handle(context, request);
         }
         ApiMessageType type = ApiMessageType.fromApiKey(rule.key);

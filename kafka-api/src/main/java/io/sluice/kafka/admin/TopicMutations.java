@@ -34,7 +34,7 @@ final class TopicMutations {
         this.quotas = node.quotas();
         this.before = node.metadata();
         this.context = context;
-        this.user = context.session().principal().name();
+        this.user = context.session().principal().quotaUser();
         this.strict = strict;
         this.validateOnly = validateOnly;
     }

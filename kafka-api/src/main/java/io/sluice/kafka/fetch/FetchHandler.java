@@ -109,7 +109,7 @@ public final class FetchHandler implements FrameHandler {
     }
 
     private static String user(RequestContext context) {
-        return context.session().principal().name();
+        return context.session().principal().quotaUser();
     }
 
     /** Whether a follower here may serve the client. */

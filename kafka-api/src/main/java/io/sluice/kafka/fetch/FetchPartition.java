@@ -53,6 +53,9 @@ final class FetchPartition {
     private Access checkedFor;
     private Object checkedVersion;
 
+    /** A name that a client fetches in vain can become the topic of an engine. */
+    private boolean checkedInternal;
+
     /** Where the session's waiter is registered, or null; and for what. */
     private PartitionHandle registeredAt;
 
@@ -91,18 +94,20 @@ final class FetchPartition {
 
     /** Whether the client lacks READ. A topic with an unknown id is checked as soon as its name is known. */
     boolean isDenied(Access access, MetadataImage newest) {
-        if (access.isUnrestricted()) {
+        boolean internal = topic(newest) != null && topic.internal();
+        if (access.isUnrestricted() && !internal) {
             return false;
         }
         Object version = access.version();
-        if (!access.equals(checkedFor) || !version.equals(checkedVersion)) {
-            if (byId() && topic(newest) == null) {
+        if (!access.equals(checkedFor) || !version.equals(checkedVersion) || internal != checkedInternal) {
+            if (byId() && topic == null) {
                 return false;
             }
             String name = byId() ? topic.name() : (String) key.topic();
             denied = !access.check("Fetch", Operation.READ, Resource.topic(name));
             checkedFor = access;
             checkedVersion = version;
+            checkedInternal = internal;
         }
         return denied;
     }

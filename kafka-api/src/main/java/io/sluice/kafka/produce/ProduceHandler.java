@@ -8,6 +8,7 @@ import io.sluice.cluster.Node.Leadership;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.cluster.quota.QuotaType;
+import io.sluice.cluster.security.EngineResources;
 import io.sluice.cluster.security.acl.Access;
 import io.sluice.cluster.security.acl.Operation;
 import io.sluice.cluster.security.acl.Resource;
@@ -71,7 +72,7 @@ public final class ProduceHandler implements FrameHandler {
 
     @Override
     public void handle(RequestContext context, ByteBuf frame, Reply reply) {
-        String user = context.session().principal().name();
+        String user = context.session().principal().quotaUser();
         context.throttle(node.quotas().record(QuotaType.PRODUCE, user, context.clientId(), frame.readableBytes()));
         ProduceRequest request = ProduceDecoder.decode(frame, context.apiVersion());
         ProduceCall call = new ProduceCall(this, context, frame, reply, request.acks() == 0);
@@ -85,7 +86,7 @@ public final class ProduceHandler implements FrameHandler {
             TopicInfo info = find(image, topic);
             ErrorCode denial = transactionDenied
                     ? ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED
-                    : denial(context.access(), info == null ? topic.name() : info.name());
+                    : denial(context.access(), topic, info);
             for (ProduceRequest.Partition partition : topic.partitions()) {
                 PartitionProduce expected = call.expect(answer, partition.index());
                 if (denial != ErrorCode.NONE) {
@@ -112,9 +113,11 @@ public final class ProduceHandler implements FrameHandler {
         return id == null || !access.check(API, Operation.WRITE, Resource.transactionalId(id));
     }
 
-    /** The topic is null if the client sent an unknown id. */
-    private static ErrorCode denial(Access access, String topic) {
-        return access.isUnrestricted() || topic == null || access.check(API, Operation.WRITE, Resource.topic(topic))
+    /** @param found null if the topic is unknown; if the client sent its id, there is no name to check */
+    private static ErrorCode denial(Access access, ProduceRequest.Topic topic, TopicInfo found) {
+        String name = found == null ? topic.name() : found.name();
+        boolean exempt = access.isUnrestricted() && (found == null || !found.internal());
+        return exempt || name == null || access.check(API, Operation.WRITE, Resource.topic(name))
                 ? ErrorCode.NONE
                 : ErrorCode.TOPIC_AUTHORIZATION_FAILED;
     }
@@ -140,7 +143,7 @@ public final class ProduceHandler implements FrameHandler {
                             ? ErrorCode.UNKNOWN_TOPIC_ID
                             : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                     null);
-        } else if (topic.internal()) {
+        } else if (topic.internal() && !EngineResources.owns(topic)) {
             answer.refuse(ErrorCode.INVALID_TOPIC_EXCEPTION, "only the broker may write to " + topic.name());
         } else if (partition.index() < 0
                 || partition.index() >= topic.partitions().size()) {

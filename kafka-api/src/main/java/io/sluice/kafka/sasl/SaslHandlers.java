@@ -39,8 +39,10 @@ public final class SaslHandlers {
         public CompletionStage<SaslHandshakeResponseData> handle(
                 RequestContext context, SaslHandshakeRequestData request) {
             SaslSession session = SaslSession.of(context);
-            CompletionStage<SaslAnswer> answer =
-                    session == null ? unexpected() : session.handshake(request.mechanism(), context.apiVersion() == 0);
+            boolean bare = context.apiVersion() == 0;
+            CompletionStage<SaslAnswer> answer = session != null && session.takes(request.mechanism(), bare)
+                    ? session.handshake(request.mechanism(), bare)
+                    : unexpected();
             return answer.thenApply(result -> new SaslHandshakeResponseData()
                     .setErrorCode(result.error().code())
                     .setMechanisms(result.error() == ErrorCode.ILLEGAL_SASL_STATE ? List.of() : session.mechanisms()));
@@ -59,7 +61,7 @@ public final class SaslHandlers {
                 RequestContext context, SaslAuthenticateRequestData request) {
             SaslSession session = SaslSession.of(context);
             CompletionStage<SaslAnswer> answer =
-                    session == null ? unexpected() : session.authenticate(request.authBytes());
+                    session != null && session.takesTokens() ? session.authenticate(request.authBytes()) : unexpected();
             return answer.thenApply(result -> new SaslAuthenticateResponseData()
                     .setErrorCode(result.error().code())
                     .setErrorMessage(result.message())

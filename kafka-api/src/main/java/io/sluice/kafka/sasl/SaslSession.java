@@ -30,6 +30,8 @@ import java.util.concurrent.TimeUnit;
  *                                             ^                       |
  *  any error: FAILED                          +-- SaslHandshake, if the session has an end
  * </pre>
+ *
+ * <p>On a listener without SASL, clients are served without a login. A derived login is still possible there.
  */
 public final class SaslSession implements ConnectionStates.State {
     private static final short API_VERSIONS = 18;
@@ -87,13 +89,23 @@ public final class SaslSession implements ConnectionStates.State {
                 .of(SaslSession.class, () -> new SaslSession(connection, settings, security, clock, owner));
     }
 
-    /** Null if the listener does not use SASL. */
+    /** Null if the connection has none. */
     static SaslSession of(RequestContext context) {
         return context.connection().states().of(SaslSession.class, () -> null);
     }
 
     List<String> mechanisms() {
         return settings.mechanisms();
+    }
+
+    /** Whether a handshake is accepted at all. Without SASL, a connection could not switch to bare tokens. */
+    boolean takes(String requested, boolean bare) {
+        return settings.required() || (!bare && security.isDerived(requested));
+    }
+
+    /** Whether SaslAuthenticate is accepted at all. */
+    boolean takesTokens() {
+        return settings.required() || !isBeforeHandshake();
     }
 
     /** Whether the client has not chosen a mechanism yet. */
@@ -202,7 +214,7 @@ public final class SaslSession implements ConnectionStates.State {
     /** Starts the session and returns its lifetime. */
     private long begin(Identity proven) {
         long nowMs = clock.millis();
-        long limitMs = Math.min(settings.sessionMsMax().get(mechanism), Identity.NEVER - nowMs);
+        long limitMs = Math.min(settings.sessionMsMax().getOrDefault(mechanism, 0L), Identity.NEVER - nowMs);
         identity = limitMs > 0 ? proven.withExpiry(nowMs + limitMs) : proven;
         phase = Phase.DONE;
         exchange = null;

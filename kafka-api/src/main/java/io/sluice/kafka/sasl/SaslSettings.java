@@ -11,9 +11,14 @@ import java.util.stream.Collectors;
  *
  * @param frameBytesMax the largest request before the login is complete
  * @param sessionMsMax by mechanism; 0 if only the credential limits a session
+ * @param required false if the listener does not use SASL, and so accepts only derived logins
  */
 public record SaslSettings(
-        List<String> mechanisms, int frameBytesMax, Map<String, Long> sessionMsMax, int failureDelayMs) {
+        List<String> mechanisms,
+        int frameBytesMax,
+        Map<String, Long> sessionMsMax,
+        int failureDelayMs,
+        boolean required) {
     public static SaslSettings of(ListenerSettings settings) {
         return new SaslSettings(
                 settings.mechanisms(),
@@ -23,6 +28,7 @@ public record SaslSettings(
                         .collect(Collectors.toUnmodifiableMap(
                                 mechanism -> mechanism,
                                 mechanism -> settings.forMechanism(mechanism).longValue("connections.max.reauth.ms"))),
-                settings.intValue("connection.failed.authentication.delay.ms"));
+                settings.intValue("connection.failed.authentication.delay.ms"),
+                settings.protocol().isSasl());
     }
 }

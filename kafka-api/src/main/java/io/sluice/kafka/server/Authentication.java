@@ -28,7 +28,9 @@ final class Authentication implements ServerHandshake.Outcome, SaslSession.Owner
     private final ListenerSecurity listener;
     private final ListenerContext context;
     private final long acceptedNanos = System.nanoTime();
+    /** Null for a node. */
     private SaslSession sasl;
+
     private Access access;
     private boolean complete;
     private int borrowedBytes;
@@ -39,9 +41,7 @@ final class Authentication implements ServerHandshake.Outcome, SaslSession.Owner
         this.context = context;
         access = accessOf(Identity.ANONYMOUS);
         complete = listener.protocol() == SecurityProtocol.PLAINTEXT;
-        if (listener.protocol().isSasl()) {
-            sasl = SaslSession.start(connection.info(), listener.sasl(), listener.security(), listener.clock(), this);
-        }
+        sasl = SaslSession.start(connection.info(), listener.sasl(), listener.security(), listener.clock(), this);
     }
 
     private Access accessOf(Identity identity) {
@@ -68,14 +68,15 @@ final class Authentication implements ServerHandshake.Outcome, SaslSession.Owner
     /** Decides on a frame of a client that is not authenticated yet, before its body is read. A refusal closes the connection. */
     boolean admit(int length, short apiKey) {
         int limit = listener.sasl().frameBytesMax();
+        boolean needsSasl = listener.protocol().isSasl();
         if (length > limit) {
             refuseLength(length, "a request before the login is larger than sasl.server.max.receive.size=" + limit);
-        } else if (sasl == null && apiKey != HELLO) {
+        } else if (!needsSasl && apiKey != HELLO) {
             // This waits for the first request, because the certificate of a node need not match any rule.
             String reason = "no rule of ssl.principal.mapping.rules matches the certificate";
             listener.security().audit().loginFailed(access.session(), TLS, null, reason);
             closeNow();
-        } else if (sasl == null
+        } else if (!needsSasl
                 || sasl.expectsBareToken()
                 || (apiKey == HELLO ? sasl.isBeforeHandshake() : sasl.permits(apiKey))) {
             return true;
@@ -151,7 +152,7 @@ final class Authentication implements ServerHandshake.Outcome, SaslSession.Owner
 
     @Override
     public void established(SSLSession session) {
-        if (sasl == null) {
+        if (!listener.protocol().isSasl()) {
             listener.tls()
                     .orElseThrow()
                     .source()

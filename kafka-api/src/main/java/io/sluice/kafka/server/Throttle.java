@@ -132,7 +132,7 @@ final class Throttle {
     }
 
     private void charge(RequestContext context, long nanos) {
-        String user = context.session().principal().name();
+        String user = context.session().principal().quotaUser();
         context.throttle(quotas.record(QuotaType.REQUEST, user, context.clientId(), nanos));
     }
 }

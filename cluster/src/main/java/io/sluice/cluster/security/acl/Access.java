@@ -2,7 +2,9 @@
 package io.sluice.cluster.security.acl;
 
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
+import io.sluice.cluster.metadata.ClusterImage;
 import io.sluice.cluster.security.AuditLog;
+import io.sluice.cluster.security.EngineResources;
 import io.sluice.cluster.security.Session;
 import io.sluice.cluster.security.UserText;
 import java.time.InstantSource;
@@ -22,14 +24,21 @@ public final class Access {
 
     private final Session session;
     private final Authorizer authorizer;
+    private final EngineRights engines;
     private final AuditLog audit;
     private final boolean unrestricted;
     /** Needs no lock: the entries are immutable, and a lost one is computed again. */
     private final Cached[] cache;
 
+    /** Decides by the authorizer alone, as if no engine had claimed anything. */
     public Access(Session session, Authorizer authorizer, AuditLog audit) {
+        this(session, authorizer, new EngineRights(session.identity(), () -> ClusterImage.EMPTY), audit);
+    }
+
+    public Access(Session session, Authorizer authorizer, EngineRights engines, AuditLog audit) {
         this.session = session;
         this.authorizer = authorizer;
+        this.engines = engines;
         this.audit = audit;
         this.unrestricted = authorizer.exempts(session.principal());
         this.cache = unrestricted ? null : new Cached[CACHE_SLOTS];
@@ -45,7 +54,10 @@ public final class Access {
         return session;
     }
 
-    /** Whether there is no authorizer or the client is a super user. This never changes. */
+    /**
+     * Whether there is no authorizer or the client is a super user. This never changes. Such a client needs no checks,
+     * except before it reads or writes an internal topic or joins a group, because these may belong to an engine.
+     */
     public boolean isUnrestricted() {
         return unrestricted;
     }
@@ -56,7 +68,7 @@ public final class Access {
     }
 
     public boolean allows(Operation operation, Resource resource) {
-        return unrestricted || operation.isIn(allowed(resource));
+        return operation.isIn(allowed(resource));
     }
 
     /**
@@ -77,6 +89,10 @@ public final class Access {
 
     /** The sentence for a client that lacks a right. */
     public String denial(Operation operation, Resource resource) {
+        EngineResources owner = engines.owner(resource);
+        if (owner != null) {
+            return "The " + resource + " belongs to " + owner.principal() + ", and no ACL opens it to others.";
+        }
         return session.principal() + " needs the right " + operation + " on the "
                 + resource.type().label()
                 + (resource.equals(Resource.CLUSTER) ? "" : " " + UserText.quoted(resource.name())) + ".";
@@ -89,12 +105,16 @@ public final class Access {
 
     /** Whether the operation is allowed on at least one name. Not cached. */
     public boolean allowsAny(Operation operation, ResourceType type) {
-        return unrestricted || authorizer.acls().get().allowsAny(session, operation, type, authorizer.allowIfNoAcl());
+        if (unrestricted || (operation == Operation.WRITE && type == ResourceType.TOPIC && engines.writesSomeTopic())) {
+            return true;
+        }
+        return !session.principal().isEngine()
+                && authorizer.acls().get().allowsAny(session, operation, type, authorizer.allowIfNoAcl());
     }
 
     /** The set of allowed operations, as Kafka's protocol reports it; see {@link Operation#isIn}. */
     public int operations(Resource resource) {
-        return resource.type().operations() & (unrestricted ? Operation.EVERY : allowed(resource));
+        return resource.type().operations() & allowed(resource);
     }
 
     /** Writes a change that this client has made to the audit log. */
@@ -103,10 +123,17 @@ public final class Access {
     }
 
     private Acl decidedBy(Operation operation, Resource resource) {
-        return authorizer.rights(session, resource).decidedBy(operation).orElse(null);
+        Rights byAcls = authorizer.rights(session, resource);
+        return byAcls.allows(operation) == allows(operation, resource)
+                ? byAcls.decidedBy(operation).orElse(null)
+                : null;
     }
 
     private int allowed(Resource resource) {
+        return engines.adjust(resource, unrestricted ? Operation.EVERY : allowedByAcls(resource), unrestricted);
+    }
+
+    private int allowedByAcls(Resource resource) {
         AclIndex acls = authorizer.acls().get();
         String name = resource.name();
         int slot = (name.hashCode() + resource.type().code()) & (CACHE_SLOTS - 1);

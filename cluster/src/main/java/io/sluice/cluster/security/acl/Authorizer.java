@@ -22,6 +22,6 @@ public record Authorizer(boolean enabled, Set<Principal> superUsers, boolean all
     }
 
     boolean exempts(Principal principal) {
-        return !enabled || superUsers.contains(principal);
+        return !principal.isEngine() && (!enabled || superUsers.contains(principal));
     }
 }

@@ -1,0 +1,181 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.cluster.security;
+
+import io.sluice.cluster.config.ClientAuth;
+import io.sluice.cluster.config.SecuritySettings;
+import io.sluice.cluster.metadata.MetadataImage;
+import io.sluice.cluster.metadata.MetadataLevels;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Issues and checks the logins of engines and their connectors. They work on every listener, also on one without SASL,
+ * so an engine is configured in the same way on every cluster. Thread-safe.
+ *
+ * <p>The settings of a Kafka client have two parts. {@link #credentials} come from the permanent cluster secret, never
+ * change, and may be stored if they are encrypted. {@link #connection} has an address and certificates, and is valid
+ * only for this start of this node.
+ *
+ * <p>What can't be issued is an {@link IllegalStateException} with a line for the operator. An engine has its rights
+ * only after an {@link EngineClaim}.
+ */
+public final class DerivedLogins {
+    /** SCRAM-SHA-256 under a name that no listener lists. */
+    public static final String MECHANISM = "SLUICE-DERIVED";
+
+    /** Makes {@link #MECHANISM} known to Kafka's Java client. It is on the class path of every engine. */
+    private static final String LOGIN_MODULE = "io.sluice.engine.login.DerivedLoginModule";
+
+    /** A JWT can't begin like this. */
+    private static final String TOKEN_PREFIX = "sluice.";
+
+    private static final String PASSWORD = "derived password";
+    private static final String TOKEN = "derived token";
+    private static final String SALT = "derived salt";
+    private static final int CACHE_SIZE = 1000;
+
+    private final SecuritySettings settings;
+    private final Supplier<? extends MetadataImage> metadata;
+    private final EngineConnection connection;
+
+    /** Deriving one takes milliseconds, and each client opens several connections. */
+    private final Map<String, ScramCredential> cache = new ConcurrentHashMap<>();
+
+    DerivedLogins(SecuritySettings settings, Supplier<? extends MetadataImage> metadata, EngineConnection connection) {
+        this.settings = settings;
+        this.metadata = metadata;
+        this.connection = connection;
+    }
+
+    /** Whether the cluster has reached {@link MetadataLevels#ENGINES}. */
+    public boolean isAvailable() {
+        return MetadataLevels.of(metadata.get()) >= MetadataLevels.ENGINES;
+    }
+
+    /** The login of an engine itself. */
+    public DerivedLogin ofEngine(EngineResources engine) {
+        return DerivedLogin.named(engine.engine());
+    }
+
+    /**
+     * The login with which a connector acts for a user. It does not work for a user that the cluster does not
+     * {@linkplain #knows know}.
+     *
+     * @throws IllegalArgumentException if the principal is no user
+     */
+    public DerivedLogin ofConnector(Principal user, String connector) {
+        if (!user.equals(Principal.user(user.name()))) {
+            throw new IllegalArgumentException(UserText.quoted(user.toString()) + " is not a user.");
+        }
+        boolean stored = isStored(user) || !mayBeExternal(user);
+        return new DerivedLogin(EngineResources.CONNECT, user, Optional.of(connector), stored);
+    }
+
+    /** Whether a user exists. Where tokens or certificates name users, any name may. */
+    public boolean knows(Principal user) {
+        return user.equals(Principal.user(user.name())) && (isStored(user) || mayBeExternal(user));
+    }
+
+    /** {@code sasl.mechanism} and {@code sasl.jaas.config}. They are the same on all nodes, and for ever. */
+    public Map<String, String> credentials(DerivedLogin login) {
+        String name = login.name();
+        return Map.of(
+                "sasl.mechanism",
+                MECHANISM,
+                "sasl.jaas.config",
+                "%s required username=\"%s\" password=\"%s\";".formatted(LOGIN_MODULE, name, sign(PASSWORD, name)));
+    }
+
+    /**
+     * {@code bootstrap.servers}, {@code security.protocol} and, with TLS, some {@code ssl.*} for the listener that nodes
+     * use. Never store these. Reads the file {@code sluice.ENGINE.client.config}, if that is set.
+     */
+    public Map<String, String> connection(EngineResources engine) {
+        return connection.properties(engine, metadata.get());
+    }
+
+    /** {@link #connection} and {@link #credentials} together. */
+    public Map<String, String> clientProperties(DerivedLogin login) {
+        Map<String, String> properties = new TreeMap<>(credentials(login));
+        properties.putAll(connection(login.engine()));
+        return properties;
+    }
+
+    /**
+     * The value of the header {@code Authorization}. It is the same on all nodes, and for ever. Every node accepts it,
+     * even one that asks for no login. It is not the SASL password, because HTTP sends it as it is.
+     */
+    public String authorization(DerivedLogin login) {
+        return "Bearer " + TOKEN_PREFIX + sign(TOKEN, login.name()) + "." + login.name();
+    }
+
+    /** The certificates, in PEM format, with which an engine checks the HTTPS of nodes. Empty without HTTPS. */
+    public Optional<String> httpsTrust() {
+        return settings.https() ? Optional.of(connection.trust(SecuritySettings.HTTP)) : Optional.empty();
+    }
+
+    /** Whether a bearer token claims to be from {@link #authorization}. */
+    public boolean isToken(Secret token) {
+        return token.text().startsWith(TOKEN_PREFIX) && isAvailable();
+    }
+
+    /** A forwarded request carries only the user, so on HTTP a connector has no rights of its own. */
+    Optional<Identity> checkToken(Secret token) {
+        String[] parts = token.text().substring(TOKEN_PREFIX.length()).split("\\.", 2);
+        return parts.length == 2 && Secret.of(sign(TOKEN, parts[1])).matches(Secret.of(parts[0]))
+                ? identity(parts[1]).map(Identity::withoutConnector)
+                : Optional.empty();
+    }
+
+    /** Every name has a credential. This may take milliseconds. */
+    ScramAccount account(String name) {
+        ScramCredential credential = cache.get(name);
+        if (credential == null) {
+            credential = ScramCredential.ofPassword(
+                    ScramMechanism.SHA_256,
+                    ScramCredential.ITERATIONS_MIN,
+                    Secret.of(sign(SALT, name)),
+                    Secret.of(sign(PASSWORD, name)));
+            if (cache.size() >= CACHE_SIZE) {
+                cache.clear();
+            }
+            cache.put(name, credential);
+        }
+        return new ScramAccount(credential, true, () -> identity(name));
+    }
+
+    private Optional<Identity> identity(String signedName) {
+        return Optional.of(DerivedLogin.named(signedName))
+                .filter(login -> !login.stored() || isStored(login.principal()))
+                .map(DerivedLogin::identity);
+    }
+
+    private boolean isStored(Principal user) {
+        return !user.isAnonymous() && metadata.get().security().users().names().contains(user.name());
+    }
+
+    private boolean mayBeExternal(Principal user) {
+        return user.isAnonymous()
+                || Stream.concat(settings.kafkaListeners().stream(), Stream.of(settings.listener(SecuritySettings.HTTP)))
+                        .anyMatch(listener -> listener.clientAuth() != ClientAuth.NONE
+                                || settings.tokens(listener.name()).isPresent()
+                                || settings.passwords(listener.name()).containsKey(user.name()));
+    }
+
+    private String sign(String purpose, String name) {
+        return HexFormat.of().formatHex(secret().derive(purpose, name, new byte[0]));
+    }
+
+    /** Never the secret of this process alone, which would make what is derived from it stale. */
+    ClusterSecret secret() {
+        if (!isAvailable()) {
+            throw new IllegalStateException(MetadataLevels.required("Connectors", MetadataLevels.ENGINES));
+        }
+        return metadata.get().security().secret().orElseThrow();
+    }
+}

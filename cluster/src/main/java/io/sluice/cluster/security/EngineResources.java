@@ -1,0 +1,91 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.cluster.security;
+
+import io.sluice.cluster.metadata.InternalTopic;
+import io.sluice.cluster.metadata.MetadataImage;
+import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
+import io.sluice.cluster.metadata.MetadataLevels;
+import io.sluice.cluster.security.acl.Resource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The topics, the group and the transactional id that an engine uses, and that no client may use.
+ *
+ * <p>The names alone reserve nothing, because clients could use them before there were engines. A topic belongs to the
+ * engine only if {@link EngineClaim} has created it, which marks it as internal. The other names follow the topics.
+ *
+ * @param engine the name of its principal
+ */
+public record EngineResources(String engine, List<InternalTopic> topics, String group, String transactionalId) {
+    public static final InternalTopic CONNECT_CONFIGS = topic("__connect_configs", 1);
+    public static final InternalTopic CONNECT_OFFSETS = topic("__connect_offsets", 5);
+    public static final InternalTopic CONNECT_STATUS = topic("__connect_status", 1);
+
+    /** Kafka Connect derives the id with which its leader writes from the name of the group. */
+    public static final EngineResources CONNECT = new EngineResources(
+            "connect",
+            List.of(CONNECT_CONFIGS, CONNECT_OFFSETS, CONNECT_STATUS),
+            "sluice-connect",
+            "connect-cluster-sluice-connect");
+
+    public static final List<EngineResources> ALL = List.of(CONNECT);
+
+    private static InternalTopic topic(String name, int partitions) {
+        return new InternalTopic(
+                name,
+                MetadataLevels.ENGINES,
+                InternalTopic.CONSUMER_OFFSETS.settingsPrefix(),
+                Map.of("cleanup.policy", "compact", "max.message.bytes", InternalTopic.DEFAULT_MAX_MESSAGE_BYTES),
+                partitions);
+    }
+
+    /** The topics of all engines, whether they exist or not. */
+    public static Stream<InternalTopic> allTopics() {
+        return ALL.stream().flatMap(resources -> resources.topics.stream());
+    }
+
+    public static Optional<InternalTopic> topicNamed(String name) {
+        return allTopics().filter(topic -> topic.topic().equals(name)).findFirst();
+    }
+
+    /** Whether a topic belongs to an engine. False for a client's topic that has the same name. */
+    public static boolean owns(TopicInfo topic) {
+        return topic.internal() && topicNamed(topic.name()).isPresent();
+    }
+
+    public Principal principal() {
+        return Principal.engine(engine);
+    }
+
+    /** Whether the engine has one of its topics, and so also its group and its transactional id. */
+    public boolean isClaimed(MetadataImage image) {
+        return topics.stream().anyMatch(topic -> isInternal(topic.topic(), image));
+    }
+
+    /** Whether a resource belongs to this engine. For any other name, this only compares a few strings. */
+    public boolean reserves(Resource resource, MetadataImage image) {
+        String name = resource.name();
+        return switch (resource.type()) {
+            case TOPIC -> hasTopic(name) && isInternal(name, image);
+            case GROUP -> group.equals(name) && isClaimed(image);
+            case TRANSACTIONAL_ID -> transactionalId.equals(name) && isClaimed(image);
+            default -> false;
+        };
+    }
+
+    private boolean hasTopic(String name) {
+        for (InternalTopic topic : topics) {
+            if (topic.topic().equals(name)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean isInternal(String topic, MetadataImage image) {
+        return image.topic(topic).filter(TopicInfo::internal).isPresent();
+    }
+}

@@ -1,0 +1,96 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.cluster.security.acl;
+
+import static io.sluice.cluster.security.acl.Operation.CREATE;
+import static io.sluice.cluster.security.acl.Operation.DESCRIBE;
+import static io.sluice.cluster.security.acl.Operation.DESCRIBE_CONFIGS;
+import static io.sluice.cluster.security.acl.Operation.READ;
+import static io.sluice.cluster.security.acl.Operation.WRITE;
+
+import io.sluice.cluster.metadata.MetadataImage;
+import io.sluice.cluster.security.EngineResources;
+import io.sluice.cluster.security.Identity;
+import java.util.function.Supplier;
+
+/**
+ * The rights that no ACL can give or take: an engine has only its own resources, nobody else can use them, and a
+ * connector has a few more than its user.
+ *
+ * <p>These are the requests of Kafka Connect 4.3. The worker's own clients read and write its three topics, join its
+ * group, and write settings in transactions. All other clients have the connector's login. For a source, they write
+ * records and offsets with the id {@code GROUP-CONNECTOR-TASK}, fence these ids, and read the offsets. A sink's consumer
+ * is in the group {@code connect-CONNECTOR}, which a reset deletes. Topics for records need the user's ACLs.
+ */
+public final class EngineRights {
+    /** Connect first tries to create a topic, and then checks that the existing one is compacted. */
+    private static final int USE = READ.bit() | WRITE.bit() | DESCRIBE.bit() | CREATE.bit() | DESCRIBE_CONFIGS.bit();
+
+    private final Identity identity;
+    private final Supplier<? extends MetadataImage> metadata;
+
+    public EngineRights(Identity identity, Supplier<? extends MetadataImage> metadata) {
+        this.identity = identity;
+        this.metadata = metadata;
+    }
+
+    /** The engine to which a resource belongs, or null. */
+    EngineResources owner(Resource resource) {
+        MetadataImage image = metadata.get();
+        for (EngineResources engine : EngineResources.ALL) {
+            if (engine.reserves(resource, image)) {
+                return engine;
+            }
+        }
+        return null;
+    }
+
+    /**
+     * The operations that the client may perform.
+     *
+     * @param granted those that it would have without engines
+     * @param unrestricted whether it needs no ACLs
+     */
+    int adjust(Resource resource, int granted, boolean unrestricted) {
+        EngineResources owner = owner(resource);
+        if (identity.principal().isEngine()) {
+            return owner != null && owner.principal().equals(identity.principal()) ? USE : 0;
+        }
+        int operations = owner == null ? granted : granted & leftToOthers(resource, unrestricted);
+        return identity.connector().isEmpty()
+                ? operations
+                : operations | ofConnector(identity.connector().get(), resource, owner != null);
+    }
+
+    /** Whether there is a topic to which the client may write without an ACL. An idempotent producer needs one. */
+    boolean writesSomeTopic() {
+        return identity.principal().isEngine() || identity.connector().isPresent();
+    }
+
+    /**
+     * Administrators must be able to move and watch all partitions. For other users the topics are hidden, so that a
+     * pattern never matches one. Groups are listed with a right on the cluster, and tools then describe each of them.
+     */
+    private static int leftToOthers(Resource resource, boolean unrestricted) {
+        if (unrestricted) {
+            return ~(READ.bit() | WRITE.bit());
+        }
+        return resource.type() == ResourceType.TOPIC ? 0 : DESCRIBE.bit() | DESCRIBE_CONFIGS.bit();
+    }
+
+    private static int ofConnector(String connector, Resource resource, boolean reserved) {
+        String name = resource.name();
+        return switch (resource.type()) {
+            case TOPIC -> reserved && name.equals(EngineResources.CONNECT_OFFSETS.topic()) ? USE : 0;
+            case GROUP -> ("connect-" + connector).equals(name) ? USE | Operation.DELETE.bit() : 0;
+            case TRANSACTIONAL_ID -> isTask(name, EngineResources.CONNECT.group() + "-" + connector + "-") ? USE : 0;
+            default -> 0;
+        };
+    }
+
+    /** The prefix alone would give the connector {@code a} the ids of {@code a-b}. */
+    private static boolean isTask(String id, String prefix) {
+        return id.length() > prefix.length()
+                && id.startsWith(prefix)
+                && id.chars().skip(prefix.length()).allMatch(c -> c >= '0' && c <= '9');
+    }
+}

@@ -1,0 +1,198 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.cluster.security;
+
+import static io.sluice.cluster.security.EngineResources.CONNECT;
+import static io.sluice.cluster.security.TestSecurity.PEER;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.sluice.cluster.metadata.MetadataLevels;
+import io.sluice.cluster.metadata.MetadataRecord;
+import io.sluice.cluster.security.acl.Access;
+import io.sluice.cluster.security.acl.Acl;
+import io.sluice.cluster.security.acl.Operation;
+import io.sluice.cluster.security.acl.Resource;
+import io.sluice.cluster.security.acl.ResourceType;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Who a derived login is, how long it lasts, and what engines, connectors and other clients may use. */
+class DerivedLoginsTest {
+    private static final Principal ANN = Principal.user("ann");
+
+    private final TestSecurity node = new TestSecurity(Map.of(
+            "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+            "super.users", "User:root;Engine:connect"));
+    private final DerivedLogins logins = node.security.derivedLogins();
+    private final ClusterSecret secret = ClusterSecret.create(Secret::random);
+
+    @BeforeEach
+    void reachTheLevel() {
+        node.replay(new MetadataRecord.ClusterSecretSet(secret));
+        setLevel(MetadataLevels.ENGINES);
+        node.setPassword("ann", "secret");
+    }
+
+    @AfterEach
+    void close() {
+        node.close();
+    }
+
+    private void setLevel(short level) {
+        node.replay(new MetadataRecord.FeatureLevelSet(MetadataLevels.FEATURE, level));
+    }
+
+    private void createTopics(boolean internal) {
+        CONNECT.topics()
+                .forEach(topic -> node.replay(new MetadataRecord.TopicCreated(
+                        UUID.randomUUID(), topic.topic(), internal, List.of(), Map.of())));
+    }
+
+    private void allowAll(Principal principal) {
+        Stream.of(Resource.topic("*"), Resource.group("*"), Resource.transactionalId("*"))
+                .forEach(all -> node.replay(new MetadataRecord.AclAdded(Acl.allow(principal, Operation.ALL, all))));
+    }
+
+    private Access access(String who) {
+        Identity identity =
+                switch (who) {
+                    case "engine" -> logins.ofEngine(CONNECT).identity();
+                    case "connector" -> logins.ofConnector(ANN, "a").identity();
+                    default -> Identity.of(Principal.user(who));
+                };
+        return node.security.access(new Session(identity, PEER.address(), PEER.listener()));
+    }
+
+    private Secret token(DerivedLogin login) {
+        return Secret.of(logins.authorization(login).substring("Bearer ".length()));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            engine    | TOPIC            | __connect_configs              | READ WRITE DESCRIBE
+            engine    | GROUP            | sluice-connect                 | READ DESCRIBE
+            engine    | TRANSACTIONAL_ID | connect-cluster-sluice-connect | WRITE DESCRIBE
+            engine    | TOPIC            | orders                         | ''
+            engine    | CLUSTER          | kafka-cluster                  | ''
+            connector | TOPIC            | __connect_offsets              | READ WRITE DESCRIBE
+            connector | TOPIC            | __connect_configs              | ''
+            connector | TOPIC            | orders                         | READ DESCRIBE
+            connector | TOPIC            | prices                         | ''
+            connector | GROUP            | connect-a                      | READ DELETE DESCRIBE
+            connector | GROUP            | connect-ab                     | ''
+            connector | GROUP            | sluice-connect                 | ''
+            connector | TRANSACTIONAL_ID | sluice-connect-a-12            | WRITE DESCRIBE
+            connector | TRANSACTIONAL_ID | sluice-connect-a-1-0           | ''
+            connector | TRANSACTIONAL_ID | sluice-connect-a-              | ''
+            ann       | TOPIC            | __connect_offsets              | ''
+            ann       | GROUP            | connect-a                      | ''
+            wildcard  | TOPIC            | __connect_configs              | ''
+            wildcard  | GROUP            | sluice-connect                 | DESCRIBE
+            wildcard  | TRANSACTIONAL_ID | connect-cluster-sluice-connect | DESCRIBE
+            root      | TOPIC            | __connect_configs              | DELETE DESCRIBE
+            root      | GROUP            | sluice-connect                 | DELETE DESCRIBE
+            """)
+    void eachClientHasItsOwnRights(String who, ResourceType type, String name, String expected) {
+        createTopics(true);
+        allowAll(Principal.user("wildcard"));
+        allowAll(CONNECT.principal());
+        node.replay(new MetadataRecord.AclAdded(Acl.allow(ANN, Operation.READ, Resource.topic("orders"))));
+
+        int operations = access(who).operations(new Resource(type, name));
+
+        assertThat(Stream.of(Operation.READ, Operation.WRITE, Operation.DELETE, Operation.DESCRIBE)
+                        .filter(operation -> operation.isIn(operations))
+                        .map(Operation::name)
+                        .collect(Collectors.joining(" ")))
+                .isEqualTo(expected);
+    }
+
+    @Test
+    void namesThatAClientHadFirstStayItsOwn() {
+        allowAll(Principal.user("bob"));
+
+        createTopics(false);
+
+        for (Resource resource : List.of(Resource.topic("__connect_offsets"), Resource.group(CONNECT.group()))) {
+            assertThat(access("bob").allows(Operation.READ, resource)).isTrue();
+            assertThat(access("engine").allows(Operation.READ, resource)).isFalse();
+            assertThat(access("connector").allows(Operation.READ, resource)).isFalse();
+        }
+    }
+
+    @Test
+    void aCachedDecisionDoesNotOutliveTheClaim() {
+        allowAll(ANN);
+        Access ann = access("ann");
+        Resource configs = Resource.topic("__connect_configs");
+        assertThat(ann.allows(Operation.READ, configs)).isTrue();
+
+        createTopics(true);
+
+        assertThat(ann.allows(Operation.READ, configs)).isFalse();
+        assertThat(ann.denial(Operation.READ, configs)).contains("belongs to Engine:connect");
+    }
+
+    @Test
+    void anyTextSurvivesInAName() {
+        DerivedLogin login = logins.ofConnector(Principal.user("CN=ä.\"b\",O=\\"), "${x}. =");
+
+        assertThat(login.name()).matches("[\\w.-]+");
+        assertThat(DerivedLogin.named(login.name())).isEqualTo(login);
+    }
+
+    @Test
+    void aTokenIsValidOnlyForItsOwnName() {
+        String token = token(logins.ofConnector(ANN, "a")).text();
+        String ofEngine = token.substring(0, token.indexOf(".connect.")) + ".connect";
+
+        assertThat(node.security.checkDerivedToken(Secret.of(token), PEER).map(Identity::principal))
+                .contains(ANN);
+        assertThat(node.security.checkDerivedToken(Secret.of(ofEngine), PEER)).isEmpty();
+        assertThat(node.security.checkDerivedToken(Secret.of("sluice."), PEER)).isEmpty();
+    }
+
+    @Test
+    void deletingTheUserEndsTheLoginAndNoNewOneWorks() {
+        Secret before = token(logins.ofConnector(ANN, "a"));
+
+        node.replay(new MetadataRecord.UserSet("ann", List.of()));
+
+        assertThat(logins.knows(ANN)).isFalse();
+        assertThat(node.security.checkDerivedToken(before, PEER)).isEmpty();
+        assertThat(node.security.checkDerivedToken(token(logins.ofConnector(ANN, "a")), PEER))
+                .isEmpty();
+    }
+
+    @Test
+    void rotationsChangeNothingThatMayBeStored() {
+        DerivedLogin login = logins.ofConnector(ANN, "a");
+        List<Object> before = List.of(logins.credentials(login), token(login), node.security.permanentKey("a"));
+
+        node.replay(new MetadataRecord.ClusterSecretSet(
+                secret.rotated(Secret.random()).rotated(Secret.random())));
+
+        assertThat(List.of(logins.credentials(login), token(login), node.security.permanentKey("a")))
+                .isEqualTo(before);
+        assertThat(node.security.permanentKey("b")).isNotEqualTo(node.security.permanentKey("a"));
+    }
+
+    @Test
+    void belowTheLevelTheMechanismIsUnknownAndNothingIsIssued() {
+        setLevel(MetadataLevels.LOGOUTS);
+
+        Optional<SaslExchange> exchange = node.security.exchange(DerivedLogins.MECHANISM, PEER);
+
+        assertThat(exchange).isEmpty();
+        assertThatThrownBy(() -> node.security.permanentKey("a")).hasMessageContaining("sluice cluster upgrade");
+    }
+}
