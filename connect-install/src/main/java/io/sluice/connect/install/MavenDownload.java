@@ -1,0 +1,195 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.connect.install;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.eclipse.aether.ConfigurationProperties;
+import org.eclipse.aether.DefaultRepositoryCache;
+import org.eclipse.aether.RepositoryException;
+import org.eclipse.aether.RepositorySystem;
+import org.eclipse.aether.RepositorySystemSession.CloseableSession;
+import org.eclipse.aether.RepositorySystemSession.SessionBuilder;
+import org.eclipse.aether.artifact.Artifact;
+import org.eclipse.aether.artifact.DefaultArtifact;
+import org.eclipse.aether.collection.CollectRequest;
+import org.eclipse.aether.graph.Dependency;
+import org.eclipse.aether.graph.DependencyNode;
+import org.eclipse.aether.repository.RemoteRepository;
+import org.eclipse.aether.repository.RepositoryPolicy;
+import org.eclipse.aether.resolution.ArtifactRequest;
+import org.eclipse.aether.resolution.ArtifactResolutionException;
+import org.eclipse.aether.resolution.ArtifactResult;
+import org.eclipse.aether.supplier.RepositorySystemSupplier;
+import org.eclipse.aether.supplier.SessionBuilderSupplier;
+import org.eclipse.aether.transfer.AbstractTransferListener;
+import org.eclipse.aether.transfer.ChecksumFailureException;
+import org.eclipse.aether.transfer.RepositoryOfflineException;
+import org.eclipse.aether.transfer.TransferEvent;
+import org.eclipse.aether.util.artifact.JavaScopes;
+import org.eclipse.aether.util.filter.DependencyFilterUtils;
+import org.eclipse.aether.util.repository.SimpleArtifactDescriptorPolicy;
+
+/** Brings artifacts and their dependencies from Maven repositories into a draft. */
+final class MavenDownload {
+    private static final int SILENCE_MS = 60_000;
+
+    private final MavenSettings settings;
+    private final Path localRepository;
+    private final Consumer<String> notices;
+
+    MavenDownload(MavenSettings settings, Path localRepository, Consumer<String> notices) {
+        this.settings = settings;
+        this.localRepository = localRepository;
+        this.notices = notices;
+    }
+
+    /** @param coordinates of two versions of an artifact, the later in the list wins */
+    void add(List<String> coordinates, Draft draft) throws IOException {
+        Set<String> names = new HashSet<>();
+        for (Artifact artifact : resolve(coordinates)) {
+            Path jar = artifact.getPath();
+            verify(jar);
+            String name = jar.getFileName().toString();
+            draft.copy(jar, names.add(name) ? name : artifact.getGroupId() + "." + name);
+        }
+    }
+
+    private List<Artifact> resolve(List<String> coordinates) {
+        Map<String, Dependency> wanted = new LinkedHashMap<>();
+        for (String artifact : coordinates) {
+            wanted.put(
+                    artifact.substring(0, artifact.lastIndexOf(':')),
+                    new Dependency(new DefaultArtifact(artifact), JavaScopes.RUNTIME, false, WorkerJars.exclusions()));
+        }
+        try (RepositorySystem system = new RepositorySystemSupplier().get();
+                CloseableSession session = session(system)) {
+            List<RemoteRepository> repositories = system.newResolutionRepositories(session, settings.repositories());
+            try {
+                CollectRequest request = new CollectRequest(List.copyOf(wanted.values()), null, repositories);
+                DependencyNode root =
+                        system.collectDependencies(session, request).getRoot();
+                List<ArtifactRequest> jars = system
+                        .flattenDependencyNodes(session, root, DependencyFilterUtils.classpathFilter(JavaScopes.RUNTIME))
+                        .stream()
+                        .filter(node -> node.getArtifact() != null
+                                && node.getArtifact().getExtension().equals("jar"))
+                        .map(ArtifactRequest::new)
+                        .toList();
+                jars.forEach(jar -> noteLicence(jar.getArtifact()));
+                return system.resolveArtifacts(session, jars).stream()
+                        .map(ArtifactResult::getArtifact)
+                        .toList();
+            } catch (RepositoryException failure) {
+                throw explain(failure, coordinates.get(0), repositories);
+            }
+        }
+    }
+
+    private CloseableSession session(RepositorySystem system) {
+        SessionBuilder session = new SessionBuilderSupplier(system)
+                .get()
+                .withLocalRepositoryBaseDirectories(localRepository)
+                .setCache(new DefaultRepositoryCache())
+                .setChecksumPolicy(RepositoryPolicy.CHECKSUM_POLICY_FAIL)
+                // Without its POM, an artifact would be installed without its dependencies.
+                .setArtifactDescriptorPolicy(new SimpleArtifactDescriptorPolicy(false, false))
+                // Only the user decides where code comes from, not a POM.
+                .setIgnoreArtifactDescriptorRepositories(true)
+                .setConfigProperty(ConfigurationProperties.REQUEST_TIMEOUT, SILENCE_MS)
+                // The list of all groups in a repository is of no use for a few artifacts.
+                .setConfigProperty("aether.remoteRepositoryFilter.prefixes", false)
+                .setTransferListener(new Progress());
+        settings.configure(session);
+        return session.build();
+    }
+
+    private void noteLicence(Artifact artifact) {
+        if (artifact.getArtifactId().startsWith("mysql-connector-j")) {
+            notices.accept("this plugin includes MySQL's driver " + artifact.getVersion()
+                    + ", which is not a part of Sluice. Its licence is the GPL 2, with the Universal FOSS Exception");
+        }
+    }
+
+    private InstallFailure explain(RepositoryException failure, String first, List<RemoteRepository> repositories) {
+        String from = repositories.stream().map(RemoteRepository::getUrl).collect(Collectors.joining(" or "));
+        ArtifactResolutionException unresolved = cause(failure, ArtifactResolutionException.class);
+        if (unresolved == null) {
+            return InstallFailure.failed("can't tell what " + first + " needs: " + InstallFailure.reason(failure));
+        }
+        ArtifactResult result = unresolved.getResults().stream()
+                .filter(each -> !each.isResolved())
+                .findFirst()
+                .orElseThrow();
+        Artifact artifact = result.getRequest().getArtifact();
+        String name = artifact.getGroupId() + ":" + artifact.getArtifactId() + ":" + artifact.getVersion();
+        if (cause(unresolved, RepositoryOfflineException.class) != null) {
+            return InstallFailure.failed(
+                    name + " is not in " + localRepository + ", and " + settings.file() + " says offline");
+        }
+        if (result.isMissing()) {
+            return InstallFailure.failed(name + " is not in " + from
+                    + "; check the name and the version, or add its repository to " + settings.file());
+        }
+        if (cause(unresolved, ChecksumFailureException.class) != null) {
+            return InstallFailure.failed(name + " from " + from
+                    + " has a wrong checksum, or none; try again, and then tell the owner of the repository");
+        }
+        return InstallFailure.failed("can't fetch " + name + " from " + from + ": " + InstallFailure.reason(unresolved)
+                + "; check the network, and the mirrors, proxies and logins in " + settings.file());
+    }
+
+    /** Null if there is none. */
+    private static <T extends Throwable> T cause(Throwable failure, Class<T> type) {
+        return failure == null || type.isInstance(failure) ? type.cast(failure) : cause(failure.getCause(), type);
+    }
+
+    /** The resolver checks only what it downloads, and {@code mvn} keeps a file even if its checksum is wrong. */
+    private static void verify(Path jar) throws IOException {
+        Path checksum = jar.resolveSibling(jar.getFileName() + ".sha1");
+        if (!Files.exists(checksum)) {
+            return;
+        }
+        try (InputStream file = Files.newInputStream(jar);
+                DigestInputStream in = new DigestInputStream(file, MessageDigest.getInstance("SHA-1"))) {
+            in.transferTo(OutputStream.nullOutputStream());
+            String actual = HexFormat.of().formatHex(in.getMessageDigest().digest());
+            if (!Files.readString(checksum, StandardCharsets.ISO_8859_1)
+                    .toLowerCase(Locale.ROOT)
+                    .contains(actual)) {
+                throw InstallFailure.failed(jar + " has a wrong checksum; delete its folder, and install again");
+            }
+        } catch (NoSuchAlgorithmException impossible) {
+            throw new IllegalStateException(impossible);
+        }
+    }
+
+    /** Names each repository once, so that a long download is no silent wait. */
+    private final class Progress extends AbstractTransferListener {
+        private final Set<String> named = ConcurrentHashMap.newKeySet();
+
+        @Override
+        public void transferStarted(TransferEvent event) {
+            String repository = event.getResource().getRepositoryUrl();
+            if (named.add(repository)) {
+                notices.accept("downloading from " + InstallFailure.printable(repository) + " ...");
+            }
+        }
+    }
+}
