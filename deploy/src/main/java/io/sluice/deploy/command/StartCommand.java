@@ -3,9 +3,7 @@ package io.sluice.deploy.command;
 
 import io.sluice.cluster.StartupException;
 import io.sluice.cluster.config.BrokerSettings;
-import io.sluice.cluster.config.ConfigCatalog;
 import io.sluice.cluster.config.Findings;
-import io.sluice.cluster.config.SavedText;
 import io.sluice.cluster.config.SettingsSource;
 import io.sluice.cluster.security.FirstUsers;
 import io.sluice.cluster.security.port.NodePorts;
@@ -25,7 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,8 +50,8 @@ import picocli.CommandLine.Spec;
             "To start a cluster, give every node the same --seeds and --voters, and its own --node, --akka, --kafka, --http and --data."
         })
 final class StartCommand implements Callable<Integer> {
-    private static final String DATA_LINK = "SLUICE_DATA_LINK";
-    private static final String JAAS_PROPERTY = "java.security.auth.login.config";
+    static final String DATA_LINK = "SLUICE_DATA_LINK";
+
     private static final Pattern MISTAKEN_PATH = Pattern.compile("^~|\\s#");
 
     @Option(names = "--data", paramLabel = "DIR", description = "Data folder (default: ./data).")
@@ -174,6 +171,8 @@ final class StartCommand implements Callable<Integer> {
                 config == null ? "none" : config);
         findings.warnings().forEach(warning -> log.warn("{}", StartOptions.inWords(warning)));
         linkData(settings, log);
+        Optional.ofNullable(System.getProperty("sluice.home"))
+                .ifPresent(home -> BundledConnectors.update(Path.of(home), LocalNode.pluginFolder(settings), log::warn));
         Broker broker = start(settings);
         CountDownLatch stopped = new CountDownLatch(1);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(broker, stopped), "stop"));
@@ -271,21 +270,11 @@ final class StartCommand implements Callable<Integer> {
 
     /** The settings of all sources, of which later ones win. The files that they name are checked too. */
     private BrokerSettings settings(Findings findings) {
+        Configuration configuration = Configuration.read(config, kafkaVariables, findings);
+        config = configuration.file();
         Map<String, String> allDefaults = new HashMap<>(defaults);
-        List<SettingsSource> sources = new ArrayList<>();
-        Optional.ofNullable(System.getProperty(JAAS_PROPERTY))
-                .ifPresent(file -> sources.add(new SettingsSource(JAAS_PROPERTY, Map.of(ImageFiles.JAAS_FILE, file))));
-        if (kafkaVariables) {
-            ImageFiles files = new ImageFiles(Path.of("/"));
-            KafkaVariables variables = new KafkaVariables(System.getenv(), files, findings);
-            config = config != null ? config : files.serverProperties().orElse(null);
-            allDefaults.putAll(variables.defaults());
-            sources.addAll(0, variables.belowFile());
-            sources.addAll(fileSettings(findings));
-            sources.addAll(variables.aboveFile());
-        } else {
-            sources.addAll(fileSettings(findings));
-        }
+        allDefaults.putAll(configuration.defaults());
+        List<SettingsSource> sources = new ArrayList<>(configuration.sources());
         SettingsSource typed = new SettingsSource("-D", properties);
         typed.secretKeys()
                 .forEach(key -> findings.warn("-D " + key + ": other users of this machine can see the value in the"
@@ -306,27 +295,5 @@ final class StartCommand implements Callable<Integer> {
             findings.check(() -> FirstUsers.read(settings.security()));
         }
         return settings;
-    }
-
-    private List<SettingsSource> fileSettings(Findings findings) {
-        config = config != null ? config : shippedConfig();
-        if (config == null) {
-            return List.of();
-        }
-        PropertiesFile file = PropertiesFile.load("--config", config);
-        // Only known keys are named, because a broken line of a secret would be a key too.
-        Predicate<String> known = key -> ConfigCatalog.BROKER.find(key).isPresent();
-        file.readAsLatin1().stream().filter(known).forEach(key -> findings.warn(SavedText.guessed(config, key)));
-        file.repeated().stream()
-                .filter(known)
-                .forEach(key -> findings.warn(config + ": " + key + ": is set more than once; the last value applies"));
-        return List.of(new SettingsSource(config.toString(), file.values(), file.doubtful()));
-    }
-
-    /** The one in the distribution; null if there is none, as in a program that is put together in another way. */
-    private static Path shippedConfig() {
-        String home = System.getProperty("sluice.home");
-        Path file = home == null ? null : Path.of(home, "config", "sluice.properties");
-        return file != null && Files.exists(file) ? file : null;
     }
 }
