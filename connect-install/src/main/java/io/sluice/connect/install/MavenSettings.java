@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.connect.install;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -43,7 +45,7 @@ final class MavenSettings {
     private final Settings settings;
 
     /** @param named replaces {@code ~/.m2/settings.xml} */
-    MavenSettings(Optional<Path> named) {
+    MavenSettings(Optional<Path> named) throws IOException {
         file = named.orElse(home.resolve(".m2/settings.xml"));
         if (named.isPresent() && !Files.isRegularFile(file)) {
             throw InstallFailure.usage("--maven-settings: " + file + " is not a file");
@@ -72,14 +74,18 @@ final class MavenSettings {
     }
 
     /** The parser's own message quotes the text around the error, which may be a password. */
-    private static String describe(SettingsBuildingException invalid) {
+    private static String describe(SettingsBuildingException invalid) throws IOException {
         SettingsProblem problem = invalid.getProblems().stream()
                 .filter(found -> found.getSeverity() != SettingsProblem.Severity.WARNING)
                 .findFirst()
                 .orElseThrow();
-        return problem.getLineNumber() > 0
-                ? problem.getSource() + ", line " + problem.getLineNumber() + ": is not valid XML; correct the file"
-                : problem.getSource() + ": " + problem.getMessage();
+        if (problem.getLineNumber() <= 0) {
+            return problem.getSource() + ": " + problem.getMessage();
+        }
+        byte[] bytes = Files.readAllBytes(Path.of(problem.getSource()));
+        return new String(bytes, StandardCharsets.ISO_8859_1).contains("<\0")
+                ? problem.getSource() + " is saved as UTF-16; save it as UTF-8"
+                : problem.getSource() + ", line " + problem.getLineNumber() + ": is not valid XML; correct the file";
     }
 
     Path file() {

@@ -132,7 +132,7 @@ class InstallFromMavenTest {
                 """.formatted(repository.url());
         Path settings = Path.of(repository.settings(machine.path("empty").toUri().toString(), profile));
         String xml = Files.readString(settings).replace("<mirrorOf>*", "<mirrorOf>*,!vendor");
-        Files.writeString(settings, "\uFEFF" + xml.replace("\n", "\r\n"), StandardCharsets.UTF_16LE);
+        Files.writeString(settings, "\uFEFF" + xml.replace("\n", "\r\n"));
 
         machine.install(SHOP, "--maven-settings", settings.toString()).succeeded();
     }
@@ -145,6 +145,14 @@ class InstallFromMavenTest {
 
         said.refused("settings.xml, line ", "is not valid XML");
         assertThat(said.err()).doesNotContain("hush");
+    }
+
+    @Test
+    void aSettingsFileInUtf16IsNamedAsThat() throws Exception {
+        Path settings = Path.of(settings());
+        Files.writeString(settings, "\uFEFF" + Files.readString(settings), StandardCharsets.UTF_16LE);
+
+        machine.install(SHOP, "--maven-settings", settings.toString()).refused("settings.xml is saved as UTF-16");
     }
 
     @Test
