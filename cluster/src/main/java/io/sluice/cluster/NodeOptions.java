@@ -161,6 +161,7 @@ public record NodeOptions(
     }
 
     public InternalTopics internalTopics() {
-        return InternalTopics.with(services.stream().map(Service::topic).toList());
+        return InternalTopics.with(
+                services.stream().flatMap(service -> service.topics().stream()).toList());
     }
 }

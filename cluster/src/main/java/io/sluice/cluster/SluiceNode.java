@@ -89,7 +89,7 @@ public interface SluiceNode extends Node {
     CompletionStage<Void> whenStopped();
 
     /**
-     * Has other brokers lead what this one leads, as far as they can; clients are served meanwhile. Completes when nothing is left that could be
+     * Drains the services. Then it has other brokers lead what this one leads, as far as they can; clients are served meanwhile. Completes when nothing is left that could be
      * handed over, or after some seconds. To be called before the listeners close.
      */
     CompletionStage<Void> handOver();

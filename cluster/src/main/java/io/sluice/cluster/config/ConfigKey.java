@@ -6,9 +6,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** A configuration key that is known. */
 public final class ConfigKey {
+    private static final Pattern SECRET_NAME =
+            Pattern.compile("password|secret|token|credential|jaas|user\\.info|key$", Pattern.CASE_INSENSITIVE);
+
     private final String name;
     private final ConfigType type;
     private final String defaultValue;
@@ -58,9 +62,9 @@ public final class ConfigKey {
         this.meaning = meaning;
     }
 
-    private ConfigKey(String name, ConfigKey base) {
+    private ConfigKey(String name, ConfigType type, ConfigKey base) {
         this.name = name;
-        this.type = base.type;
+        this.type = type;
         this.defaultValue = base.defaultValue;
         this.allowed = base.allowed;
         this.effect = base.effect;
@@ -74,7 +78,12 @@ public final class ConfigKey {
 
     /** The key that overrides this one for a listener. */
     ConfigKey overriddenAs(String fullName) {
-        return new ConfigKey(fullName, this);
+        return new ConfigKey(fullName, type, this);
+    }
+
+    /** A setting of another program. Only its name can tell whether it is secret. */
+    ConfigKey passedOnAs(String fullName) {
+        return new ConfigKey(fullName, SECRET_NAME.matcher(fullName).find() ? ConfigType.PASSWORD : type, this);
     }
 
     public String name() {

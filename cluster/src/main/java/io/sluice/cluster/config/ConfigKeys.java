@@ -26,7 +26,8 @@ import java.util.stream.Stream;
  * name            | type | default (null: none) | allowed | flags | falls back to | meaning
  * </pre>
  *
- * Any other module adds its broker settings with a table {@value #OF_MODULES}.
+ * Any other module adds its broker settings with a table {@value #OF_MODULES}. A name that ends in {@code .KEY}
+ * stands for all names with that beginning: the broker passes these settings on to another program.
  *
  * <p>Flags: {@code dynamic} may be changed while running, {@code acts} or {@code unsupported} (see {@link Effect}), {@code hidden}.
  * With {@code lenient}, a value outside the allowed ones is ignored instead of refused, because Kafka accepts it. With
@@ -36,6 +37,7 @@ public final class ConfigKeys {
     static final String OF_MODULES = "META-INF/sluice/broker.keys";
 
     private static final int COLUMNS = 7;
+    private static final String ANY_KEY = "KEY";
 
     private final Map<String, ConfigKey> byName;
 
@@ -110,14 +112,25 @@ public final class ConfigKeys {
         return fallbacks;
     }
 
-    /** Also finds the keys that override another one for a listener. */
+    /** Also finds the keys that override another one for a listener, and those that are passed on. */
     public Optional<ConfigKey> find(String name) {
         ConfigKey key = byName.get(name);
         return key != null
                 ? Optional.of(key)
                 : ListenerKey.parse(name)
                         .map(override -> byName.get(override.key()))
-                        .map(base -> base.overriddenAs(name));
+                        .map(base -> base.overriddenAs(name))
+                        .or(() -> passedOn(name));
+    }
+
+    private Optional<ConfigKey> passedOn(String name) {
+        for (int dot = name.indexOf('.'); dot >= 0 && dot < name.length() - 1; dot = name.indexOf('.', dot + 1)) {
+            ConfigKey row = byName.get(name.substring(0, dot + 1) + ANY_KEY);
+            if (row != null) {
+                return Optional.of(row.passedOnAs(name));
+            }
+        }
+        return Optional.empty();
     }
 
     /** A key that the code itself names: it is there, or the code is wrong. */

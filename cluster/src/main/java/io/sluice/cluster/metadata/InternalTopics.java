@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The internal topics that a node knows: those of groups and transactions, and one for each of its services. */
+/** The internal topics that a node knows: those of groups and transactions, and those of its services. */
 public record InternalTopics(List<InternalTopic> all) {
     public static InternalTopics with(List<InternalTopic> ofServices) {
         return new InternalTopics(Stream.concat(

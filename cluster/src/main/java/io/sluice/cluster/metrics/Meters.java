@@ -36,10 +36,11 @@ public final class Meters {
                 .register(registry);
     }
 
-    public void gauge(String name, String description, Supplier<Number> value) {
+    public void gauge(String name, String description, Supplier<Number> value, String... moreTags) {
         Gauge.builder("sluice." + name, value)
                 .description(description)
                 .tags(tags)
+                .tags(moreTags)
                 .register(registry);
     }
 }

@@ -10,6 +10,8 @@ import io.sluice.cluster.service.ServiceContext;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -28,13 +30,19 @@ final class NodeServices implements LeaderService {
     void open(List<Service> services, Node node, ServiceContext context) {
         for (Service service : services) {
             Service.Instance instance = service.open(node, context);
-            add(service.topic().topic(), instance);
+            service.topics().forEach(topic -> add(topic.topic(), instance));
             instances.add(instance);
         }
     }
 
     void started(Service.Scheduler scheduler) {
         instances.forEach(instance -> instance.started(scheduler));
+    }
+
+    CompletionStage<Void> drain() {
+        return CompletableFuture.allOf(instances.stream()
+                .map(instance -> instance.drain().toCompletableFuture())
+                .toArray(CompletableFuture[]::new));
     }
 
     <T> T find(Class<T> type) {

@@ -373,7 +373,7 @@ final class RunningNode implements SluiceNode {
 
     @Override
     public CompletionStage<Void> handOver() {
-        return new HandOver(parts).run();
+        return parts.services.drain().thenCompose(drained -> new HandOver(parts).run());
     }
 
     @Override

@@ -1,27 +1,46 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.service;
 
+import akka.actor.typed.Behavior;
 import io.sluice.actors.partition.LeaderService;
+import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.InternalTopic;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
 /**
- * A feature that keeps its state in an internal topic and runs a coordinator at each leader of it. A node knows its services only from its options.
+ * A feature that keeps its state in internal topics, and may run a coordinator at each of their leaders. A node knows its services only from its options.
  *
  * <p>A service's settings are in the resource {@code META-INF/sluice/broker.keys} of its module; see {@link io.sluice.cluster.config.ConfigKeys}.
  */
 public interface Service {
-    /** The controller reserves its name, and creates it on first use. */
-    InternalTopic topic();
+    /** The controller reserves their names, and creates them on first use. */
+    List<InternalTopic> topics();
 
     /** Builds the service for one node. The node is complete, but has not entered its cluster yet. */
     Instance open(Node node, ServiceContext context);
 
-    /** A service on one node. Others find it with {@link Node#service}. It is asked only about the partitions of its own topic. */
+    /** A service on one node. Others find it with {@link Node#service}. It is asked only about the partitions of its own topics. */
     interface Instance extends LeaderService {
+        @Override
+        default Optional<Behavior<Void>> at(PartitionHandle leader) {
+            return Optional.empty();
+        }
+
         /** Called once, when the node is ready. */
         default void started(Scheduler scheduler) {}
+
+        /**
+         * Ends work that needs the node's partitions. The node hands them over when the stage completes. A node that
+         * stops by itself does not call this first.
+         */
+        default CompletionStage<Void> drain() {
+            return CompletableFuture.completedFuture(null);
+        }
     }
 
     /** Repeats tasks until the node stops. */

@@ -38,6 +38,7 @@ import io.sluice.cluster.transaction.DeletionCheck;
 import io.sluice.log.ErrorCode;
 import java.time.InstantSource;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -59,8 +60,8 @@ public final class ShareGroups implements Service.Instance, ShareStates, QueueSe
 
     public static final Service SERVICE = new Service() {
         @Override
-        public InternalTopic topic() {
-            return TOPIC;
+        public List<InternalTopic> topics() {
+            return List.of(TOPIC);
         }
 
         @Override

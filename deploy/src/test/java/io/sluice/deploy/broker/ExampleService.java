@@ -38,8 +38,8 @@ final class ExampleService implements Service, HttpApi {
     }
 
     @Override
-    public InternalTopic topic() {
-        return TOPIC;
+    public List<InternalTopic> topics() {
+        return List.of(TOPIC);
     }
 
     @Override
