@@ -37,6 +37,8 @@ public enum ProblemKind {
     OVER_QUOTA("over-quota", 429, "Quota exceeded"),
     INTERNAL("internal", 500, "Internal error"),
     NO_TRANSACTIONS("no-transactions", 501, "Transactions are not available"),
+    NO_ENGINE("no-engine", 501, "The engine can't run on this node"),
+    ENGINE_DOWN("engine-down", 503, "The engine is not running"),
     TRANSACTION_ABORTED("transaction-aborted", 503, "The transaction was aborted"),
     BUSY("busy", 503, "Limit reached"),
     NOT_READY("not-ready", 503, "The node is not ready"),
