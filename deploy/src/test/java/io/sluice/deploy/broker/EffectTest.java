@@ -26,6 +26,7 @@ class EffectTest {
             "../cluster/src/main/java",
             "../kafka-api/src/main/java",
             "../http-api/src/main/java",
+            "../connect/src/main/java",
             "../deploy/src/main/java/io/sluice/deploy/broker");
 
     private static final Pattern NAME = Pattern.compile("\"([a-z][a-z0-9.]+)\"");
@@ -33,7 +34,7 @@ class EffectTest {
     /** The code puts these names together from parts. */
     private static final Pattern FROM_PARTS = Pattern.compile(
             "compression\\..+\\.level|sluice\\.cluster\\.discovery\\..+|group\\.(consumer|share)\\.(min|max)\\..+\\.(ms|limit|locks)"
-                    + "|ssl\\.(keystore|truststore)\\.(location|password|type)"
+                    + "|ssl\\.(keystore|truststore)\\.(location|password|type)|sluice\\.connect\\.(worker\\.KEY|client\\.config)"
                     + "|((offsets|example)\\.topic|transaction\\.state\\.log|share\\.coordinator\\.state\\.topic)"
                     + "\\.(num\\.partitions|replication\\.factor|segment\\.bytes|min\\.isr)");
 

@@ -1,0 +1,57 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.connect.worker;
+
+import io.sluice.engine.child.Child;
+import jakarta.ws.rs.Priorities;
+import jakarta.ws.rs.container.ContainerRequestContext;
+import jakarta.ws.rs.container.ContainerRequestFilter;
+import jakarta.ws.rs.container.PreMatching;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.util.Map;
+import org.apache.kafka.connect.rest.ConnectRestExtension;
+import org.apache.kafka.connect.rest.ConnectRestExtensionContext;
+
+/** Closes the worker's port to everybody but its node, and adds the route {@link TaskTotals}. */
+public final class NodeExtension implements ConnectRestExtension {
+    /** The REST server's setting whose value is the {@link Child}. */
+    static final String CHILD = "sluice.child";
+
+    private Child child;
+
+    @Override
+    public void configure(Map<String, ?> settings) {
+        child = (Child) settings.get(CHILD);
+    }
+
+    @Override
+    public void register(ConnectRestExtensionContext context) {
+        context.configurable().register(new TokenFilter(child), Priorities.AUTHENTICATION);
+        context.configurable().register(TaskTotals.class);
+    }
+
+    @Override
+    public String version() {
+        return "1";
+    }
+
+    @Override
+    public void close() {}
+
+    /** It comes before the matching of routes, so it covers all paths and methods. */
+    @PreMatching
+    private record TokenFilter(Child child) implements ContainerRequestFilter {
+        @Override
+        public void filter(ContainerRequestContext request) {
+            if (!child.isFromNode(request.getHeaderString(HttpHeaders.AUTHORIZATION))) {
+                request.abortWith(Response.status(Response.Status.UNAUTHORIZED)
+                        .header(HttpHeaders.WWW_AUTHENTICATE, "Bearer realm=\"sluice\"")
+                        .type(MediaType.APPLICATION_JSON)
+                        .entity(Map.of(
+                                "error_code", 401, "message", "Only the node may use this port. Use its /connect."))
+                        .build());
+            }
+        }
+    }
+}

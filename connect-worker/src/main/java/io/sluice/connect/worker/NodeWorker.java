@@ -1,0 +1,61 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.connect.worker;
+
+import io.sluice.engine.child.Child;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.regex.Pattern;
+import org.apache.kafka.connect.cli.ConnectDistributed;
+import org.apache.kafka.connect.connector.policy.ConnectorClientConfigOverridePolicy;
+import org.apache.kafka.connect.runtime.Connect;
+import org.apache.kafka.connect.runtime.WorkerConfig;
+import org.apache.kafka.connect.runtime.distributed.DistributedConfig;
+import org.apache.kafka.connect.runtime.distributed.DistributedHerder;
+import org.apache.kafka.connect.runtime.isolation.Plugins;
+import org.apache.kafka.connect.runtime.rest.ConnectRestServer;
+import org.apache.kafka.connect.runtime.rest.RestClient;
+
+/**
+ * Puts Connect's distributed runtime together. {@code startConnect} would do that too, but it leaves no room for
+ * another plugin scan or REST client.
+ */
+final class NodeWorker extends ConnectDistributed {
+    /** Returns when the worker is in its group and serves requests. Connect's shutdown hook stops it. */
+    void start(Child child, Map<String, String> settings) throws ExecutionException, InterruptedException {
+        Path folder = Path.of(settings.remove("sluice.plugin.folder"));
+        List<Path> installed = Pattern.compile("/")
+                .splitAsStream(settings.remove("sluice.plugin.names"))
+                .filter(name -> !name.isEmpty())
+                .map(folder::resolve)
+                .toList();
+        String authorization = settings.remove("sluice.node.authorization");
+        settings.merge("rest.extension.classes", NodeExtension.class.getName(), (theirs, own) -> own + "," + theirs);
+
+        Plugins plugins = PluginScan.load(installed, settings);
+        plugins.compareAndSwapWithDelegatingLoader();
+        DistributedConfig config = createConfig(settings);
+        // The first connection to the node takes as long as the start of the REST server.
+        FutureTask<String> connected = new FutureTask<>(config::kafkaClusterId);
+        new Thread(connected, "first-connection").start();
+        RestClient client = new NodeRestClient(config, authorization);
+        Map<String, Object> ofServer = config.originals();
+        ofServer.put(NodeExtension.CHILD, child);
+        ConnectRestServer server = new ConnectRestServer(config.rebalanceTimeout(), client, ofServer);
+        server.initializeServer();
+        ConnectorClientConfigOverridePolicy policy = plugins.newPlugin(
+                config.getString(WorkerConfig.CONNECTOR_CLIENT_POLICY_CLASS_CONFIG),
+                config,
+                ConnectorClientConfigOverridePolicy.class);
+        connected.get();
+        String workerId = settings.get("rest.advertised.host.name") + ":" + settings.get("rest.advertised.port");
+        DistributedHerder herder = createHerder(config, workerId, plugins, policy, server, client);
+        new Connect<>(herder, server).start();
+
+        HerderHealth health = new HerderHealth(herder);
+        health.awaitFirstAnswer();
+        child.ready(server.serverUrl().getPort(), health::isHealthy);
+    }
+}

@@ -1,0 +1,104 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.connect.worker;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.ServiceConfigurationError;
+import java.util.Set;
+import java.util.zip.ZipFile;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.runtime.isolation.ClassLoaderFactory;
+import org.apache.kafka.connect.runtime.isolation.PluginDiscoveryMode;
+import org.apache.kafka.connect.runtime.isolation.PluginScanResult;
+import org.apache.kafka.connect.runtime.isolation.PluginSource;
+import org.apache.kafka.connect.runtime.isolation.PluginUtils;
+import org.apache.kafka.connect.runtime.isolation.Plugins;
+import org.apache.kafka.connect.runtime.isolation.ServiceLoaderScanner;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Loads the plugins that the node has named, and leaves out damaged ones. Connect alone would skip a broken jar without
+ * a word, and would not start at all if one plugin lacks a class.
+ */
+final class PluginScan {
+    private static final Logger LOG = LoggerFactory.getLogger(PluginScan.class);
+
+    private PluginScan() {}
+
+    static Plugins load(List<Path> installed, Map<String, String> settings) {
+        return new Plugins(settings) {
+            /** The constructor calls this, with only the class path. */
+            @Override
+            public PluginScanResult initLoaders(Set<PluginSource> classPath, PluginDiscoveryMode mode) {
+                Set<PluginSource> sources = open(installed, delegatingLoader());
+                sources.addAll(classPath);
+                PluginScanResult found;
+                try {
+                    found = super.initLoaders(sources, mode);
+                } catch (ConnectException onePluginFailed) {
+                    sources.removeIf(source -> source.isolated() && !canBeScanned(source));
+                    found = super.initLoaders(sources, mode);
+                }
+                warnOfEmpty(sources, found);
+                return found;
+            }
+        };
+    }
+
+    private static Set<PluginSource> open(List<Path> installed, ClassLoader parent) {
+        Set<PluginSource> sources = new LinkedHashSet<>();
+        for (Path plugin : installed) {
+            try {
+                for (Path file : PluginUtils.pluginUrls(plugin)) {
+                    checkArchive(file);
+                }
+                sources.add(PluginUtils.isolatedPluginSource(plugin, parent, new ClassLoaderFactory()));
+            } catch (IOException e) {
+                leaveOut(plugin, e.getMessage());
+            }
+        }
+        return sources;
+    }
+
+    private static void checkArchive(Path file) throws IOException {
+        try {
+            if (PluginUtils.isArchive(file)) {
+                new ZipFile(file.toFile()).close();
+            }
+        } catch (IOException e) {
+            throw new IOException(file.getFileName() + " can't be read (" + e.getMessage() + ")", e);
+        }
+    }
+
+    private static boolean canBeScanned(PluginSource source) {
+        try {
+            new ServiceLoaderScanner().discoverPlugins(Set.of(source));
+            return true;
+        } catch (ServiceConfigurationError | LinkageError | RuntimeException e) {
+            leaveOut(source.location(), WorkerMain.rootCause(e));
+            return false;
+        }
+    }
+
+    private static void leaveOut(Path plugin, String reason) {
+        LOG.warn("The plugin {} is damaged and was left out: {}. Install it again.", plugin, reason);
+    }
+
+    private static void warnOfEmpty(Set<PluginSource> sources, PluginScanResult found) {
+        Set<ClassLoader> used = new HashSet<>();
+        found.forEach(plugin -> used.add(plugin.loader()));
+        for (PluginSource source : sources) {
+            if (source.isolated() && !used.contains(source.loader())) {
+                LOG.warn(
+                        "The plugin {} offers no connector, converter or transformation. If it was copied there,"
+                                + " move it elsewhere and add it with 'sluice connect install'.",
+                        source.location());
+            }
+        }
+    }
+}

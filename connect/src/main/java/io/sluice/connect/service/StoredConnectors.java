@@ -1,0 +1,118 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.connect.service;
+
+import akka.actor.typed.ActorSystem;
+import akka.stream.KillSwitches;
+import akka.stream.RestartSettings;
+import akka.stream.SharedKillSwitch;
+import akka.stream.javadsl.RestartSource;
+import akka.stream.javadsl.Sink;
+import io.sluice.actors.subscription.StartPosition;
+import io.sluice.actors.subscription.SubscriptionEvent;
+import io.sluice.actors.subscription.SubscriptionRequest;
+import io.sluice.cluster.Node;
+import io.sluice.cluster.security.EngineResources;
+import io.sluice.http.route.Problem;
+import io.sluice.http.route.ProblemKind;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+
+/** The connectors of the cluster, by name. The node follows Connect's configuration topic for them. Thread-safe. */
+public final class StoredConnectors {
+    private static final String TOPIC = EngineResources.CONNECT_CONFIGS.topic();
+    private static final long CATCH_UP_MS = 5_000;
+
+    private record Waiter(long offset, CompletableFuture<Boolean> reached) {}
+
+    private final Node node;
+    private final ActorSystem<?> system;
+    private final SharedKillSwitch stop = KillSwitches.shared(TOPIC);
+    private final ConfigRecords records = new ConfigRecords();
+    private final List<Waiter> waiters = new ArrayList<>();
+    private volatile SortedMap<String, StoredConnector> known = Collections.emptySortedMap();
+    private volatile long nextOffset;
+
+    public StoredConnectors(Node node, ActorSystem<?> system) {
+        this.node = node;
+        this.system = system;
+    }
+
+    /** What this node has read so far. It may be a moment behind. */
+    public SortedMap<String, StoredConnector> known() {
+        return known;
+    }
+
+    /**
+     * Includes every change that a worker has confirmed before this call. While the topic has no leader, or an open
+     * transaction, it is what the node has read so far. If that is nothing, the stage fails with {@code no-leader}.
+     */
+    public CompletionStage<SortedMap<String, StoredConnector>> latest() {
+        if (!hasTopic()) {
+            return CompletableFuture.completedFuture(known);
+        }
+        return node.backlogs()
+                .from(TOPIC, 0, nextOffset)
+                .thenCompose(end -> end == null ? CompletableFuture.completedFuture(false) : reach(end.highWatermark()))
+                .thenApply(reached -> {
+                    if (!reached && nextOffset == 0) {
+                        throw Problem.of(ProblemKind.NO_LEADER, "The topic " + TOPIC + " can't be read at the moment.")
+                                .asException();
+                    }
+                    return known;
+                });
+    }
+
+    /** Whether a worker has ever started in this cluster. */
+    public boolean hasTopic() {
+        return node.metadata().topic(TOPIC).filter(EngineResources::owns).isPresent();
+    }
+
+    /** Call it once, when the topic exists. */
+    public void follow() {
+        SubscriptionRequest all = SubscriptionRequest.of(StartPosition.earliest(), TOPIC);
+        RestartSettings backoff = RestartSettings.create(Duration.ofSeconds(1), Duration.ofSeconds(30), 0);
+        RestartSource.withBackoff(backoff, () -> node.subscriptions().subscribe(all))
+                .via(stop.flow())
+                .to(Sink.foreach(this::apply))
+                .run(system);
+    }
+
+    public void close() {
+        stop.shutdown();
+    }
+
+    private synchronized CompletableFuture<Boolean> reach(long offset) {
+        if (nextOffset >= offset) {
+            return CompletableFuture.completedFuture(true);
+        }
+        waiters.removeIf(waiter -> waiter.reached().isDone());
+        Waiter waiter = new Waiter(offset, new CompletableFuture<>());
+        waiters.add(waiter);
+        return waiter.reached().completeOnTimeout(false, CATCH_UP_MS, TimeUnit.MILLISECONDS);
+    }
+
+    /** A subscription that had to start again repeats what was already applied. */
+    private void apply(SubscriptionEvent event) {
+        if (event instanceof SubscriptionEvent.Records read) {
+            read.records().stream()
+                    .filter(record -> record.offset() >= nextOffset)
+                    .forEach(records::apply);
+            known = records.connectors();
+        }
+        advance(event.nextOffset()).forEach(waiter -> waiter.reached().complete(true));
+    }
+
+    private synchronized List<Waiter> advance(long offset) {
+        nextOffset = Math.max(nextOffset, offset);
+        List<Waiter> done =
+                waiters.stream().filter(waiter -> waiter.offset() <= nextOffset).toList();
+        waiters.removeAll(done);
+        return done;
+    }
+}
