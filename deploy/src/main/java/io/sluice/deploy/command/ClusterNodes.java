@@ -14,8 +14,8 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
  *
  * @param registered all of them; one that is missing is fenced, as Kafka calls it
  */
-record ClusterNodes(List<Node> registered) {
-    static ClusterNodes of(Connection connection, Admin admin) throws Exception {
+public record ClusterNodes(List<Node> registered) {
+    public static ClusterNodes of(Connection connection, Admin admin) throws Exception {
         List<Node> nodes;
         try {
             nodes = List.copyOf(
@@ -29,7 +29,7 @@ record ClusterNodes(List<Node> registered) {
                 nodes.stream().sorted(Comparator.comparingInt(Node::id)).toList());
     }
 
-    List<Node> running() {
+    public List<Node> running() {
         return registered.stream().filter(node -> !node.isFenced()).toList();
     }
 
@@ -50,7 +50,7 @@ record ClusterNodes(List<Node> registered) {
     }
 
     /** {@code 1, 2 and 3}. */
-    static String inWords(List<Integer> ids) {
+    public static String inWords(List<Integer> ids) {
         String all = String.join(", ", ids.stream().map(String::valueOf).toList());
         int last = all.lastIndexOf(", ");
         return last < 0 ? all : all.substring(0, last) + " and " + all.substring(last + 2);

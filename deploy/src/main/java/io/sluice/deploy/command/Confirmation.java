@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** For commands that destroy what nobody can bring back: they ask a person on a terminal, and want {@code --yes} from a script. */
-final class Confirmation {
+public final class Confirmation {
     @Option(
             names = {"-y", "--yes"},
             description = "Do not ask for confirmation.")
@@ -27,7 +27,7 @@ final class Confirmation {
      *
      * @param what it will do, as in "delete 12 records of orders"
      */
-    void ask(String what) throws IOException {
+    public void ask(String what) throws IOException {
         if (yes) {
             return;
         }

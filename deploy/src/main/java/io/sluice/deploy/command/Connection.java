@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
  * How a command reaches the broker: the options that all of them share, and the clients made from them.
  * A client would try for a minute to reach a broker that is not there; a person wants to know at once, so the address is tried first.
  */
-final class Connection {
+public final class Connection {
     private static final int CONNECT_TIMEOUT_MS = 3_000;
 
     @Option(
@@ -52,15 +52,15 @@ final class Connection {
             description = "How long to wait for the broker (default: ${DEFAULT-VALUE}).")
     private int timeoutSeconds;
 
-    int timeoutMs() {
+    public int timeoutMs() {
         return Math.multiplyExact(timeoutSeconds, 1000);
     }
 
-    Duration timeout() {
+    public Duration timeout() {
         return Duration.ofSeconds(timeoutSeconds);
     }
 
-    Admin admin() {
+    public Admin admin() {
         Map<String, Object> settings = settings();
         settings.put("default.api.timeout.ms", timeoutMs());
         settings.put("request.timeout.ms", timeoutMs());
@@ -76,7 +76,7 @@ final class Connection {
         return new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
     }
 
-    KafkaConsumer<byte[], byte[]> consumer(Map<String, Object> more) {
+    public KafkaConsumer<byte[], byte[]> consumer(Map<String, Object> more) {
         Map<String, Object> settings = settings();
         settings.putAll(more);
         settings.put("default.api.timeout.ms", timeoutMs());
@@ -84,7 +84,7 @@ final class Connection {
     }
 
     /** The value of a future of the admin client, or what went wrong as itself. */
-    <T> T await(KafkaFuture<T> future) throws Exception {
+    public <T> T await(KafkaFuture<T> future) throws Exception {
         try {
             return future.get(timeoutSeconds + 1L, TimeUnit.SECONDS);
         } catch (ExecutionException failed) {
@@ -98,7 +98,7 @@ final class Connection {
     }
 
     /** The settings in the file of {@code --client-config}. It is read once, because it may be a pipe. */
-    Map<String, String> configured() {
+    public Map<String, String> configured() {
         if (configured == null) {
             configured = clientConfig == null || clientConfig.toString().isEmpty()
                     ? Map.of()
@@ -153,7 +153,7 @@ final class Connection {
         throw CommandFailure.usage("--bootstrap: \"" + text + "\" is not HOST:PORT");
     }
 
-    static String reason(IOException e) {
+    public static String reason(IOException e) {
         if (e instanceof java.nio.file.NoSuchFileException) {
             return "no such file";
         }

@@ -15,7 +15,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Turns whatever a command throws into one line on stderr and an exit code. Stack traces are for {@code SLUICE_TRACE=1}. */
-final class Failures {
+public final class Failures {
     private Failures() {}
 
     /** For {@link CommandLine#setExecutionExceptionHandler}. */
@@ -63,7 +63,7 @@ final class Failures {
     }
 
     /** What happened, in one line that a person can act on. */
-    static String line(Throwable cause) {
+    public static String line(Throwable cause) {
         if (cause instanceof CommandFailure failure) {
             return oneLine(failure.getMessage());
         }
@@ -104,7 +104,7 @@ final class Failures {
         return thrown.getCause() == null ? thrown : root(thrown.getCause());
     }
 
-    static Throwable unwrap(Throwable thrown) {
+    public static Throwable unwrap(Throwable thrown) {
         Throwable cause = thrown;
         while ((cause instanceof ExecutionException || cause instanceof CompletionException)
                 && cause.getCause() != null) {

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 
 /** A name or a password in the first line of a file or a pipe, in any encoding of {@link SavedText}. */
-final class FirstLine {
+public final class FirstLine {
     private FirstLine() {}
 
     /**
@@ -15,7 +15,7 @@ final class FirstLine {
      *
      * @param source for messages
      */
-    static String read(String source, InputStream in) throws IOException {
+    public static String read(String source, InputStream in) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         for (int next = in.read(); next >= 0; next = in.read()) {
             bytes.write(next);

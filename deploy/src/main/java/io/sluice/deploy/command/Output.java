@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** Where a command's answer goes: a table for people, {@code --json} for scripts. */
-final class Output {
+public final class Output {
     private static final ObjectMapper JSON = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
 
     @Option(names = "--json", description = "Print JSON instead of a table.")
@@ -19,19 +19,19 @@ final class Output {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec command;
 
-    boolean isJson() {
+    public boolean isJson() {
         return json;
     }
 
     /** One line for people; nothing with {@code --json}. */
-    void say(String line) {
+    public void say(String line) {
         if (!json) {
             out().println(line);
         }
     }
 
     /** A table for people, or {@code value} (maps, lists, text, numbers) for scripts. */
-    void print(Object value, Table table, String ifEmpty) {
+    public void print(Object value, Table table, String ifEmpty) {
         if (json) {
             printJson(value);
         } else if (table.isEmpty()) {
@@ -42,7 +42,7 @@ final class Output {
     }
 
     /** {@code value} as JSON if that was asked for; tells whether it was. */
-    boolean printedJson(Object value) {
+    public boolean printedJson(Object value) {
         if (json) {
             printJson(value);
         }
@@ -57,7 +57,7 @@ final class Output {
         }
     }
 
-    PrintWriter out() {
+    public PrintWriter out() {
         return command.commandLine().getOut();
     }
 }

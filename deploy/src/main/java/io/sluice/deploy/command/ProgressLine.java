@@ -9,7 +9,7 @@ import java.util.function.LongSupplier;
  * One line on stderr that is rewritten as long work goes on; only for a person who watches (the launcher says in
  * {@code sluice.terminal} which of stdin, stdout and stderr are terminals: {@code in,out,err}), at most five times a second.
  */
-final class ProgressLine implements AutoCloseable {
+public final class ProgressLine implements AutoCloseable {
     private static final long EVERY_NANOS = Duration.ofMillis(200).toNanos();
 
     private final PrintStream err;
@@ -28,7 +28,7 @@ final class ProgressLine implements AutoCloseable {
     }
 
     /** For work whose result is not on stdout. */
-    static ProgressLine onTerminal() {
+    public static ProgressLine onTerminal() {
         return new ProgressLine(System.err, isTerminal("err"), EVERY_NANOS, System::nanoTime);
     }
 
@@ -42,7 +42,7 @@ final class ProgressLine implements AutoCloseable {
         return new ProgressLine(System.err, isTerminal("err") && !isTerminal("out"), EVERY_NANOS, System::nanoTime);
     }
 
-    static boolean isTerminal(String stream) {
+    public static boolean isTerminal(String stream) {
         return System.getProperty("sluice.terminal", "").contains(stream);
     }
 
@@ -51,7 +51,7 @@ final class ProgressLine implements AutoCloseable {
         return shown && nanoTime.getAsLong() - last >= everyNanos;
     }
 
-    void show(String text) {
+    public void show(String text) {
         if (shown) {
             last = nanoTime.getAsLong();
             err.print("\r" + text + " ".repeat(Math.max(0, width - text.length())));

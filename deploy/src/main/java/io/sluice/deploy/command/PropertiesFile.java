@@ -13,10 +13,10 @@ import java.util.stream.Collectors;
  * A {@code .properties} file as editors save it ({@link SavedText}), the keys whose values depend on a guess of its
  * encoding, those that it repeats, and the lines of those that may be the rest of a secret.
  */
-record PropertiesFile(
+public record PropertiesFile(
         Map<String, String> values, List<String> readAsLatin1, List<String> repeated, Map<String, Integer> doubtful) {
     /** Reads the file that {@code option} names; says on stderr which values were read as Latin-1 (not the values: some are secrets). */
-    static Map<String, String> read(String option, Path file) {
+    public static Map<String, String> read(String option, Path file) {
         PropertiesFile read = load(option, file);
         if (!read.readAsLatin1.isEmpty()) {
             System.err.println("sluice: " + SavedText.guessed(file, read.namesOfLatin1Lines()));

@@ -7,18 +7,18 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /** A table for a terminal: columns as wide as their widest cell, two spaces apart, columns of numbers to the right. */
-final class Table {
+public final class Table {
     private static final Pattern NUMBER = Pattern.compile("-|(at least )?-?[\\d,.]+( ([KMGTP]i)?B)?");
 
     private final List<String> header;
     private final List<List<String>> rows = new ArrayList<>();
 
-    Table(String... header) {
+    public Table(String... header) {
         this.header = List.of(header);
     }
 
     /** One cell a column; null is shown as a dash. */
-    Table row(Object... cells) {
+    public Table row(Object... cells) {
         if (cells.length != header.size()) {
             throw new IllegalArgumentException(cells.length + " cells for " + header.size() + " columns");
         }
@@ -35,12 +35,12 @@ final class Table {
         return this;
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return rows.isEmpty();
     }
 
     /** The lines, without trailing blanks. */
-    List<String> lines() {
+    public List<String> lines() {
         int columns = header.size();
         int[] width = new int[columns];
         boolean[] numbers = new boolean[columns];
@@ -82,7 +82,7 @@ final class Table {
     }
 
     /** Bytes as people read them: {@code 1.5 MiB}. */
-    static String bytes(long bytes) {
+    public static String bytes(long bytes) {
         if (bytes < 1024) {
             return bytes + " B";
         }

@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
         name = "topics",
         description = "List, create, describe, configure, purge and delete topics.",
         subcommands = PurgeCommand.class)
-final class TopicsCommand {
+public final class TopicsCommand {
     @Command(description = "List the topics.")
     void list(
             @Mixin Connection connection,
@@ -280,7 +280,7 @@ final class TopicsCommand {
         return String.format(Locale.ROOT, "at least %,d", records);
     }
 
-    static Map<String, Object> ordered(Object... keysAndValues) {
+    public static Map<String, Object> ordered(Object... keysAndValues) {
         Map<String, Object> map = new LinkedHashMap<>();
         for (int i = 0; i < keysAndValues.length; i += 2) {
             map.put((String) keysAndValues[i], keysAndValues[i + 1]);
@@ -288,11 +288,11 @@ final class TopicsCommand {
         return map;
     }
 
-    static String plural(long count, String what) {
+    public static String plural(long count, String what) {
         return plural(count, what, what + "s");
     }
 
-    static String plural(long count, String one, String many) {
+    public static String plural(long count, String one, String many) {
         return String.format(Locale.ROOT, "%,d %s", count, count == 1 ? one : many);
     }
 

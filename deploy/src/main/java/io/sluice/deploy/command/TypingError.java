@@ -6,7 +6,7 @@ import java.util.Collection;
 import org.apache.kafka.clients.admin.Admin;
 
 /** Names the topic that somebody may have meant by a name that no topic has. */
-final class TypingError {
+public final class TypingError {
     /** Half of all names are near a shorter one. */
     private static final int SHORTEST = 5;
 
@@ -18,7 +18,7 @@ final class TypingError {
     }
 
     /** Names that differ in their numbers only are no typing errors. */
-    static String hint(String topic, Collection<String> others) {
+    public static String hint(String topic, Collection<String> others) {
         return topic.length() < SHORTEST
                 ? ""
                 : NearestName.of(

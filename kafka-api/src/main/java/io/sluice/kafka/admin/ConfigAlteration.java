@@ -107,6 +107,7 @@ final class ConfigAlteration {
 
     private boolean isPlaceholder(MetadataImage image, ConfigOp op) {
         return op.key().equals(DescribeConfigsHandler.EXPOSURE)
+                || op.key().equals(DescribeConfigsHandler.HTTP_URL)
                 || (op.value() == null
                         && ConfigCatalog.BROKER.find(op.key()).isPresent()
                         && resolver.brokerKey(image, op.key()).value() == null);

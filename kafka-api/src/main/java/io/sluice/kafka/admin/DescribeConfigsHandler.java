@@ -14,6 +14,7 @@ import io.sluice.kafka.api.ConfigResourceType;
 import io.sluice.kafka.api.HandlerServices;
 import io.sluice.kafka.api.RequestContext;
 import io.sluice.log.ErrorCode;
+import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -29,7 +30,10 @@ import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfi
  * client metrics are not configured through the protocol here, so they have no keys.
  */
 final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequestData, DescribeConfigsResponseData> {
+    /** Not settings but facts, which a node tells with its settings: the warning of open ports, and where clients reach its HTTP. */
     static final String EXPOSURE = "sluice.security.exposure";
+
+    static final String HTTP_URL = "sluice.http.url";
 
     private final Node node;
     private final ConfigResolver resolver;
@@ -97,24 +101,34 @@ final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequestD
             return told(resource, request, resolver.brokerDefaults(image));
         }
         return name.equals(Integer.toString(node.id()))
-                ? withExposure(resource, told(resource, request, resolver.broker(image)))
+                ? withFacts(resource, told(resource, request, resolver.broker(image)))
                 : refused(resource, ErrorCode.INVALID_REQUEST, wrongBroker(name));
     }
 
-    /** Adds the warning that {@code sluice cluster status} shows. */
-    private DescribeConfigsResult withExposure(DescribeConfigsResource resource, DescribeConfigsResult result) {
-        String warning = node.exposure().message();
-        if (!warning.isEmpty() && isAskedFor(resource, EXPOSURE)) {
+    private DescribeConfigsResult withFacts(DescribeConfigsResource resource, DescribeConfigsResult result) {
+        addFact(resource, result, EXPOSURE, node.exposure().message());
+        node.httpAddress().ifPresent(address -> addFact(resource, result, HTTP_URL, url(address)));
+        return result;
+    }
+
+    private String url(InetSocketAddress address) {
+        String host = address.getHostString();
+        return (node.settings().security().https() ? "https://" : "http://")
+                + (host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host) + ":" + address.getPort();
+    }
+
+    private static void addFact(
+            DescribeConfigsResource resource, DescribeConfigsResult result, String key, String value) {
+        if (!value.isEmpty() && isAskedFor(resource, key)) {
             result.configs()
                     .add(new DescribeConfigsResourceResult()
-                            .setName(EXPOSURE)
-                            .setValue(warning)
+                            .setName(key)
+                            .setValue(value)
                             .setReadOnly(true)
                             .setConfigSource(ConfigSource.DEFAULT.code())
                             .setConfigType(ConfigType.STRING.code())
                             .setDocumentation(null));
         }
-        return result;
     }
 
     private static boolean isAskedFor(DescribeConfigsResource resource, String key) {

@@ -81,8 +81,12 @@ class ConfigsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"sluice.security.exposure, a port is open, NONE", "num.io.threads, , INVALID_REQUEST"})
-    void theWarningOfOpenPortsCanBeWrittenBackButAMissingValueIsRefused(String key, String value, ErrorCode error)
+    @CsvSource({
+        "sluice.security.exposure, a port is open, NONE",
+        "sluice.http.url, http://127.0.0.1:8080, NONE",
+        "num.io.threads, , INVALID_REQUEST"
+    })
+    void theFactsOfANodeCanBeWrittenBackButAMissingValueIsRefused(String key, String value, ErrorCode error)
             throws Exception {
         var resource = new AlterConfigsRequestData.AlterConfigsResource()
                 .setResourceType((byte) 4)
