@@ -30,6 +30,11 @@ public final class Output {
         }
     }
 
+    /** One line on stderr, also with {@code --json}. */
+    public void warn(String line) {
+        command.commandLine().getErr().println("sluice: " + line);
+    }
+
     /** A table for people, or {@code value} (maps, lists, text, numbers) for scripts. */
     public void print(Object value, Table table, String ifEmpty) {
         if (json) {

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.deploy.command;
 
+import io.sluice.deploy.command.connect.ConnectCommand;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -50,6 +51,7 @@ public final class SluiceCommand {
         commands.put("produce", ProduceCommand::new);
         commands.put("consume", ConsumeCommand::new);
         commands.put("groups", GroupsCommand::new);
+        commands.put("connect", ConnectCommand::new);
         commands.put("cluster", ClusterCommand::new);
         commands.put("security", SecurityCommand::new);
         commands.put("quotas", QuotasCommand::new);

@@ -35,7 +35,7 @@ public final class ConnectClient {
 
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
-    private static final Duration PAUSE = Duration.ofMillis(200);
+    private static final Duration PAUSE = Duration.ofMillis(100);
 
     /** A node holds a request for this long while its worker starts. */
     private static final Duration WORKER_START = Duration.ofSeconds(30);
@@ -90,6 +90,11 @@ public final class ConnectClient {
      */
     public JsonNode call(String method, String path, Object body) {
         return result(settled(method, path, body));
+    }
+
+    /** Only the status of the answer, for a call that may be refused. */
+    int status(String method, String path, Object body) {
+        return settled(method, path, body).statusCode();
     }
 
     /** Asks again and again until the answer is true, for as long as {@code --timeout} allows. Returns the last answer. */

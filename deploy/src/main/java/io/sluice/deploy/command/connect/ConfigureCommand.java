@@ -1,0 +1,81 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.deploy.command.connect;
+
+import static io.sluice.deploy.command.TopicsCommand.ordered;
+import static io.sluice.deploy.command.TopicsCommand.plural;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.sluice.deploy.command.CommandFailure;
+import io.sluice.deploy.command.Output;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code sluice connect configure}. */
+@Command(name = "configure", description = "Change settings of a connector, and wait until its tasks run again.")
+final class ConfigureCommand implements Callable<Integer> {
+    @Parameters(index = "0", paramLabel = "NAME")
+    private String name;
+
+    @Parameters(index = "1..*", arity = "0..*", paramLabel = "KEY=VALUE", description = "Settings to change.")
+    private Map<String, String> set = new LinkedHashMap<>();
+
+    @Option(
+            names = "--default",
+            paramLabel = "KEY",
+            description = "Reset this setting to the plugin's default. Can be repeated.")
+    private List<String> unset = List.of();
+
+    @Option(
+            names = "--secret",
+            paramLabel = "KEY",
+            description = "Take the value of this setting from $" + Secret.VARIABLE + ", a prompt, or standard input.")
+    private String secret;
+
+    @Mixin
+    private ConnectOptions options;
+
+    @Mixin
+    private Output output;
+
+    @Override
+    public Integer call() throws Exception {
+        Map<String, String> changes = new LinkedHashMap<>(set);
+        unset.forEach(key -> changes.put(key, null));
+        if (changes.isEmpty() && secret == null) {
+            throw CommandFailure.usage("nothing to change: give KEY=VALUE, --default KEY or --secret KEY");
+        } else if (changes.containsKey("name") || unset.contains(KnownConnector.CLASS)) {
+            throw CommandFailure.usage("a connector keeps its name, and needs its connector.class");
+        }
+        Connector connector = new Connector(options.client(), name);
+        connector.require();
+        if (secret != null) {
+            changes.put(secret, Secret.ofSetting(secret));
+        }
+        Map<String, String> settings = connector.settings();
+        settings.putAll(changes);
+        settings.values().removeIf(Objects::isNull);
+        List<String> problems = Validation.problems(connector.client(), settings);
+        if (!problems.isEmpty()) {
+            problems.forEach(output::warn);
+            return CommandFailure.FAILED;
+        }
+        JsonNode before = connector.status();
+        JsonNode changed = connector.call("PATCH", "/config", changes);
+        String state = Connector.state(before);
+        if (state.equals(Connector.PAUSED) || state.equals(Connector.STOPPED)) {
+            output.say("changed " + name + "; sluice connect resume starts it");
+        } else {
+            connector.awaitRestart(before);
+            output.say("changed " + name + ": " + plural(connector.awaitRunning("was changed"), "task") + " running");
+        }
+        output.printedJson(ordered("name", name, "config", changed.path("config")));
+        return 0;
+    }
+}

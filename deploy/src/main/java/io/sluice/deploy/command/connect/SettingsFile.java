@@ -1,0 +1,96 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.deploy.command.connect;
+
+import com.fasterxml.jackson.core.JsonLocation;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.sluice.cluster.config.SavedText;
+import io.sluice.deploy.command.CommandFailure;
+import io.sluice.deploy.command.Connection;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+
+/** The file of {@code --file}, as editors save it. It may hold secrets, so no message quotes it. */
+record SettingsFile(Path path, SavedText saved) {
+    private static final int MAX_BYTES = 16 << 20;
+    private static final Pattern JSON_START = Pattern.compile("\\s*([{\\[]|/[/*])");
+    private static final ObjectMapper JSON = JsonMapper.builder()
+            .enable(JsonReadFeature.ALLOW_JAVA_COMMENTS, JsonReadFeature.ALLOW_TRAILING_COMMA)
+            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS, DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+            .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
+            .build();
+
+    static SettingsFile read(Path path, Consumer<String> warnings) {
+        try (InputStream in = Files.newInputStream(path)) {
+            byte[] bytes = in.readNBytes(MAX_BYTES + 1);
+            if (bytes.length > MAX_BYTES) {
+                throw wrong(path, "it is larger than 16 MiB");
+            }
+            SavedText saved = SavedText.of(bytes);
+            if (saved.isGuessed()) {
+                warnings.accept(SavedText.guessed(path, "its text"));
+            }
+            return new SettingsFile(path, saved);
+        } catch (IOException e) {
+            throw CommandFailure.usage("--file: can't read " + path + ": " + Connection.reason(e));
+        } catch (IllegalArgumentException e) {
+            throw wrong(path, e.getMessage());
+        }
+    }
+
+    /** The settings of a connector: properties, a JSON object, or the member {@code config} of one. */
+    Map<String, String> settings() {
+        if (!JSON_START.matcher(saved.text()).lookingAt()) {
+            try {
+                return new LinkedHashMap<>(saved.properties());
+            } catch (IllegalArgumentException e) {
+                throw wrong(path, e.getMessage());
+            }
+        }
+        JsonNode root = json();
+        if (!root.path("initial_state").asText("RUNNING").equalsIgnoreCase("RUNNING")) {
+            throw wrong(path, "this command starts the connector; remove initial_state, or use the REST API");
+        }
+        Map<String, String> settings = new LinkedHashMap<>();
+        for (Map.Entry<String, JsonNode> member : (root.path("config").isObject() ? root.get("config") : root).properties()) {
+            if (member.getValue().isContainerNode()) {
+                throw wrong(path, member.getKey() + " must be text; write a list as \"a,b\"");
+            } else if (!member.getValue().isNull()) {
+                settings.put(member.getKey(), member.getValue().asText());
+            }
+        }
+        return settings;
+    }
+
+    JsonNode json() {
+        try {
+            JsonNode root = JSON.readTree(saved.text());
+            if (!root.isObject()) {
+                throw wrong(path, "it must be one JSON object");
+            }
+            return root;
+        } catch (JsonProcessingException e) {
+            JsonLocation at = e.getLocation();
+            throw wrong(
+                    path,
+                    "it is not valid JSON"
+                            + (at == null ? "" : " at line " + at.getLineNr() + ", column " + at.getColumnNr())
+                            + "; check the commas and quotes, and write a backslash as \\\\");
+        }
+    }
+
+    private static CommandFailure wrong(Path path, String reason) {
+        return CommandFailure.usage("--file " + path + ": " + reason);
+    }
+}
