@@ -99,7 +99,7 @@ final class AllRoutes {
     }
 
     private static Endpoint whenReady(Node node, Endpoint endpoint) {
-        return new Endpoint(endpoint.method(), endpoint.path(), endpoint.query(), endpoint.right(), exchange -> {
+        return endpoint.handledBy(exchange -> {
             if (!node.isReady()) {
                 throw Problem.of(
                                 ProblemKind.NOT_READY,

@@ -76,12 +76,17 @@ final class Router {
 
     /** Never fails. */
     CompletionStage<HttpResponse> handle(Peer peer, HttpRequest request) {
-        return answer(request, () -> route(peer, request))
+        return answer(request, document(request), () -> route(peer, request))
                 .thenApply(done -> pages.allow(request, EventSources.keep(request, counted(done))));
     }
 
-    /** Turns any failure into a problem document. */
-    private CompletionStage<HttpResponse> answer(HttpRequest request, Supplier<CompletionStage<HttpResponse>> work) {
+    private static Function<Problem, HttpResponse> document(HttpRequest request) {
+        return problem -> Answers.problem(problem, PathPrefix.path(request));
+    }
+
+    /** Turns any failure into a response in the given format. */
+    private CompletionStage<HttpResponse> answer(
+            HttpRequest request, Function<Problem, HttpResponse> format, Supplier<CompletionStage<HttpResponse>> work) {
         CompletionStage<HttpResponse> response;
         try {
             response = work.get();
@@ -90,7 +95,7 @@ final class Router {
         }
         return response.handle((done, failure) -> failure == null
                         ? CompletableFuture.completedFuture(done)
-                        : discard.apply(request).thenApply(nothing -> failed(request, failure)))
+                        : discard.apply(request).thenApply(nothing -> format.apply(problem(request, failure))))
                 .thenCompose(stage -> stage);
     }
 
@@ -113,7 +118,7 @@ final class Router {
         for (Endpoint endpoint : endpoints) {
             Optional<Map<String, String>> variables = endpoint.path().match(path);
             if (variables.isPresent() && endpoint.method().equals(method)) {
-                Map<String, String> query = query(request, endpoint);
+                Map<String, String> query = endpoint.foreignErrors().isPresent() ? Map.of() : query(request, endpoint);
                 Exchange exchange = new Exchange(request, peer, variables.get(), query);
                 return endpoint.right().needsLogin()
                         ? guarded(endpoint, exchange)
@@ -128,11 +133,16 @@ final class Router {
     }
 
     private CompletionStage<HttpResponse> guarded(Endpoint endpoint, Exchange exchange) {
-        return answer(exchange.request(), () -> authenticator
+        return answer(exchange.request(), errors(endpoint, exchange), () -> authenticator
                         .authenticate(endpoint, exchange)
                         .thenApply(exchange::from)
-                        .thenCompose(known -> answer(known.request(), () -> authorized(endpoint, known))))
+                        .thenCompose(known ->
+                                answer(known.request(), errors(endpoint, known), () -> authorized(endpoint, known))))
                 .thenApply(response -> authenticator.finish(exchange.request(), response));
+    }
+
+    private static Function<Problem, HttpResponse> errors(Endpoint endpoint, Exchange exchange) {
+        return endpoint.foreignErrors().orElseGet(() -> document(exchange.request()));
     }
 
     private static CompletionStage<HttpResponse> authorized(Endpoint endpoint, Exchange exchange) {
@@ -198,27 +208,23 @@ final class Router {
                 + (known.isEmpty() ? "none is allowed here." : "allowed here: " + String.join(", ", known) + ".");
     }
 
-    private HttpResponse failed(HttpRequest request, Throwable failure) {
-        String path = PathPrefix.path(request);
+    private Problem problem(HttpRequest request, Throwable failure) {
         Throwable cause = failure;
         while (cause instanceof CompletionException && cause.getCause() != null) {
             cause = cause.getCause();
         }
         if (cause instanceof ProblemException told) {
-            return Answers.problem(told.problem(), path);
+            return told.problem();
         }
         if (cause instanceof ProduceException refused) {
-            return Answers.problem(ProduceProblems.of(refused), path);
+            return ProduceProblems.of(refused);
         }
         if (cause instanceof RejectedExecutionException) {
-            return Answers.problem(
-                    Problem.of(
-                            ProblemKind.BUSY, "Too many requests are waiting for the disk of this node: retry later."),
-                    path);
+            return Problem.of(
+                    ProblemKind.BUSY, "Too many requests are waiting for the disk of this node: retry later.");
         }
         metrics.failures.increment();
-        LOG.error("{} {} failed", request.method().value(), path, cause);
-        return Answers.problem(
-                Problem.of(ProblemKind.INTERNAL, "The request failed because of a bug; see the node's log."), path);
+        LOG.error("{} {} failed", request.method().value(), PathPrefix.path(request), cause);
+        return Problem.of(ProblemKind.INTERNAL, "The request failed because of a bug; see the node's log.");
     }
 }
