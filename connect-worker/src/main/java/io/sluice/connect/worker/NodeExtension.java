@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.connect.worker;
 
+import io.sluice.connect.worker.secret.WorkerSecrets;
 import io.sluice.engine.child.Child;
 import jakarta.ws.rs.Priorities;
 import jakarta.ws.rs.container.ContainerRequestContext;
@@ -13,21 +14,27 @@ import java.util.Map;
 import org.apache.kafka.connect.rest.ConnectRestExtension;
 import org.apache.kafka.connect.rest.ConnectRestExtensionContext;
 
-/** Closes the worker's port to everybody but its node, and adds the route {@link TaskTotals}. */
+/** Closes the worker's port to everybody but its node, keeps secrets out of responses, and adds the route {@link TaskTotals}. */
 public final class NodeExtension implements ConnectRestExtension {
     /** The REST server's setting whose value is the {@link Child}. */
     static final String CHILD = "sluice.child";
 
+    /** The one whose value is the {@link WorkerSecrets}. */
+    static final String SECRETS = "sluice.secrets";
+
     private Child child;
+    private WorkerSecrets secrets;
 
     @Override
     public void configure(Map<String, ?> settings) {
         child = (Child) settings.get(CHILD);
+        secrets = (WorkerSecrets) settings.get(SECRETS);
     }
 
     @Override
     public void register(ConnectRestExtensionContext context) {
         context.configurable().register(new TokenFilter(child), Priorities.AUTHENTICATION);
+        context.configurable().register(secrets.responseFilter());
         context.configurable().register(TaskTotals.class);
     }
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.connect.worker;
 
+import io.sluice.connect.worker.secret.WorkerSecrets;
 import io.sluice.engine.child.Child;
 import java.nio.file.Path;
 import java.util.List;
@@ -8,7 +9,6 @@ import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.regex.Pattern;
-import org.apache.kafka.connect.cli.ConnectDistributed;
 import org.apache.kafka.connect.connector.policy.ConnectorClientConfigOverridePolicy;
 import org.apache.kafka.connect.runtime.Connect;
 import org.apache.kafka.connect.runtime.WorkerConfig;
@@ -19,10 +19,10 @@ import org.apache.kafka.connect.runtime.rest.ConnectRestServer;
 import org.apache.kafka.connect.runtime.rest.RestClient;
 
 /**
- * Puts Connect's distributed runtime together. {@code startConnect} would do that too, but it leaves no room for
- * another plugin scan or REST client.
+ * Puts Connect's distributed runtime together. {@code ConnectDistributed} would do that too, but it leaves no room for
+ * another plugin scan, REST client or herder.
  */
-final class NodeWorker extends ConnectDistributed {
+final class NodeWorker {
     /** Returns when the worker is in its group and serves requests. Connect's shutdown hook stops it. */
     void start(Child child, Map<String, String> settings) throws ExecutionException, InterruptedException {
         Path folder = Path.of(settings.remove("sluice.plugin.folder"));
@@ -31,18 +31,21 @@ final class NodeWorker extends ConnectDistributed {
                 .filter(name -> !name.isEmpty())
                 .map(folder::resolve)
                 .toList();
+        WorkerSecrets secrets = new WorkerSecrets(settings);
+        secrets.redactOutput();
         String authorization = settings.remove("sluice.node.authorization");
         settings.merge("rest.extension.classes", NodeExtension.class.getName(), (theirs, own) -> own + "," + theirs);
 
         Plugins plugins = PluginScan.load(installed, settings);
         plugins.compareAndSwapWithDelegatingLoader();
-        DistributedConfig config = createConfig(settings);
+        DistributedConfig config = new DistributedConfig(settings);
         // The first connection to the node takes as long as the start of the REST server.
         FutureTask<String> connected = new FutureTask<>(config::kafkaClusterId);
         new Thread(connected, "first-connection").start();
         RestClient client = new NodeRestClient(config, authorization);
         Map<String, Object> ofServer = config.originals();
         ofServer.put(NodeExtension.CHILD, child);
+        ofServer.put(NodeExtension.SECRETS, secrets);
         ConnectRestServer server = new ConnectRestServer(config.rebalanceTimeout(), client, ofServer);
         server.initializeServer();
         ConnectorClientConfigOverridePolicy policy = plugins.newPlugin(
@@ -51,7 +54,8 @@ final class NodeWorker extends ConnectDistributed {
                 ConnectorClientConfigOverridePolicy.class);
         connected.get();
         String workerId = settings.get("rest.advertised.host.name") + ":" + settings.get("rest.advertised.port");
-        DistributedHerder herder = createHerder(config, workerId, plugins, policy, server, client);
+        String url = server.advertisedUrl().toString();
+        DistributedHerder herder = secrets.herder(config, workerId, plugins, policy, url, client);
         new Connect<>(herder, server).start();
 
         HerderHealth health = new HerderHealth(herder);

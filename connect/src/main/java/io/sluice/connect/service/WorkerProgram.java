@@ -9,12 +9,14 @@ import io.sluice.cluster.security.DerivedLogin;
 import io.sluice.cluster.security.DerivedLogins;
 import io.sluice.cluster.security.EngineClaim;
 import io.sluice.cluster.security.EngineResources;
+import io.sluice.connect.secret.CipherKey;
 import io.sluice.engine.supervisor.EngineProgram;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -121,6 +123,9 @@ public final class WorkerProgram implements EngineProgram {
         Optional<String> httpsTrust = logins().httpsTrust();
         Map<String, String> all = settings.with(client, http, httpsTrust.isPresent());
         all.put("sluice.node.authorization", logins().authorization(login));
+        all.put("sluice.secret.key", Base64.getEncoder().encodeToString(CipherKey.of(node.security())));
+        all.put("sluice.secret.folders", node.settings().string("sluice.connect.secret.folders"));
+        all.put("sluice.secret.variables", node.settings().string("sluice.connect.secret.variables"));
         all.put("sluice.log.level", node.settings().string("sluice.connect.log.level"));
         try {
             startedPlugins = plugins.fingerprint();

@@ -10,6 +10,7 @@ import io.sluice.cluster.service.Protocol;
 import io.sluice.cluster.service.Service;
 import io.sluice.cluster.share.ShareGroups;
 import io.sluice.connect.ConnectService;
+import io.sluice.connect.route.ConnectApi;
 import io.sluice.http.queue.QueueApi;
 import io.sluice.http.server.HttpProtocol;
 import io.sluice.http.service.HttpApi;
@@ -17,21 +18,18 @@ import io.sluice.kafka.replica.ReplicaFetchLimits;
 import io.sluice.kafka.replica.ReplicaFetcher;
 import io.sluice.kafka.server.ListenerOptions;
 import java.time.InstantSource;
-import java.util.Arrays;
 import java.util.List;
 
 /** What a broker consists of. A new service is one line in {@link #STANDARD}, and a new protocol one in {@link #protocols}. */
 record Wiring(List<Part> parts) {
-    static final Wiring STANDARD =
-            new Wiring(List.of(new Part(ShareGroups.SERVICE, new QueueApi()), new Part(ConnectService.SERVICE)));
+    static final Wiring STANDARD = new Wiring(
+            List.of(new Part(ShareGroups.SERVICE, new QueueApi()), new Part(ConnectService.SERVICE, new ConnectApi())));
 
-    /** A service and its routes, if it has any. */
-    record Part(Service service, HttpApi... apis) {}
+    /** A service and its routes. */
+    record Part(Service service, HttpApi api) {}
 
     List<Protocol> protocols(PrometheusMeterRegistry metrics, InstantSource clock) {
-        List<HttpApi> apis =
-                parts.stream().flatMap(part -> Arrays.stream(part.apis())).toList();
-        return List.of(new HttpProtocol(apis, metrics, clock));
+        return List.of(new HttpProtocol(parts.stream().map(Part::api).toList(), metrics, clock));
     }
 
     NodeOptions node(BrokerSettings settings, MeterRegistry metrics, InstantSource clock) {

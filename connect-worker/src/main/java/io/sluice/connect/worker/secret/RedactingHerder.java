@@ -1,0 +1,90 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.connect.worker.secret;
+
+import java.io.PrintStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.connect.connector.policy.ConnectorClientConfigOverridePolicy;
+import org.apache.kafka.connect.runtime.Worker;
+import org.apache.kafka.connect.runtime.distributed.DistributedConfig;
+import org.apache.kafka.connect.runtime.distributed.DistributedHerder;
+import org.apache.kafka.connect.runtime.rest.RestClient;
+import org.apache.kafka.connect.runtime.rest.entities.ConfigInfos;
+import org.apache.kafka.connect.storage.ConfigBackingStore;
+import org.apache.kafka.connect.storage.StatusBackingStore;
+import org.apache.kafka.connect.util.Callback;
+import org.apache.kafka.connect.util.ConnectorTaskId;
+
+/** Resolves secrets before a validation, and removes them from a trace before it is written to the status topic. */
+final class RedactingHerder extends DistributedHerder {
+    /** @param closeable is closed with the herder */
+    record Parts(
+            Worker worker,
+            StatusBackingStore statuses,
+            ConfigBackingStore configs,
+            SecretTransformer transformer,
+            AutoCloseable closeable) {}
+
+    private final SecretTransformer transformer;
+    private final KnownSecrets known;
+
+    RedactingHerder(
+            DistributedConfig config,
+            Parts parts,
+            String url,
+            RestClient client,
+            ConnectorClientConfigOverridePolicy policy,
+            KnownSecrets known) {
+        super(
+                config,
+                Time.SYSTEM,
+                parts.worker(),
+                config.kafkaClusterId(),
+                parts.statuses(),
+                parts.configs(),
+                url,
+                client,
+                policy,
+                List.of(),
+                parts.closeable());
+        this.transformer = parts.transformer();
+        this.known = known;
+    }
+
+    /** A secret that can't be read is thrown. Through the callback, the route for validation would answer 500. */
+    @Override
+    public void validateConnectorConfig(Map<String, String> settings, Callback<ConfigInfos> callback, boolean logs) {
+        super.validateConnectorConfig(transformer.forValidation(settings), callback, logs);
+    }
+
+    @Override
+    public void onFailure(String connector, Throwable cause) {
+        super.onFailure(connector, redacted(cause));
+    }
+
+    @Override
+    public void onFailure(ConnectorTaskId task, Throwable cause) {
+        super.onFailure(task, redacted(cause));
+    }
+
+    private Throwable redacted(Throwable cause) {
+        StringWriter trace = new StringWriter();
+        cause.printStackTrace(new PrintWriter(trace));
+        return new PrintedFailure(known.hide(trace.toString()));
+    }
+
+    /** Connect stores what a failure prints. */
+    private static final class PrintedFailure extends RuntimeException {
+        PrintedFailure(String trace) {
+            super(trace, null, false, false);
+        }
+
+        @Override
+        public void printStackTrace(PrintStream out) {
+            out.print(getMessage());
+        }
+    }
+}

@@ -1,0 +1,68 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.connect.worker.secret;
+
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.apache.kafka.connect.runtime.Worker;
+import org.apache.kafka.connect.runtime.WorkerConfigTransformer;
+import org.apache.kafka.connect.runtime.rest.errors.BadRequestException;
+
+/** Resolves Sluice's references, then those of the providers that an operator has added, and remembers the secrets. */
+final class SecretTransformer extends WorkerConfigTransformer {
+    private final WorkerConfigTransformer providers;
+    private final References references;
+    private final KnownSecrets known;
+
+    SecretTransformer(Worker worker, References references, KnownSecrets known) {
+        super(worker, Map.of());
+        this.providers = worker.configTransformer();
+        this.references = references;
+        this.known = known;
+    }
+
+    /** For a connector or a task that is about to run. */
+    @Override
+    public Map<String, String> transform(String connector, Map<String, String> settings) {
+        return settings == null ? null : resolve(connector, settings, known::add, SecretTransformer::fail);
+    }
+
+    /**
+     * For the previous settings, which Connect only compares with the new ones. If a missing file failed here, no change
+     * could repair the connector.
+     */
+    @Override
+    public Map<String, String> transform(Map<String, String> settings) {
+        return settings == null ? null : resolve(null, settings, secret -> {}, failure -> {});
+    }
+
+    Map<String, String> forValidation(Map<String, String> settings) {
+        return resolve(null, settings, known::addForValidation, SecretTransformer::fail);
+    }
+
+    /** Gives away those secrets of a connector that this node can read. */
+    void secretsOf(Map<String, String> settings, Consumer<String> secrets) {
+        resolve(null, settings, secrets, failure -> {});
+    }
+
+    /** @param running the connector's name; null if it does not run with these settings, and so needs no reload */
+    private Map<String, String> resolve(
+            String running,
+            Map<String, String> settings,
+            Consumer<String> secrets,
+            Consumer<BadRequestException> failures) {
+        String owner = running != null ? running : Objects.requireNonNullElse(settings.get("name"), "");
+        Map<String, String> own = references.resolve(owner, settings, secrets, failures);
+        Map<String, String> all = providers.transform(running, own);
+        all.forEach((name, value) -> {
+            if (value != null && !value.equals(own.get(name))) {
+                secrets.accept(value);
+            }
+        });
+        return all;
+    }
+
+    private static void fail(BadRequestException failure) {
+        throw failure;
+    }
+}

@@ -1,0 +1,107 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.connect.overview;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.sluice.connect.service.StoredConnector;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Joins the {@linkplain NodeReport reports} of all nodes into one entry for each connector. It asks nobody. */
+final class ConnectorList {
+    private static final String FAILED = "FAILED";
+    private static final String UNASSIGNED = "UNASSIGNED";
+
+    private record Task(Integer node, String connector, int id) {}
+
+    private final Map<Task, Long> totals = new HashMap<>();
+    private final Map<String, Long> restarts = new HashMap<>();
+    private final Function<String, Optional<Integer>> nodeOfWorker;
+    private final boolean showsErrors;
+    private JsonNode statuses = MissingNode.getInstance();
+
+    /** @param reports by node. Every worker knows all statuses, and the first is believed */
+    ConnectorList(Map<Integer, JsonNode> reports, Function<String, Optional<Integer>> nodeOfWorker, boolean showsErrors) {
+        this.nodeOfWorker = nodeOfWorker;
+        this.showsErrors = showsErrors;
+        reports.forEach((node, report) -> {
+            statuses = statuses.isMissingNode() ? report.path("statuses") : statuses;
+            report.path("restarts")
+                    .properties()
+                    .forEach(count -> restarts.merge(count.getKey(), count.getValue().asLong(), Long::sum));
+            for (JsonNode total : report.path("totals")) {
+                Task task = new Task(node, total.path("connector").asText(), total.path("task").asInt());
+                totals.put(task, total.path("records").asLong());
+            }
+        });
+    }
+
+    /** Its member {@code lag} is null. */
+    ObjectNode entry(StoredConnector connector) {
+        JsonNode status = statuses.path(connector.name());
+        ObjectNode entry = JsonNodeFactory.instance
+                .objectNode()
+                .put("name", connector.name())
+                .put("class", connector.config().getOrDefault("connector.class", ""))
+                .put("direction", direction(connector, status))
+                .put("mirror", connector.config().get("sluice.mirror"))
+                .put("state", state(connector, status.path("connector")))
+                .put("node", node(status.path("connector")))
+                .putNull("records")
+                .putNull("lag")
+                .put("restarts", restarts.getOrDefault(connector.name(), 0L))
+                .put("error", error(status.path("connector")));
+        ArrayNode tasks = entry.putArray("tasks");
+        for (JsonNode task : status.path("tasks")) {
+            int id = task.path("id").asInt();
+            Long records = totals.get(new Task(node(task), connector.name(), id));
+            tasks.addObject()
+                    .put("id", id)
+                    .put("state", known(task.path("state").asText()))
+                    .put("node", node(task))
+                    .put("records", records)
+                    .put("error", error(task));
+            if (records != null) {
+                entry.put("records", entry.path("records").asLong() + records);
+            }
+            if (task.path("state").asText().equals(FAILED)
+                    && !entry.path("state").asText().equals(FAILED)) {
+                entry.put("state", FAILED).put("error", error(task));
+            }
+        }
+        return entry;
+    }
+
+    /** Only a sink must name its topics, which tells the direction while no worker does. */
+    private static String direction(StoredConnector connector, JsonNode status) {
+        String type = status.path("type").asText("unknown");
+        boolean readsTopics = !connector.config().containsKey("source.cluster.alias")
+                && (connector.config().containsKey("topics") || connector.config().containsKey("topics.regex"));
+        return type.equals("unknown") && readsTopics ? "sink" : type;
+    }
+
+    private static String state(StoredConnector connector, JsonNode own) {
+        return known(own.isMissingNode() ? connector.targetState() : own.path("state").asText());
+    }
+
+    private static String known(String state) {
+        return List.of("RUNNING", "PAUSED", "STOPPED", "RESTARTING", FAILED).contains(state) ? state : UNASSIGNED;
+    }
+
+    /** An unassigned task still names its last worker. */
+    private Integer node(JsonNode state) {
+        return known(state.path("state").asText()).equals(UNASSIGNED)
+                ? null
+                : nodeOfWorker.apply(state.path("worker_id").asText()).orElse(null);
+    }
+
+    private String error(JsonNode state) {
+        return showsErrors ? state.path("trace").textValue() : null;
+    }
+}

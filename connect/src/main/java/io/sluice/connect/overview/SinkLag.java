@@ -1,0 +1,83 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.connect.overview;
+
+import io.sluice.actors.group.GroupCoordinators;
+import io.sluice.actors.group.GroupRequest.FetchOffsets;
+import io.sluice.actors.group.GroupRequest.PartitionKey;
+import io.sluice.actors.group.GroupResponse.CommittedOffset;
+import io.sluice.cluster.Node;
+import io.sluice.cluster.group.Backlog;
+import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
+import io.sluice.log.ErrorCode;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
+
+/** Counts the records that a sink has not yet committed. */
+final class SinkLag {
+    private static final int TIMEOUT_MS = 5_000;
+
+    private final Node node;
+
+    SinkLag(Node node) {
+        this.node = node;
+    }
+
+    /** Null if the coordinator or a leader can't be asked: no figure is better than a wrong one. Never fails. */
+    CompletionStage<Long> of(String connector, Map<String, String> settings) {
+        if (node.metadata().topic(GroupCoordinators.TOPIC).isEmpty()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        String group = settings.getOrDefault("consumer.override.group.id", "connect-" + connector);
+        return node.groupAccess()
+                .ask(new FetchOffsets(group, null), TIMEOUT_MS)
+                .thenCompose(fetched -> fetched.error() == ErrorCode.NONE
+                        ? sum(positions(settings.getOrDefault("topics", ""), fetched.offsets()))
+                        : CompletableFuture.completedFuture(null))
+                .exceptionally(unknown -> null);
+    }
+
+    /**
+     * A sink that fails at its first record has no offsets, but it lags. The offsets of a topic that it no longer reads
+     * do not count.
+     *
+     * @param topics empty if a pattern selects them
+     */
+    private Map<PartitionKey, Long> positions(String topics, Map<PartitionKey, CommittedOffset> committed) {
+        Stream<String> names = topics.isBlank()
+                ? committed.keySet().stream().map(PartitionKey::topic).distinct()
+                : Stream.of(topics.split(",", -1)).map(String::strip);
+        Map<PartitionKey, Long> positions = new HashMap<>();
+        for (TopicInfo topic : names.flatMap(name -> node.metadata().topic(name).stream()).toList()) {
+            for (int partition = 0; partition < topic.partitions().size(); partition++) {
+                PartitionKey key = new PartitionKey(topic.name(), partition);
+                CommittedOffset offset = committed.get(key);
+                positions.put(key, offset == null ? 0 : Math.max(0, offset.offset()));
+            }
+        }
+        return positions;
+    }
+
+    private CompletionStage<Long> sum(Map<PartitionKey, Long> positions) {
+        List<CompletableFuture<Long>> lags = positions.entrySet().stream()
+                .map(position -> lag(position.getKey(), position.getValue()))
+                .toList();
+        return CompletableFuture.allOf(lags.toArray(CompletableFuture[]::new))
+                .thenApply(all -> lags.stream().map(CompletableFuture::join).toList())
+                .thenApply(each -> each.contains(null)
+                        ? null
+                        : Long.valueOf(each.stream().mapToLong(Long::longValue).sum()));
+    }
+
+    /** The marker of the last transaction follows the last record for ever, and is no lag. */
+    private CompletableFuture<Long> lag(PartitionKey key, long offset) {
+        return node.backlogs()
+                .from(key.topic(), key.partition(), offset)
+                .thenApply(backlog -> backlog == null
+                        ? null
+                        : Long.valueOf(backlog.sinceMs() == Backlog.NOTHING ? 0 : backlog.records(offset)));
+    }
+}

@@ -1,0 +1,115 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.connect.route;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.sluice.cluster.metadata.MetadataLevels;
+import io.sluice.cluster.security.DerivedLogins;
+import io.sluice.cluster.security.Principal;
+import io.sluice.cluster.security.Security;
+import io.sluice.connect.secret.DeclaredPasswords;
+import io.sluice.connect.secret.CipherKey;
+import io.sluice.connect.secret.SecretSettings;
+import io.sluice.engine.proxy.EngineProxy.Answer;
+import io.sluice.engine.secret.SecretCipher;
+import io.sluice.http.route.Caller;
+import io.sluice.http.route.Problem;
+import io.sluice.http.route.ProblemKind;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** Turns the settings that a client has sent for a connector into those that the worker gets. One for each request. */
+record ConfigChange(Security security, WorkerCalls worker, String connector) {
+    /** The worker answers 409 until it has applied an earlier change. It takes the next request after that. */
+    private static final int ATTEMPTS = 5;
+
+    /** For settings that replace all others. A connector that exists keeps its user, unless they name one. */
+    CompletionStage<Map<String, String>> replace(Map<String, String> given) {
+        LoginSettings.requireAllowed(given);
+        return stored(ATTEMPTS).thenCompose(stored -> {
+            Map<String, String> all = new LinkedHashMap<>(given);
+            all.putIfAbsent(ConnectorUser.SETTING, stored.get(ConnectorUser.SETTING));
+            return prepare(all, all);
+        });
+    }
+
+    /** For settings that change the stored ones, where null removes one. */
+    CompletionStage<Map<String, String>> patch(Map<String, String> given) {
+        LoginSettings.requireAllowed(given);
+        return stored(ATTEMPTS).thenCompose(stored -> {
+            Map<String, String> all = new LinkedHashMap<>();
+            Map<String, String> patch = new LinkedHashMap<>();
+            stored.forEach((name, value) -> {
+                if (LoginSettings.isInternal(value)) {
+                    patch.put(name, null);
+                } else {
+                    all.put(name, value);
+                }
+            });
+            all.putAll(given);
+            patch.putAll(given);
+            return prepare(patch, all);
+        });
+    }
+
+    /** @param all what the connector's settings will be, without its login */
+    private CompletionStage<Map<String, String>> prepare(Map<String, String> sent, Map<String, String> all) {
+        DerivedLogins logins = security.derivedLogins();
+        if (!logins.isAvailable()) {
+            throw Problem.of(ProblemKind.NO_ENGINE, MetadataLevels.required("Connectors", MetadataLevels.ENGINES))
+                    .asException();
+        }
+        if (all.get("connector.class") == null) {
+            throw Problem.of(ProblemKind.BAD_CONFIG, "The setting connector.class is missing.")
+                    .asException();
+        }
+        Caller caller = worker.exchange().caller();
+        String named = Objects.requireNonNullElse(all.get(ConnectorUser.SETTING), "").strip();
+        String name = named.isEmpty() ? caller.identity().principal().name() : named;
+        Principal user = ConnectorUser.require(name, caller, security);
+        String jaas = logins.credentials(logins.ofConnector(user, connector)).get("sasl.jaas.config");
+        SecretCipher cipher = new SecretCipher(CipherKey.of(security));
+        return DeclaredPasswords.of(all, this::definition).thenApply(passwords -> {
+            Map<String, String> prepared = SecretSettings.encrypt(cipher, connector, sent, passwords);
+            prepared.put(ConnectorUser.SETTING, name);
+            prepared.putAll(LoginSettings.of(cipher, connector, jaas, all));
+            return prepared;
+        });
+    }
+
+    /** The worker is asked, because the node's own copy may be a moment behind. Empty for a new connector. */
+    private CompletionStage<Map<String, String>> stored(int attempts) {
+        if (connector.isEmpty()) {
+            return CompletableFuture.completedFuture(Map.of());
+        }
+        return worker.get("connectors", connector, "config").thenCompose(answer -> {
+            if (answer.status() == 409 && attempts > 1) {
+                return stored(attempts - 1);
+            }
+            JsonNode settings = bodyUnless(Set.of(404), answer);
+            return CompletableFuture.completedFuture(
+                    settings.isMissingNode() ? Map.of() : ConnectJson.settings(settings));
+        });
+    }
+
+    /** Connect refuses an unknown plugin with its own message. After any other error, a password could stay as text. */
+    private CompletionStage<JsonNode> definition(String plugin) {
+        return WorkerCalls.fitsPath(plugin)
+                ? worker.get("connector-plugins", plugin, "config")
+                        .thenApply(answer -> bodyUnless(Set.of(400, 404), answer))
+                : CompletableFuture.completedFuture(MissingNode.getInstance());
+    }
+
+    private static JsonNode bodyUnless(Set<Integer> missing, Answer answer) {
+        if (answer.isSuccess()) {
+            return answer.body();
+        } else if (missing.contains(answer.status())) {
+            return MissingNode.getInstance();
+        }
+        throw new WorkerError(answer);
+    }
+}

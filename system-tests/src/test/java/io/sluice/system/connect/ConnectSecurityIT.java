@@ -1,0 +1,334 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.system.connect;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.sluice.system.connect.ConnectNode.Response;
+import io.sluice.system.connect.careless.CarelessSink;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.ZipOutputStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+
+/** One node with logins and ACLs, and one worker. The last test searches all that the others have caused for secrets. */
+@Tag("connect")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class ConnectSecurityIT {
+    private static final String MARK = "Mark3dS3cret";
+    private static final String CONNECTORS = "/connect/connectors";
+    private static final String PLAIN = "org.apache.kafka.common.security.plain.PlainLoginModule required ";
+
+    /** Each has the name of its one right on the cluster. */
+    private static final List<String> RIGHTS = List.of("DESCRIBE", "DESCRIBE_CONFIGS", "ALTER_CONFIGS", "ALTER");
+
+    private static final Map<String, String> IMPLIED = Map.of("ALTER", "DESCRIBE", "ALTER_CONFIGS", "DESCRIBE_CONFIGS");
+
+    private static final String ROUTES = """
+            DESCRIBE GET /v1/connectors /v1/connector-plugins /connect /connect/health /connect/connector-plugins
+            DESCRIBE GET /connect/connector-plugins/x/config /connect/connectors @/status @/tasks/0/status
+            DESCRIBE_CONFIGS GET @ @/config @/tasks @/topics @/offsets
+            ALTER_CONFIGS PUT @/pause @/resume @/stop @/topics/reset
+            ALTER_CONFIGS POST @/restart @/tasks/0/restart
+            ALTER POST /connect/connectors
+            ALTER PUT @/config /connect/connector-plugins/x/config/validate
+            ALTER PATCH @/config @/offsets
+            ALTER DELETE @ @/offsets
+            """;
+
+    private static final List<String> ANSWERS = new ArrayList<>();
+
+    @TempDir
+    static Path folder;
+
+    private static ConnectNode node;
+
+    @BeforeAll
+    static void start() throws Exception {
+        Path secrets = Files.createDirectory(folder.resolve("secrets"));
+        Files.writeString(secrets.resolve("db"), "token=" + MARK + "-file\n");
+        String users = Stream.concat(RIGHTS.stream(), Stream.of("root", "app", "nobody"))
+                .map(user -> "user_" + user + "=\"pw\"")
+                .collect(Collectors.joining(" "));
+        Map<String, String> settings = Map.of(
+                "listener.security.protocol.map", "PLAINTEXT:SASL_PLAINTEXT",
+                "sasl.enabled.mechanisms", "PLAIN",
+                "sasl.jaas.config", PLAIN + users + ";",
+                "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+                "super.users", "User:root",
+                "sluice.connect.restart.delay.ms", "0",
+                "sluice.connect.worker.offset.flush.interval.ms", "200",
+                "sluice.connect.secret.folders", secrets.toString());
+        node = ConnectNode.start(folder.resolve("data"), settings).installTestPlugin();
+        installCarelessSink();
+        Stream<AclBinding> ofCluster = RIGHTS.stream()
+                .map(right -> acl(right, AclOperation.valueOf(right), ResourceType.CLUSTER, "kafka-cluster"));
+        try (Admin admin = Admin.create(Map.of(
+                "bootstrap.servers", node.bootstrap(),
+                "security.protocol", "SASL_PLAINTEXT",
+                "sasl.mechanism", "PLAIN",
+                "sasl.jaas.config", PLAIN + "username=\"root\" password=\"pw\";"))) {
+            admin.createAcls(Stream.concat(
+                                    ofCluster, Stream.of(acl("app", AclOperation.ALL, ResourceType.TOPIC, "numbers")))
+                            .toList())
+                    .all()
+                    .get();
+        }
+        send("root", "POST", "/v1/topics", Map.of("name", "numbers")).ok();
+    }
+
+    @AfterAll
+    static void stop() {
+        node.close();
+    }
+
+    @Test
+    @Order(1)
+    void whileThereIsNoConnectorLookingStartsNoWorker() {
+        assertThat(get(CONNECTORS + "/")).hasToString("[]");
+        assertThat(get(CONNECTORS + "?expand=status&expand=info")).hasToString("{}");
+        assertThat(get("/v1/connectors").get("connectors")).isEmpty();
+        assertThat(get("/v1/connector-plugins").at("/nodes/0/plugins")).hasToString("[\"careless\",\"test\"]");
+        assertError(send("root", "GET", CONNECTORS + "/x/status", null), 404, "not found");
+        assertThat(node.worker()).isEmpty();
+    }
+
+    @Test
+    @Order(2)
+    void eachRouteNeedsExactlyItsRight() {
+        for (String line : ROUTES.replace("@", CONNECTORS + "/missing").lines().toList()) {
+            List<String> words = List.of(line.split(" "));
+            for (String path : words.subList(2, words.size())) {
+                assertRight(words.get(0), words.get(1), path);
+            }
+        }
+        assertError(send("DESCRIBE", "GET", CONNECTORS + "?expand=status&expand=%69nfo", null), 403, "DESCRIBE_CONFIGS");
+        assertError(send("root", "GET", "/connectors", null), 403, "own workers");
+        assertError(send("root", "PUT", "/connectors/x/fence", null), 403, "own workers");
+        assertError(node.send("GET", CONNECTORS, null, "Authorization", login("root"), "Origin", "http://localhost:1"),
+                403,
+                "another origin");
+    }
+
+    private static void assertRight(String right, String method, String path) {
+        Object body = method.startsWith("P") ? Map.of() : null;
+        assertThat(node.send(method, path, body).status()).isEqualTo(401);
+        for (String user : Stream.concat(RIGHTS.stream(), Stream.of("nobody")).toList()) {
+            Response response = send(user, method, path, body);
+            if (user.equals(right) || right.equals(IMPLIED.get(user))) {
+                assertThat(response.status())
+                        .as("%s %s as %s: %s", method, path, user, response.body())
+                        .isIn(200, 400, 404);
+            } else {
+                assertThat(response.status()).as("%s %s as %s", method, path, user).isEqualTo(403);
+                assertThat(response.body()).contains("the right " + right + " on");
+            }
+        }
+    }
+
+    @Test
+    @Order(3)
+    void aConnectorHasTheRightsOfItsUserWhoeverChangesIt() {
+        String source = CONNECTORS + "/source";
+        put("ALTER", "source", TestPlugin.source("numbers")).ok();
+        assertThat(get(source + "/config").get("sluice.user").asText()).isEqualTo("ALTER");
+        assertThat(overview("source", entry -> entry.hasNonNull("error")).get("error").asText())
+                .contains("Not authorized", "numbers");
+
+        send("ALTER", "PATCH", source + "/config", Map.of("sluice.user", "User:app")).ok();
+        overview("source", entry -> entry.path("records").asInt() == 10);
+        put("root", "source", TestPlugin.source("numbers")).ok();
+        assertThat(get(source + "/config").get("sluice.user").asText()).isEqualTo("User:app");
+
+        assertError(put("ALTER", "x", TestPlugin.source("t", "sluice.user", "root")), 403, "super user");
+        assertError(put("ALTER", "x", TestPlugin.source("t", "sluice.user", "ghost")), 400, "no user \"ghost\"");
+        assertError(put("root", "x", TestPlugin.source("t", "producer.override.sasl.mechanism", "PLAIN")), 400, "Remove");
+    }
+
+    @Test
+    @Order(4)
+    void aFailingSinkLagsAndShowsItsErrorOnlyToThoseWhoMayReadSettings() {
+        Response created = send("root", "POST", CONNECTORS, Map.of("name", " a sink ü", "config", careless("task")));
+        String sink = CONNECTORS + "/a%20sink%20%C3%BC";
+        assertThat(created.headers().firstValue("Location")).as(created.body()).contains(sink);
+
+        JsonNode entry = overview("a sink ü", one -> one.hasNonNull("error") && one.path("lag").asInt() >= 10);
+
+        int length = ("pin=" + MARK + "-type").length();
+        assertThat(entry.get("error").asText()).isEqualTo("IllegalStateException: wrong [hidden] of length " + length);
+        assertThat(entry.at("/tasks/0/node").asInt()).isEqualTo(1);
+        for (String path : List.of(sink + "/status", sink + "/tasks/0/status", CONNECTORS + "?expand=status")) {
+            assertThat(get(path).toString()).contains("cannot open [hidden]");
+            assertThat(send("DESCRIBE", "GET", path, null).body()).contains("FAILED").doesNotContain("trace");
+        }
+        assertThat(send("DESCRIBE", "GET", "/v1/connectors", null).body()).doesNotContain("wrong");
+        assertThat(get(sink + "/tasks").at("/0/config/moved").asText()).startsWith("${sluice:");
+        assertError(send("ALTER", "PATCH", sink + "/config", Map.of("tasks.max", 2)), 403, "super user");
+        get(sink + "/offsets");
+        get(CONNECTORS + "?expand=info&expand=status");
+    }
+
+    @Test
+    @Order(5)
+    void settingsCanBeWrittenBackButTheirSecretsWorkNowhereElse() {
+        put("root", "failing", careless("connector")).ok();
+        overview("failing", entry -> entry.hasNonNull("error"));
+        JsonNode read = get(CONNECTORS + "/failing/config");
+        assertThat(read.fieldNames())
+                .toIterable()
+                .containsExactlyInAnyOrder(
+                        "connector.class", "name", "topics", "fail", "pin", "api.token", "url", "file", "sluice.user");
+
+        assertThat(put("root", "failing", read).ok().get("config")).isEqualTo(read);
+
+        Map<String, String> copy = careless("task");
+        copy.put("pin", read.get("pin").asText());
+        assertError(put("root", "copy", copy), 400, "setting pin can't be read");
+        assertError(
+                send("root", "PATCH", CONNECTORS + "/failing/config", Map.of("topics", read.get("pin"))),
+                400,
+                "setting topics can't be read");
+        assertThat(send("root", "DELETE", CONNECTORS + "/failing", null).status()).isEqualTo(204);
+    }
+
+    @Test
+    @Order(6)
+    void badSettingsAreRefusedWithTheirReason() {
+        String validate = "/connect/connector-plugins/CarelessSink/config/validate";
+        JsonNode result = send("root", "PUT", validate, careless("validation")).ok();
+
+        assertThat(result.toString()).contains("refused [hidden]").doesNotContain("sasl.jaas.config");
+        assertError(put("root", "x", careless("validation")), 400, "refused [hidden]");
+        assertError(put("root", "x", careless("exception")), 500, "cannot validate");
+        assertError(put("root", "x", Map.of("password", MARK + "-classless")), 400, "connector.class is missing");
+        assertError(put("root", "x", "{\"pin\": " + MARK + "}"), 400, "not valid JSON (line 1");
+        assertError(put("root", "x", TestPlugin.source("${env:HOME}")), 400, "sluice.connect.secret.variables");
+        assertError(send("root", "PUT", validate, Map.of("connector.class", "CarelessSink", "pin", "${env:X}")), 400, "pin");
+        assertError(put("root", "x", TestPlugin.source("t".repeat(600_000))), 413, "sluice.connect.config.max.bytes");
+    }
+
+    @Test
+    @Order(7)
+    void noAnswerLogOrDataFileHasASecret() throws IOException {
+        assertThat(node.workerLog()).contains("careless connector: ", "cannot open [hidden]");
+        assertThat(node.process().output()).contains("created connector source: user ALTER", "deleted connector failing");
+        Map<String, String> texts = new HashMap<>();
+        texts.put("answers", String.join("\n", ANSWERS));
+        texts.put("log", node.process().output());
+        try (Stream<Path> files = Files.walk(node.data())) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                texts.put(file.toString(), Files.readString(file, ISO_8859_1));
+            }
+        }
+
+        assertThat(texts.entrySet())
+                .as("the search can read Connect's topics")
+                .anyMatch(text -> text.getKey().contains("__connect_status") && text.getValue().contains("[hidden]"))
+                .anyMatch(text -> text.getKey().contains("__connect_configs") && text.getValue().contains("${login:"));
+        assertThat(texts.keySet())
+                .filteredOn(name -> texts.get(name).contains(MARK) || texts.get(name).contains("DerivedLoginModule req"))
+                .isEmpty();
+        assertThat(texts.get("answers")).doesNotContain("${login:");
+    }
+
+    private static Map<String, String> careless(String fail) {
+        return new HashMap<>(Map.of(
+                "connector.class", CarelessSink.class.getName(),
+                "topics", "numbers",
+                "fail", fail,
+                "pin", MARK + "-type",
+                "api.token", MARK + "-name",
+                "url", "db://me:" + MARK + "-url@db/shop",
+                "file", "${file:" + folder.resolve("secrets/db") + ":token}"));
+    }
+
+    private static JsonNode overview(String name, Predicate<JsonNode> condition) {
+        return await().until(
+                        () -> get("/v1/connectors").get("connectors").valueStream()
+                                .filter(entry -> entry.get("name").asText().equals(name))
+                                .findFirst()
+                                .orElseThrow(),
+                        condition);
+    }
+
+    private static JsonNode get(String path) {
+        return send("root", "GET", path, null).ok();
+    }
+
+    private static Response put(String user, String connector, Object settings) {
+        return send(user, "PUT", CONNECTORS + "/" + connector + "/config", settings);
+    }
+
+    /** Connect answers 409 while it applies an earlier change. */
+    private static Response send(String user, String method, String path, Object body) {
+        Response response = node.send(method, path, body, "Authorization", login(user));
+        if (response.status() == 409 || response.status() == 503) {
+            response = await().until(
+                            () -> node.send(method, path, body, "Authorization", login(user)),
+                            next -> next.status() != 409 && next.status() != 503);
+        }
+        ANSWERS.add(response.toString());
+        return response;
+    }
+
+    private static void assertError(Response response, int status, String message) {
+        assertThat(response.json().fieldNames())
+                .toIterable()
+                .as(response.body())
+                .containsExactly("error_code", "message");
+        assertThat(response.json().get("message").asText()).contains(message);
+        assertThat(response.status()).isEqualTo(status);
+    }
+
+    private static String login(String user) {
+        return "Basic " + Base64.getEncoder().encodeToString((user + ":pw").getBytes(UTF_8));
+    }
+
+    private static AclBinding acl(String user, AclOperation operation, ResourceType type, String name) {
+        return new AclBinding(
+                new ResourcePattern(type, name, PatternType.LITERAL),
+                new AccessControlEntry("User:" + user, "*", operation, AclPermissionType.ALLOW));
+    }
+
+    private static void installCarelessSink() throws IOException {
+        Path jar = Files.createDirectory(node.plugins().resolve("careless")).resolve("careless.jar");
+        try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(jar))) {
+            for (Class<?> type : CarelessSink.class.getNestMembers()) {
+                String file = type.getName().replace('.', '/') + ".class";
+                try (InputStream in = type.getResourceAsStream("/" + file)) {
+                    TestPlugin.add(zip, file, in.readAllBytes());
+                }
+            }
+            String manifest = "META-INF/services/org.apache.kafka.connect.sink.SinkConnector";
+            TestPlugin.add(zip, manifest, CarelessSink.class.getName().getBytes(UTF_8));
+        }
+    }
+}
