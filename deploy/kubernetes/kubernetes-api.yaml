@@ -257,7 +257,7 @@ spec:
             failureThreshold: 6
           resources:
             limits:
-              memory: 3Gi
+              memory: 4096Mi
             requests:
               cpu: 500m
               memory: 2Gi

@@ -39,6 +39,12 @@ javaOptions: "-Xms512m -Xmx1g -XX:MaxDirectMemorySize=768m"
 # min.insync.replicas 2 unless they are set here.
 settings: {}
 
+connect:
+  # Each pod installs these before it starts. An entry has the arguments of "sluice connect install", such as "postgres" or "jdbc --with mysql".
+  plugins: []
+  # What the worker of Connect needs, with its heap of 512 MiB. It is added to the memory limit, and to the request if there are plugins.
+  memory: 1Gi
+
 # With both secrets, clients need TLS and a login, ACLs are enforced, and nodes use TLS among themselves. See docs/guides/security.md.
 tls:
   # a Secret with tls.crt, tls.key and ca.crt, as cert-manager writes it

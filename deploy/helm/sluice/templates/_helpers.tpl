@@ -77,3 +77,40 @@ authorizer.class.name: org.apache.kafka.metadata.authorizer.StandardAuthorizer
 WARNING: service.type={{ .Values.service.type }} does not let Kafka clients outside the Kubernetes cluster read or write. They can list topics, but then connect to the pods by their internal names (*.{{ include "sluice.podDomain" . }}).
 {{- end -}}
 {{- end -}}
+
+{{- define "sluice.image" -}}
+{{- printf "%s:%s" .Values.image.repository (.Values.image.tag | default .Chart.AppVersion) | quote -}}
+{{- end -}}
+
+{{- define "sluice.containerSecurity" -}}
+allowPrivilegeEscalation: false
+readOnlyRootFilesystem: true
+capabilities:
+  drop: ["ALL"]
+{{- end -}}
+
+{{/* A quantity of memory in MiB, rounded up. */}}
+{{- define "sluice.mebibytes" -}}
+{{- $units := dict "" 1 "m" 1e-3 "k" 1e3 "M" 1e6 "G" 1e9 "T" 1e12 "Ki" 1024 "Mi" 1048576 "Gi" 1073741824 "Ti" 1099511627776 -}}
+{{- $unit := regexFind "[A-Za-z]*$" (toString .) -}}
+{{- if not (hasKey $units $unit) -}}
+{{- fail (printf "memory: %v is not a quantity such as 3Gi" .) -}}
+{{- end -}}
+{{- divf (mulf (trimSuffix $unit (toString .)) (get $units $unit)) 1048576 | ceil | int64 -}}
+{{- end -}}
+
+{{/* The resources of the broker, with the memory of Connect's worker, which runs in the same container. */}}
+{{- define "sluice.resources" -}}
+{{- $resources := deepCopy (.Values.resources | default dict) -}}
+{{- $connect := .Values.connect | default dict -}}
+{{- $worker := include "sluice.mebibytes" (dig "memory" "1Gi" $connect) | int64 -}}
+{{- if and $worker (ne (get (.Values.settings | default dict) "sluice.connect.enable" | toString | lower) "false") -}}
+{{- range $kind := ternary (list "limits") (list "limits" "requests") (empty $connect.plugins) -}}
+{{- $amounts := get $resources $kind | default dict -}}
+{{- with $amounts.memory -}}
+{{- $_ := set $amounts "memory" (printf "%dMi" (add (include "sluice.mebibytes" .) $worker)) -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+{{- toYaml $resources -}}
+{{- end -}}

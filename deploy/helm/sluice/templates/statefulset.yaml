@@ -73,9 +73,45 @@ spec:
       topologySpreadConstraints:
         {{- toYaml . | nindent 8 }}
       {{- end }}
+      {{- if (.Values.connect).plugins }}
+      initContainers:
+        # Downloads stay on the volume, so a restart needs no repository.
+        - name: plugins
+          image: {{ include "sluice.image" . }}
+          imagePullPolicy: {{ .Values.image.pullPolicy }}
+          command:
+            - /bin/sh
+            - -ec
+            - |
+              {{- range .Values.connect.plugins }}
+              /opt/sluice/bin/sluice connect install --config /etc/sluice/sluice.properties --data /var/lib/sluice/data
+              {{- range regexSplit "\\s+" (trim .) -1 }} {{ replace "'" "'\\''" . | squote }}{{ end }}
+              {{- end }}
+          env:
+            - name: SLUICE_JAVA_OPTS
+              value: {{ .Values.javaOptions | quote }}
+            {{- with .Values.extraEnv }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
+          resources:
+            {{- include "sluice.resources" . | nindent 12 }}
+          securityContext:
+            {{- include "sluice.containerSecurity" . | nindent 12 }}
+          volumeMounts:
+            - name: data
+              mountPath: /var/lib/sluice
+            - name: settings
+              mountPath: /etc/sluice
+              readOnly: true
+            - name: tmp
+              mountPath: /tmp
+            {{- with .Values.extraVolumeMounts }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
+      {{- end }}
       containers:
         - name: sluice
-          image: "{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}"
+          image: {{ include "sluice.image" . }}
           imagePullPolicy: {{ .Values.image.pullPolicy }}
           # The broker's number is the pod's ordinal.
           command:
@@ -147,12 +183,9 @@ spec:
             timeoutSeconds: 5
             failureThreshold: 6
           resources:
-            {{- toYaml .Values.resources | nindent 12 }}
+            {{- include "sluice.resources" . | nindent 12 }}
           securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop: ["ALL"]
+            {{- include "sluice.containerSecurity" . | nindent 12 }}
           volumeMounts:
             - name: data
               mountPath: /var/lib/sluice

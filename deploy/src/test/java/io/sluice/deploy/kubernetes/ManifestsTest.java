@@ -35,6 +35,7 @@ class ManifestsTest {
               - {maxSkew: 1, topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: ScheduleAnyway}
             affinity: {nodeAffinity: {}}
             priorityClassName: high
+            connect: {plugins: [postgres, " jdbc  --with mysql", "/more/o'neil$x.zip"], memory: 2Gi}
             extraEnv: [{name: X, value: "1"}]
             extraVolumes: [{name: more, emptyDir: {}}]
             extraVolumeMounts: [{name: more, mountPath: /more}]
@@ -78,6 +79,34 @@ class ManifestsTest {
                 .containsSequence(
                         "-D",
                         "advertised.listeners=PLAINTEXT://orders-sluice-3.orders-sluice-nodes.sluice.svc.example.internal:9092");
+    }
+
+    @Test
+    void everyPodInstallsThePluginsIntoItsDataFolder() throws Exception {
+        Release release = Release.of(Chart.render("orders", EVERYTHING));
+
+        String install = "connect|install|--config|/etc/sluice/sluice.properties|--data|/var/lib/sluice/data|";
+        assertThat(release.installs())
+                .containsExactly(install + "postgres|", install + "jdbc|--with|mysql|", install + "/more/o'neil$x.zip|");
+        assertThat(release.startOf(0)).containsSequence("--data", "/var/lib/sluice/data");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "{} | 2Gi | 4096Mi",
+                "connect: {plugins: [postgres], memory: 1.5Gi} | 3584Mi | 4608Mi",
+                "resources: {limits: {memory: 5G}} | 2Gi | 5793Mi",
+                "resources: {limits: {memory: 3221225472}} | 2Gi | 4096Mi",
+                "resources: {limits: null} | 2Gi | none",
+                "connect: {memory: 0} | 2Gi | 3Gi",
+                "settings: {sluice.connect.enable: false} | 2Gi | 3Gi",
+            })
+    void theMemoryOfTheWorkerIsAdded(String values, String request, String limit) throws Exception {
+        Release release = Release.of(Chart.render("orders", values));
+
+        assertThat(release.memory()).containsExactly(request, limit);
     }
 
     @ParameterizedTest
@@ -124,6 +153,7 @@ class ManifestsTest {
                 "discovery: dns | discovery",
                 "storage: {size: much} | size",
                 "replicas: 3 | replicas",
+                "connect: {memory: much} | memory",
                 "serviceAccount: {create: false} | serviceAccount.name: must be set where serviceAccount.create is false",
             })
     void wrongValuesAreRefused(String values, String because) {

@@ -63,6 +63,7 @@ final class Release {
         probes();
         security();
         serviceAccount();
+        initContainers();
         for (int ordinal = 0; ordinal < nodes.getSpec().getReplicas(); ordinal++) {
             program(ordinal);
         }
@@ -88,6 +89,27 @@ final class Release {
                 script.replace("exec /opt/sluice/bin/sluice", "printf '%s\\n'")
                         .replace("/opt/sluice/bin/sluice security", ":")
                         .replace("cat /run/sluice/admin/username", "echo admin"));
+        return outputOf(command, ordinal);
+    }
+
+    /** The command lines of the init container, with a {@code |} after each word. */
+    List<String> installs() throws Exception {
+        assertThat(podSpec().getInitContainers()).hasSize(1);
+        List<String> command = new ArrayList<>(podSpec().getInitContainers().get(0).getCommand());
+        command.set(2, "words() { printf '%s|' \"$@\"; echo; }\n" + command.get(2).replace("/opt/sluice/bin/sluice", "words"));
+        return outputOf(command, 0);
+    }
+
+    /** The request and the limit; "none" for one that is not set. */
+    List<String> memory() {
+        return Stream.of(
+                        container.getResources().getRequests(),
+                        container.getResources().getLimits())
+                .map(amounts -> amounts.containsKey("memory") ? amounts.get("memory").toString() : "none")
+                .toList();
+    }
+
+    private List<String> outputOf(List<String> command, int ordinal) throws Exception {
         ProcessBuilder shell = new ProcessBuilder(command);
         shell.environment().put("POD_NAME", podName(ordinal));
         shell.environment().put("POD_IP", POD_IP);
@@ -192,6 +214,18 @@ final class Release {
         assertThat(container.getSecurityContext().getAllowPrivilegeEscalation()).isFalse();
         assertThat(container.getSecurityContext().getReadOnlyRootFilesystem()).isTrue();
         assertThat(container.getSecurityContext().getCapabilities().getDrop()).containsExactly("ALL");
+    }
+
+    /** They write where the broker reads, with its rights. */
+    private void initContainers() {
+        for (Container init : podSpec().getInitContainers()) {
+            assertThat(init.getImage()).isEqualTo(container.getImage());
+            assertThat(init.getSecurityContext()).isEqualTo(container.getSecurityContext());
+            assertThat(init.getVolumeMounts())
+                    .isSubsetOf(container.getVolumeMounts())
+                    .extracting(VolumeMount::getName)
+                    .contains("data", "settings");
+        }
     }
 
     private void serviceAccount() throws IOException {
