@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.sluice.client.Produce;
 import io.sluice.client.Record;
@@ -24,6 +25,17 @@ import org.slf4j.LoggerFactory;
 /** The class of docs/guides/testing.md, with something to do, and the client of docs/guides/clients.md. */
 @SluiceTest(config = "num.partitions=3")
 class OrdersTest {
+    @Test
+    void noEngineIsOnTheClassPath() {
+        for (String name : List.of(
+                "org/apache/kafka/connect/connector/Connector.class",
+                "io/sluice/connect/worker/WorkerMain.class",
+                "io/sluice/connect/install/InstallMain.class",
+                "io/sluice/connectors/jdbc/JdbcSinkConnector.class")) {
+            assertNull(OrdersTest.class.getClassLoader().getResource(name), name);
+        }
+    }
+
     @Test
     void anOrderArrives(@Bootstrap String bootstrap, SluiceBroker broker) throws Exception {
         // Given
