@@ -19,8 +19,13 @@ import java.util.stream.Stream;
 /** The folder with a node's plugins. Each is a folder or a jar. Its methods read the file system. */
 public record PluginFolder(Path path) {
     public static PluginFolder of(BrokerSettings settings, Path data) {
+        return new PluginFolder(configured(settings, data).toAbsolutePath());
+    }
+
+    /** It may be relative to the node's working folder. */
+    public static Path configured(BrokerSettings settings, Path data) {
         String set = settings.string("sluice.connect.plugin.path");
-        return new PluginFolder((set.isEmpty() ? data.resolve("connect/plugins") : Path.of(set)).toAbsolutePath());
+        return set.isEmpty() ? data.resolve("connect/plugins") : Path.of(set);
     }
 
     /** Sorted. A name that begins with a dot is an installation that has not finished. */

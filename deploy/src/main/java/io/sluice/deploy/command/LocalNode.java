@@ -4,6 +4,7 @@ package io.sluice.deploy.command;
 import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.config.Findings;
 import io.sluice.cluster.config.SettingsSource;
+import io.sluice.connect.service.PluginFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,12 +79,9 @@ public final class LocalNode {
         Path workingFolder = service ? root.resolve("var/lib/sluice") : here;
         return new Folders(
                 workingFolder.resolve(settings.dataDirectory()).normalize(),
-                workingFolder.resolve(pluginFolder(settings)).normalize());
-    }
-
-    static Path pluginFolder(BrokerSettings settings) {
-        String path = settings.values().getOrDefault(PLUGIN_PATH, "");
-        return path.isEmpty() ? settings.dataDirectory().resolve("connect/plugins") : Path.of(path);
+                workingFolder
+                        .resolve(PluginFolder.configured(settings, settings.dataDirectory()))
+                        .normalize());
     }
 
     private static boolean hasRun(Path data) {

@@ -7,6 +7,7 @@ import io.sluice.cluster.config.Findings;
 import io.sluice.cluster.config.SettingsSource;
 import io.sluice.cluster.security.FirstUsers;
 import io.sluice.cluster.security.port.NodePorts;
+import io.sluice.connect.service.PluginFolder;
 import io.sluice.deploy.broker.Broker;
 import io.sluice.deploy.logging.Logging;
 import java.io.IOException;
@@ -171,8 +172,9 @@ final class StartCommand implements Callable<Integer> {
                 config == null ? "none" : config);
         findings.warnings().forEach(warning -> log.warn("{}", StartOptions.inWords(warning)));
         linkData(settings, log);
+        Path plugins = PluginFolder.configured(settings, settings.dataDirectory());
         Optional.ofNullable(System.getProperty("sluice.home"))
-                .ifPresent(home -> BundledConnectors.update(Path.of(home), LocalNode.pluginFolder(settings), log::warn));
+                .ifPresent(home -> BundledConnectors.update(Path.of(home), plugins, log::warn));
         Broker broker = start(settings);
         CountDownLatch stopped = new CountDownLatch(1);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(broker, stopped), "stop"));

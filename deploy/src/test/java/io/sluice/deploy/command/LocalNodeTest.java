@@ -43,6 +43,14 @@ class LocalNodeTest {
     }
 
     @Test
+    void aSettingMovesThePlugins() {
+        LocalNode.Folders folders = find(ARCHIVE, "-D", "sluice.connect.plugin.path=shared");
+
+        assertThat(folders.plugins()).isEqualTo(root.resolve("here/shared"));
+        assertThat(folders.isUnused()).isFalse();
+    }
+
+    @Test
     void theDebianPackageMeansItsService() throws IOException {
         write("etc/sluice/sluice.properties", "log.dirs=relative");
 
