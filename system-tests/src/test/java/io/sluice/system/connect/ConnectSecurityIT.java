@@ -125,7 +125,7 @@ class ConnectSecurityIT {
     @Order(2)
     void eachRouteNeedsExactlyItsRight() {
         for (String line : ROUTES.replace("@", CONNECTORS + "/missing").lines().toList()) {
-            List<String> words = List.of(line.split(" "));
+            List<String> words = List.of(line.split(" ", -1));
             for (String path : words.subList(2, words.size())) {
                 assertRight(words.get(0), words.get(1), path);
             }
@@ -157,16 +157,18 @@ class ConnectSecurityIT {
     @Test
     @Order(3)
     void aConnectorHasTheRightsOfItsUserWhoeverChangesIt() {
-        String source = CONNECTORS + "/source";
-        put("ALTER", "source", TestPlugin.source("numbers")).ok();
-        assertThat(get(source + "/config").get("sluice.user").asText()).isEqualTo("ALTER");
-        assertThat(overview("source", entry -> entry.hasNonNull("error")).get("error").asText())
+        String settings = CONNECTORS + "/sink/config";
+        Map<String, String> sink = TestPlugin.sink("numbers", folder.resolve("numbers"));
+        put("ALTER", "source", TestPlugin.source("numbers", "sluice.user", "app")).ok();
+        put("ALTER", "sink", sink).ok();
+        assertThat(get(settings).get("sluice.user").asText()).isEqualTo("ALTER");
+        assertThat(overview("sink", entry -> entry.hasNonNull("error")).get("error").asText())
                 .contains("Not authorized", "numbers");
 
-        send("ALTER", "PATCH", source + "/config", Map.of("sluice.user", "User:app")).ok();
-        overview("source", entry -> entry.path("records").asInt() == 10);
-        put("root", "source", TestPlugin.source("numbers")).ok();
-        assertThat(get(source + "/config").get("sluice.user").asText()).isEqualTo("User:app");
+        Response patched = send("ALTER", "PATCH", settings, Map.of("sluice.user", "User:app"));
+        assertThat(patched.ok().get("config")).isEmpty();
+        overview("sink", entry -> entry.path("records").asInt() == 10 && entry.path("lag").asInt(-1) == 0);
+        assertThat(put("root", "sink", sink).ok().at("/config/sluice.user").asText()).isEqualTo("User:app");
 
         assertError(put("ALTER", "x", TestPlugin.source("t", "sluice.user", "root")), 403, "super user");
         assertError(put("ALTER", "x", TestPlugin.source("t", "sluice.user", "ghost")), 400, "no user \"ghost\"");
@@ -239,7 +241,7 @@ class ConnectSecurityIT {
     @Order(7)
     void noAnswerLogOrDataFileHasASecret() throws IOException {
         assertThat(node.workerLog()).contains("careless connector: ", "cannot open [hidden]");
-        assertThat(node.process().output()).contains("created connector source: user ALTER", "deleted connector failing");
+        assertThat(node.process().output()).contains("created connector sink: user ALTER", "deleted connector failing");
         Map<String, String> texts = new HashMap<>();
         texts.put("answers", String.join("\n", ANSWERS));
         texts.put("log", node.process().output());
