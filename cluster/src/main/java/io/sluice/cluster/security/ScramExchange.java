@@ -92,7 +92,13 @@ final class ScramExchange implements SaslExchange {
         return account.identity()
                 .get()
                 .<Step>map(identity -> new Done(signature.getBytes(UTF_8), identity))
-                .orElseGet(() -> fail("the user has been deleted"));
+                .orElseGet(this::deleted);
+    }
+
+    /** The client has proven its password, so it may learn the reason. */
+    private Step deleted() {
+        audit.failed(user, "the user has been deleted");
+        return new Failed("Authentication failed: the user of this connector has been deleted");
     }
 
     /** librdkafka before 2.6.1 sends its own nonce twice. Both forms are compared in full. */

@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -57,6 +58,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ConnectorLoginIT {
     private static final String CONFIGS = "__connect_configs";
     private static final String PASSWORD = "ann-secret";
+    private static final String DELETED = "the user of this connector has been deleted";
 
     @TempDir
     static Path folder;
@@ -101,7 +103,7 @@ class ConnectorLoginIT {
     @AfterAll
     static void stop() {
         node.close();
-        admin.close();
+        admin.close(Duration.ZERO);
     }
 
     @Test
@@ -149,13 +151,16 @@ class ConnectorLoginIT {
 
     @Test
     @Order(4)
-    void deletingTheCreatorStopsARunningSource() throws Exception {
+    void deletingTheCreatorEndsTheLoginsOfRunningConnectors() throws Exception {
         String login = adminLogin();
-        assertThat(status(login, "source")).contains("RUNNING").doesNotContain("FAILED");
+        assertThat(status(login, "sink")).contains("RUNNING").doesNotContain("FAILED");
 
         alter(new UserScramCredentialDeletion("ann", ScramMechanism.SCRAM_SHA_512));
 
-        await().untilAsserted(() -> assertThat(status(login, "source")).contains("FAILED", "Authentication failed"));
+        await().untilAsserted(() -> assertThat(status(login, "sink")).contains("FAILED", DELETED));
+        // A producer with records in flight retries, so the source need not fail.
+        await().untilAsserted(() -> assertThat(node.workerLog().lines())
+                .anyMatch(line -> line.contains("connector-producer-source-0") && line.contains(DELETED)));
     }
 
     private static void create(String name, Map<String, String> config) {
