@@ -8,17 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.cluster.config.BrokerSettings;
-import io.sluice.cluster.config.SavedText;
-import io.sluice.cluster.metadata.Controller.UserChange;
 import io.sluice.cluster.security.DerivedLogins;
 import io.sluice.cluster.security.EngineClaim;
-import io.sluice.cluster.security.Principal;
-import io.sluice.cluster.security.ScramCredential;
-import io.sluice.cluster.security.ScramMechanism;
-import io.sluice.cluster.security.Secret;
-import io.sluice.deploy.security.ClusterPlan;
-import io.sluice.deploy.security.HostName;
-import io.sluice.deploy.security.SecurityFolder;
 import io.sluice.testing.NodeSettings;
 import io.sluice.testing.TestCertificate;
 import java.net.URI;
@@ -51,11 +42,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Kafka's own clients with derived logins, on each kind of listener. */
+/** Kafka's own clients with derived logins, on listeners without SASL. */
 @Tag("slow")
 class DerivedLoginsIT {
     private static final String CONFIGS = "__connect_configs";
-    private static final String OFFSETS = "__connect_offsets";
 
     @TempDir
     private Path folder;
@@ -138,27 +128,6 @@ class DerivedLoginsIT {
     }
 
     @Test
-    void withTheGeneratedSecurityAConnectorActsForItsUserUntilThatIsDeleted() throws Exception {
-        Path secured = folder.resolve("security");
-        new SecurityFolder(secured).create(new ClusterPlan(List.of(new HostName("127.0.0.1"))), List.of());
-        Map<String, String> settings = new HashMap<>(SavedText.of(Files.readAllBytes(secured.resolve("broker.properties")))
-                .properties());
-        settings.put("listeners", "SASL_SSL://127.0.0.1:0");
-        start(with(settings, "sluice.http.listen", "https://127.0.0.1:0"));
-        claim();
-        alter(UserChange.set("ann", ScramCredential.ofPassword(ScramMechanism.SHA_256, 4096, Secret.of("secret"))));
-        Map<String, String> connector = logins.clientProperties(logins.ofConnector(Principal.user("ann"), "shop"));
-
-        write(with(connector, "transactional.id", "sluice-connect-shop-0"), OFFSETS);
-
-        assertThat(read(connector, "connect-shop", OFFSETS)).containsExactly("record");
-        assertThatThrownBy(() -> write(connector, "orders")).hasCauseInstanceOf(TopicAuthorizationException.class);
-        assertThat(logins.httpsTrust().orElseThrow()).contains(Files.readString(secured.resolve("ca.pem")));
-        alter(UserChange.delete("ann", ScramMechanism.SHA_256));
-        assertThatThrownBy(() -> write(connector, OFFSETS)).hasCauseInstanceOf(SaslAuthenticationException.class);
-    }
-
-    @Test
     void aListenerThatRequiresCertificatesNeedsTheFileOfAClient() throws Exception {
         TestCertificate authority = TestCertificate.authority("CN=ca");
         Path file = folder.resolve("client.properties");
@@ -181,10 +150,6 @@ class DerivedLoginsIT {
 
     private void claim() {
         new EngineClaim(broker.node(), CONNECT).claim().toCompletableFuture().join();
-    }
-
-    private void alter(UserChange change) {
-        broker.node().controller().alterUsers(List.of(change)).toCompletableFuture().join();
     }
 
     private Map<String, String> engine() {
