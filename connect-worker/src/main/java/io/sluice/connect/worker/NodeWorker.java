@@ -17,6 +17,7 @@ import org.apache.kafka.connect.runtime.distributed.DistributedHerder;
 import org.apache.kafka.connect.runtime.isolation.Plugins;
 import org.apache.kafka.connect.runtime.rest.ConnectRestServer;
 import org.apache.kafka.connect.runtime.rest.RestClient;
+import org.slf4j.LoggerFactory;
 
 /**
  * Puts Connect's distributed runtime together. {@code ConnectDistributed} would do that too, but it leaves no room for
@@ -60,6 +61,8 @@ final class NodeWorker {
 
         HerderHealth health = new HerderHealth(herder);
         health.awaitFirstAnswer();
-        child.ready(server.serverUrl().getPort(), health::isHealthy);
+        int port = server.serverUrl().getPort();
+        LoggerFactory.getLogger(NodeWorker.class).info("The worker {} is ready on port {}", workerId, port);
+        child.ready(port, health::isHealthy);
     }
 }

@@ -8,22 +8,22 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.ServiceConfigurationError;
+import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.zip.ZipFile;
-import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.runtime.isolation.ClassLoaderFactory;
 import org.apache.kafka.connect.runtime.isolation.PluginDiscoveryMode;
 import org.apache.kafka.connect.runtime.isolation.PluginScanResult;
 import org.apache.kafka.connect.runtime.isolation.PluginSource;
+import org.apache.kafka.connect.runtime.isolation.PluginType;
 import org.apache.kafka.connect.runtime.isolation.PluginUtils;
 import org.apache.kafka.connect.runtime.isolation.Plugins;
-import org.apache.kafka.connect.runtime.isolation.ServiceLoaderScanner;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Loads the plugins that the node has named, and leaves out damaged ones. Connect alone would skip a broken jar without
- * a word, and would not start at all if one plugin lacks a class.
+ * Loads the plugins that the node has named, and leaves out damaged ones with one line each. Connect alone would skip a
+ * broken jar without a word, and would print a stack trace for each class that is missing.
  */
 final class PluginScan {
     private static final Logger LOG = LoggerFactory.getLogger(PluginScan.class);
@@ -37,13 +37,7 @@ final class PluginScan {
             public PluginScanResult initLoaders(Set<PluginSource> classPath, PluginDiscoveryMode mode) {
                 Set<PluginSource> sources = open(installed, delegatingLoader());
                 sources.addAll(classPath);
-                PluginScanResult found;
-                try {
-                    found = super.initLoaders(sources, mode);
-                } catch (ConnectException onePluginFailed) {
-                    sources.removeIf(source -> source.isolated() && !canBeScanned(source));
-                    found = super.initLoaders(sources, mode);
-                }
+                PluginScanResult found = super.initLoaders(sources, mode);
                 warnOfEmpty(sources, found);
                 return found;
             }
@@ -57,9 +51,11 @@ final class PluginScan {
                 for (Path file : PluginUtils.pluginUrls(plugin)) {
                     checkArchive(file);
                 }
-                sources.add(PluginUtils.isolatedPluginSource(plugin, parent, new ClassLoaderFactory()));
+                PluginSource source = PluginUtils.isolatedPluginSource(plugin, parent, new ClassLoaderFactory());
+                checkClasses(source.loader());
+                sources.add(source);
             } catch (IOException e) {
-                leaveOut(plugin, e.getMessage());
+                LOG.warn("The plugin {} is damaged and was left out: {}. Install it again.", plugin, e.getMessage());
             }
         }
         return sources;
@@ -75,18 +71,25 @@ final class PluginScan {
         }
     }
 
-    private static boolean canBeScanned(PluginSource source) {
-        try {
-            new ServiceLoaderScanner().discoverPlugins(Set.of(source));
-            return true;
-        } catch (ServiceConfigurationError | LinkageError | RuntimeException e) {
-            leaveOut(source.location(), WorkerMain.rootCause(e));
-            return false;
+    /** Some classes may need optional libraries, so a plugin is damaged only if none of them can be loaded. */
+    private static void checkClasses(ClassLoader loader) throws IOException {
+        Throwable first = null;
+        for (PluginType type : PluginType.values()) {
+            var providers = ServiceLoader.load(type.superClass(), loader).stream().iterator();
+            for (boolean more = true; more; ) {
+                try {
+                    more = providers.hasNext();
+                    if (more && loader.equals(providers.next().type().getClassLoader())) {
+                        return;
+                    }
+                } catch (ServiceConfigurationError | LinkageError e) {
+                    first = first == null ? e : first;
+                }
+            }
         }
-    }
-
-    private static void leaveOut(Path plugin, String reason) {
-        LOG.warn("The plugin {} is damaged and was left out: {}. Install it again.", plugin, reason);
+        if (first != null) {
+            throw new IOException(WorkerMain.rootCause(first), first);
+        }
     }
 
     private static void warnOfEmpty(Set<PluginSource> sources, PluginScanResult found) {

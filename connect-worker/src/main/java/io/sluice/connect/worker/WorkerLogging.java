@@ -3,19 +3,16 @@ package io.sluice.connect.worker;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
-import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.ConsoleAppender;
+import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sends the worker's log to standard error, in the format in which the node recognizes warnings. */
+/** Sends the worker's log to standard error, where the node reads it. */
 final class WorkerLogging {
-    private static final String PATTERN =
-            "%d{yyyy-MM-dd HH:mm:ss.SSS} %-5level %X{connector.context}%logger{0}: %msg%n";
-
     /** At the level INFO they print every setting of every client, and every request of the node. */
     private static final List<String> VERBOSE = List.of(
             "org.apache.kafka.clients",
@@ -30,10 +27,10 @@ final class WorkerLogging {
         Level level = Level.toLevel(levelName);
         LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
         context.reset();
-        PatternLayoutEncoder encoder = new PatternLayoutEncoder();
+        LayoutWrappingEncoder<ILoggingEvent> encoder = new LayoutWrappingEncoder<>();
         encoder.setContext(context);
         encoder.setCharset(StandardCharsets.UTF_8);
-        encoder.setPattern(PATTERN);
+        encoder.setLayout(new LogLayout());
         encoder.start();
         ConsoleAppender<ILoggingEvent> console = new ConsoleAppender<>();
         console.setContext(context);

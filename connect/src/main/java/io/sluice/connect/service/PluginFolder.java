@@ -14,10 +14,13 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The folder with a node's plugins. Each is a folder or a jar. Its methods read the file system. */
 public record PluginFolder(Path path) {
+    private static final Pattern CODE = Pattern.compile("(?i).*\\.(jar|zip|class)");
+
     public static PluginFolder of(BrokerSettings settings, Path data) {
         return new PluginFolder(configured(settings, data).toAbsolutePath());
     }
@@ -68,6 +71,6 @@ public record PluginFolder(Path path) {
     }
 
     private static boolean isCode(Path file) {
-        return file.getFileName().toString().matches("(?i).*\\.(jar|zip|class)");
+        return CODE.matcher(file.getFileName().toString()).matches();
     }
 }

@@ -102,7 +102,7 @@ public final class WorkerProgram implements EngineProgram {
                 return Optional.of("its plugins have changed");
             }
             return trust().equals(startedTrust) ? Optional.empty() : Optional.of("its certificates have changed");
-        } catch (IOException | IllegalStateException unreadable) {
+        } catch (IOException | RuntimeException unreadable) {
             // A new worker could not start either.
             return Optional.empty();
         }

@@ -21,7 +21,7 @@ final class WorkerSettings {
     private static final String ALLOWLIST = "connector.client.config.override.allowlist";
     private static final String JSON = "org.apache.kafka.connect.json.JsonConverter";
 
-    /** docs/internals/engines.md has the reason for each. */
+    /** docs/reference/connect-worker.md has the reason for each. */
     private static final Map<String, String> DEFAULTS = Map.ofEntries(
             entry("exactly.once.source.support", "enabled"),
             entry("consumer.isolation.level", "read_committed"),
@@ -43,7 +43,7 @@ final class WorkerSettings {
                     "max.in.flight.requests.per.connection max.request.size partitioner.class partitioner.ignore.keys",
                     "transaction.timeout.ms",
                     "allow.auto.create.topics auto.offset.reset fetch.max.bytes fetch.max.wait.ms fetch.min.bytes",
-                    "group.id group.protocol group.remote.assignor heartbeat.interval.ms isolation.level",
+                    "group.id heartbeat.interval.ms isolation.level",
                     "max.partition.fetch.bytes max.poll.interval.ms max.poll.records partition.assignment.strategy",
                     "session.timeout.ms",
                     "client.id client.rack connections.max.idle.ms default.api.timeout.ms metadata.max.age.ms",
@@ -79,6 +79,10 @@ final class WorkerSettings {
     Map<String, String> with(Map<String, String> client, InetSocketAddress http, boolean https) {
         Map<String, String> all = new HashMap<>(DEFAULTS);
         all.putAll(overrides);
+        // With the other protocol the broker has this setting, and a consumer refuses it.
+        if (all.getOrDefault("consumer.group.protocol", "classic").equalsIgnoreCase("classic")) {
+            all.putIfAbsent("consumer.session.timeout.ms", "10000");
+        }
         for (String prefix : List.of("", "producer.", "consumer.", "admin.")) {
             client.forEach((key, value) -> all.put(prefix + key, value));
         }

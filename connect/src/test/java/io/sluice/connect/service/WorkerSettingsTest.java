@@ -31,6 +31,12 @@ class WorkerSettingsTest {
     }
 
     @Test
+    void aSinkGetsThePartitionsOfACrashedWorkerAfterTenSeconds() {
+        assertThat(with("consumer.group.protocol", "classic")).containsEntry("consumer.session.timeout.ms", "10000");
+        assertThat(with("consumer.group.protocol", "consumer")).doesNotContainKey("consumer.session.timeout.ms");
+    }
+
+    @Test
     void theOperatorsAllowlistIsAddedToTheOwn() {
         assertThat(ConfigKey.elements(with(ALLOWLIST, "interceptor.classes").get(ALLOWLIST)))
                 .contains("interceptor.classes", "linger.ms", "sasl.jaas.config")

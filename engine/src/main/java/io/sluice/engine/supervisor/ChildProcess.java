@@ -35,6 +35,9 @@ final class ChildProcess {
     /** A JVM exits with 128 plus the number of SIGHUP, SIGINT or SIGTERM. */
     private static final Set<Integer> CLEAN_SIGNALS = Set.of(129, 130, 143);
 
+    /** The cause follows on the next line. */
+    private static final String JVM_HEADING = "Error occurred during initialization of VM";
+
     private static final int KILLED = 137;
     private static final int OUT_OF_MEMORY = 3;
     private static final int REASON_MAX_CHARS = 500;
@@ -84,10 +87,10 @@ final class ChildProcess {
                 .whenComplete((nothing, failure) -> onExit());
     }
 
-    static List<String> command(EngineProgram.Launch launch) {
+    private static List<String> command(EngineProgram.Launch launch) {
         List<String> words = new ArrayList<>();
         words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        words.addAll(List.of("-Xms64m", "-Xmx512m", "-XX:+ExitOnOutOfMemoryError", "-XX:+PerfDisableSharedMem"));
+        words.addAll(List.of("-Xmx512m", "-XX:+ExitOnOutOfMemoryError", "-XX:+PerfDisableSharedMem"));
         words.addAll(List.of("-Dfile.encoding=UTF-8", "-Djava.awt.headless=true"));
         if (launch.javaOptions().stream().noneMatch(option -> option.matches("-XX:\\+Use\\w+GC"))) {
             words.add("-XX:+UseSerialGC");
@@ -172,7 +175,7 @@ final class ChildProcess {
 
     private void onLog(String line) {
         log.append(line);
-        if (firstLine == null && !line.isBlank()) {
+        if (firstLine == null && !line.isBlank() && !line.equals(JVM_HEADING)) {
             firstLine = line;
         }
         EngineLog.error(line).ifPresent(error -> lastError = error);
