@@ -2,9 +2,12 @@
 package io.sluice.deploy.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.cluster.config.BrokerSettings;
+import io.sluice.connect.ConnectService;
+import io.sluice.engine.supervisor.Engine;
 import io.sluice.http.route.Json;
 import io.sluice.testing.NodeSettings;
 import io.sluice.testing.node.Nodes;
@@ -17,6 +20,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -63,6 +67,17 @@ class ServiceIT {
                 .containsEntry("cleanup.policy", "compact")
                 .containsEntry("segment.bytes", "2097152");
         assertThat(send("DELETE", "/v1/topics/__example").body()).contains("Internal topics can't be deleted");
+    }
+
+    @Test
+    void aBrokerWithoutADistributionSaysWhyItRunsNoConnectors() {
+        Engine worker = broker.node().service(ConnectService.class).engine();
+
+        CompletionStage<?> running = worker.awaitRunning();
+
+        assertThatThrownBy(running.toCompletableFuture()::join)
+                .hasRootCauseMessage("This broker can't run connectors, because it has no"
+                        + " lib/connect/sluice-connect-worker.jar: start a node from Sluice's archive, package or image.");
     }
 
     @Test

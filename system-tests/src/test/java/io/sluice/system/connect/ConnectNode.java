@@ -194,6 +194,11 @@ public final class ConnectNode implements AutoCloseable {
                 .findFirst();
     }
 
+    /** Java calls an orphan alive until somebody has collected its exit code. In a container nobody may do so. */
+    public static boolean hasEnded(ProcessHandle process) {
+        return !process.isAlive() || process.info().command().isEmpty();
+    }
+
     /** The worker's newest log file; empty if there is none. */
     public String workerLog() {
         Path log = data.resolve("logs/connect.log");
