@@ -22,7 +22,7 @@ public final class MySql implements AutoCloseable {
         Command mysqld = Command.of(programs.resolve("mysqld").toString(), "--no-defaults")
                 .with("--user=" + System.getProperty("user.name"), "--datadir=" + folder.resolve("data"))
                 .with("--innodb-flush-method=nosync", "--skip-innodb-doublewrite", "--sync-binlog=0")
-                .with("--innodb-redo-log-capacity=16M", "--mysqlx=OFF");
+                .with("--innodb-redo-log-capacity=16M", "--mysqlx=OFF", "--character-set-server=utf8mb4");
         mysqld.with("--initialize-insecure").run("");
         server = new Daemon(
                 "mysql-" + port,

@@ -1,0 +1,54 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.connectors;
+
+import java.time.InstantSource;
+import java.util.Collection;
+import java.util.Map;
+import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.connect.errors.RetriableException;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.apache.kafka.connect.sink.SinkTask;
+
+/**
+ * A task that has written its records when {@code put} returns. It buffers nothing, so its memory is that of one poll,
+ * and Connect may commit whatever it has delivered.
+ */
+public abstract class BatchSinkTask extends SinkTask {
+    private Retries retries;
+
+    protected abstract ConfigDef definition();
+
+    protected abstract void start(Settings settings);
+
+    /** After a {@link RetriableException}, Connect delivers the same records again. */
+    protected abstract void write(Collection<SinkRecord> records);
+
+    @Override
+    public final String version() {
+        return Settings.version();
+    }
+
+    @Override
+    public final void start(Map<String, String> values) {
+        var settings = new Settings(definition(), values);
+        retries = new Retries(settings.getLong(Settings.RETRY_TIMEOUT), InstantSource.system());
+        start(settings);
+    }
+
+    @Override
+    public final void put(Collection<SinkRecord> records) {
+        try {
+            if (!records.isEmpty()) {
+                write(records);
+            }
+            retries.succeeded();
+        } catch (RetriableException e) {
+            context.timeout(retries.failed(e.getMessage()));
+            throw e;
+        }
+    }
+
+    protected final Batch batch(Collection<SinkRecord> records) {
+        return new Batch(records, context.errantRecordReporter());
+    }
+}

@@ -1,0 +1,45 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.connectors;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+
+/**
+ * PostgreSQL does not log a large (TOAST) value that an update leaves alone. Debezium sends a placeholder instead,
+ * in a form that fits the column's type. Writing it would destroy the value in the target.
+ */
+public final class Unavailable {
+    private static final String TEXT = "__debezium_unavailable_value";
+    private static final byte[] BYTES = TEXT.getBytes(UTF_8);
+    private static final Set<String> TEXTS = Set.of(
+            TEXT,
+            Base64.getEncoder().encodeToString(BYTES),
+            UUID.nameUUIDFromBytes(BYTES).toString(),
+            Json.write(Map.of(TEXT, TEXT)));
+    private static final String NUMBERS = Arrays.toString(BYTES);
+
+    private Unavailable() {}
+
+    static boolean is(Object value) {
+        if (value instanceof List<?> list) {
+            return list.size() == 1 ? is(list.get(0)) : list.size() == BYTES.length && NUMBERS.equals(list.toString());
+        } else if (value instanceof Map<?, ?> map) {
+            return map.containsKey(TEXT);
+        } else if (value instanceof byte[] bytes) {
+            return Arrays.equals(bytes, BYTES);
+        }
+        return value instanceof String text && TEXTS.contains(text);
+    }
+
+    /** For a target that cannot keep the value that it has. */
+    public static String reason(String field) {
+        return "PostgreSQL did not send the large value of \"" + field
+                + "\"; run ALTER TABLE ... REPLICA IDENTITY FULL on the source table";
+    }
+}

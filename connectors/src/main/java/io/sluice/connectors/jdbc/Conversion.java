@@ -1,0 +1,140 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.connectors.jdbc;
+
+import io.sluice.connectors.Json;
+import io.sluice.connectors.Refusal;
+import io.sluice.connectors.Values;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.math.RoundingMode;
+import java.time.DateTimeException;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Converts the values of one record for their columns. A result is text that the database parses, a number, bytes, a
+ * {@link BigInteger} for bits, or a list of these for an array.
+ *
+ * @param origin the database that the record's envelope names, or the empty string
+ * @param target the kind of database that is written to
+ */
+record Conversion(String origin, String target) {
+    /** Above what either database stores. The text 1e999999999 must not be expanded. */
+    private static final int MAX_DIGITS = 150_000;
+
+    Object convert(Column column, Object value) {
+        if (value == null) {
+            return null;
+        } else if (column.array() && value instanceof List<?> items) {
+            return items.stream().map(item -> convert(column, item)).toList();
+        }
+        try {
+            return switch (column.kind()) {
+                case INTEGER -> integer(column, value);
+                case DECIMAL, FLOAT -> number(column, value);
+                case DATE -> Times.date(value);
+                case TIME -> Times.time(value, timeMayBeMillis(column));
+                case TIMESTAMP -> Times.timestamp(value, millisBelow(column));
+                case INTERVAL -> Times.interval(value);
+                case BINARY -> bytes(value);
+                case BITS -> bits(value);
+                case JSON -> json(value);
+                case POINT ->
+                    value instanceof Map<?, ?> xy ? "(" + xy.get("x") + "," + xy.get("y") + ")" : Json.text(value);
+                case TEXT -> Json.text(value);
+            };
+        } catch (IllegalArgumentException | ArithmeticException | DateTimeException e) {
+            throw new Refusal("the column \"" + column.name() + "\" needs " + expected(column));
+        }
+    }
+
+    private String expected(Column column) {
+        return switch (column.kind()) {
+            case INTEGER -> "a whole number";
+            case DECIMAL, FLOAT ->
+                origin.isEmpty() ? "a number" : "a number; set decimal.handling.mode=string in the source";
+            case BINARY, BITS -> "bytes in base64";
+            default -> "a valid date or time";
+        };
+    }
+
+    /** Debezium's unit depends on the precision of the source's column, of which the target's is the best hint. */
+    private long millisBelow(Column column) {
+        if (column.precision() <= 3) {
+            return Times.MILLIS_OF_YEAR_10000;
+        }
+        return origin.equals(target) ? 0 : Times.MILLIS_OF_YEAR_2286;
+    }
+
+    private boolean timeMayBeMillis(Column column) {
+        return !origin.equals("mysql") && (column.precision() <= 3 || origin.isEmpty());
+    }
+
+    private Object integer(Column column, Object value) {
+        if (value instanceof Long number) {
+            // Debezium puts a BIGINT UNSIGNED into a signed long.
+            boolean wrapped = number < 0 && column.unsigned() && origin.equals("mysql");
+            return wrapped ? new BigDecimal(Long.toUnsignedString(number)) : value;
+        } else if (value instanceof Boolean yes) {
+            return yes ? 1L : 0L;
+        }
+        // MySQL would round a fraction, and compare any text as the number 0.
+        return decimal(value).setScale(0, RoundingMode.UNNECESSARY);
+    }
+
+    private static Object number(Column column, Object value) {
+        String text = value instanceof Map || value instanceof List ? "" : value.toString();
+        return switch (text) {
+            case "NaN", "NAN" -> "NaN";
+            case "Infinity", "POSITIVE_INFINITY" -> "Infinity";
+            case "-Infinity", "NEGATIVE_INFINITY" -> "-Infinity";
+            default -> column.kind() == Column.Kind.FLOAT && value instanceof Number ? text : decimal(text);
+        };
+    }
+
+    private static BigDecimal decimal(Object value) {
+        String text = value.toString();
+        if (text.length() <= MAX_DIGITS) {
+            var number = new BigDecimal(text);
+            if (Math.abs((long) number.scale()) <= MAX_DIGITS) {
+                return number;
+            }
+        }
+        throw new ArithmeticException("too many digits");
+    }
+
+    private static byte[] bytes(Object value) {
+        if (value instanceof String base64) {
+            return Base64.getDecoder().decode(base64);
+        } else if (value instanceof byte[] bytes) {
+            return bytes;
+        }
+        throw new IllegalArgumentException("no bytes");
+    }
+
+    private BigInteger bits(Object value) {
+        if (value instanceof Boolean set) {
+            return set ? BigInteger.ONE : BigInteger.ZERO;
+        } else if (value instanceof Number number) {
+            return decimal(number).toBigIntegerExact();
+        }
+        return origin.isEmpty() && value instanceof String digits && digits.matches("[01]+")
+                ? new BigInteger(digits, 2)
+                : Values.bits(bytes(value));
+    }
+
+    /** Debezium sends JSON inside a string. A string from elsewhere is JSON only if it holds an object or an array. */
+    private String json(Object value) {
+        if (value instanceof String text) {
+            if (origin.equals("postgresql") || origin.equals("mysql")) {
+                return text;
+            }
+            Object parsed = Json.read(text);
+            if (parsed instanceof Map || parsed instanceof List) {
+                return text;
+            }
+        }
+        return Json.write(value);
+    }
+}

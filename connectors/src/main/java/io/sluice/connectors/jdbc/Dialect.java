@@ -1,0 +1,60 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.connectors.jdbc;
+
+import io.sluice.connectors.Settings;
+import io.sluice.connectors.WrongSetting;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+
+/** What differs between the databases. */
+sealed interface Dialect permits PostgresDialect, MySqlDialect {
+    int CONNECT_SECONDS = 10;
+
+    /** Below the five minutes after which the consumer loses its partitions. */
+    int RESPONSE_SECONDS = 120;
+
+    /** The database ends the session of a frozen task after this time, so that its successor gets the locks. */
+    int IDLE_SECONDS = 30;
+
+    static Dialect of(String url) {
+        if (url.matches("[^?]*//[^/?]*@.*")) {
+            throw new WrongSetting(
+                    Settings.URL, "Put the login into connection.user and connection.password, not before the host");
+        } else if (url.startsWith("jdbc:postgresql:")) {
+            return new PostgresDialect();
+        } else if (url.startsWith("jdbc:mysql:")) {
+            return new MySqlDialect();
+        }
+        throw new WrongSetting(Settings.URL, "The address must begin with jdbc:postgresql:// or jdbc:mysql://");
+    }
+
+    /** The name of this database in Debezium's envelope. */
+    String origin();
+
+    /** Defaults, which the parameters of the URL may change. */
+    Map<String, String> driverProperties();
+
+    List<String> sessionSetup();
+
+    /** The first statement of a transaction, or the empty string. */
+    String transactionSetup();
+
+    String quote(String name);
+
+    /** Takes a schema (or null) and a table. Returns each column's name, type, "is key" and "is generated". */
+    String columnsQuery();
+
+    /** What stands between the columns of an INSERT and its VALUES. */
+    String insertOption();
+
+    /** What follows an INSERT to make it update the row with the same key. The names are quoted. */
+    String onConflict(List<String> keys, List<String> others);
+
+    /** Binds a result of {@link Conversion}. */
+    void bind(PreparedStatement statement, int index, Column column, Object value) throws SQLException;
+
+    /** Chooses between the names that the two databases have for a type. */
+    String type(String postgres, String mysql);
+}

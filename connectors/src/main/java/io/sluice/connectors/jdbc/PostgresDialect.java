@@ -1,0 +1,107 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.connectors.jdbc;
+
+import static java.util.stream.Collectors.joining;
+
+import io.sluice.connectors.Json;
+import java.math.BigInteger;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.sql.Types;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+
+/** PostgreSQL. Every parameter is text without a type, which the server reads as the type of its column. */
+final class PostgresDialect implements Dialect {
+    @Override
+    public String origin() {
+        return "postgresql";
+    }
+
+    @Override
+    public Map<String, String> driverProperties() {
+        return Map.of(
+                "ApplicationName", "sluice",
+                "reWriteBatchedInserts", "true",
+                "loginTimeout", Integer.toString(CONNECT_SECONDS),
+                "socketTimeout", Integer.toString(RESPONSE_SECONDS));
+    }
+
+    @Override
+    public List<String> sessionSetup() {
+        return List.of();
+    }
+
+    /** A deferred constraint would fail at the commit, where no record can be blamed. */
+    @Override
+    public String transactionSetup() {
+        return "SET CONSTRAINTS ALL IMMEDIATE; SET LOCAL TIME ZONE 'UTC';"
+                + " SET LOCAL idle_in_transaction_session_timeout = '" + IDLE_SECONDS + "s'";
+    }
+
+    @Override
+    public String quote(String name) {
+        return '"' + name.replace("\"", "\"\"") + '"';
+    }
+
+    @Override
+    public String columnsQuery() {
+        return """
+                SELECT a.attname,
+                       CASE t.typtype WHEN 'd' THEN format_type(t.typbasetype, t.typtypmod)
+                                      ELSE format_type(a.atttypid, a.atttypmod) END,
+                       coalesce(a.attnum = ANY (k.conkey), false),
+                       a.attgenerated <> ''
+                FROM pg_attribute a
+                JOIN pg_type t ON t.oid = a.atttypid
+                LEFT JOIN pg_constraint k ON k.conrelid = a.attrelid AND k.contype = 'p'
+                WHERE a.attrelid = to_regclass(concat_ws('.', quote_ident(?), quote_ident(?)))
+                  AND a.attnum > 0 AND NOT a.attisdropped
+                ORDER BY a.attnum""";
+    }
+
+    /** The copy of an identity column keeps the numbers of the source. */
+    @Override
+    public String insertOption() {
+        return " OVERRIDING SYSTEM VALUE";
+    }
+
+    @Override
+    public String onConflict(List<String> keys, List<String> others) {
+        String action = others.isEmpty()
+                ? "NOTHING"
+                : others.stream().map(name -> name + " = EXCLUDED." + name).collect(joining(", ", "UPDATE SET ", ""));
+        return " ON CONFLICT (" + String.join(", ", keys) + ") DO " + action;
+    }
+
+    @Override
+    public void bind(PreparedStatement statement, int index, Column column, Object value) throws SQLException {
+        statement.setObject(index, value == null ? null : text(column, value), Types.OTHER);
+    }
+
+    @Override
+    public String type(String postgres, String mysql) {
+        return postgres;
+    }
+
+    static String text(Column column, Object value) {
+        if (value instanceof byte[] bytes) {
+            return "\\x" + HexFormat.of().formatHex(bytes);
+        } else if (value instanceof BigInteger bits) {
+            String digits = bits.toString(2);
+            return "0".repeat(Math.max(0, column.precision() - digits.length())) + digits;
+        } else if (value instanceof List<?> items) {
+            return items.stream().map(item -> element(column, item)).collect(joining(",", "{", "}"));
+        }
+        return Json.text(value);
+    }
+
+    private static String element(Column column, Object item) {
+        if (item == null) {
+            return "NULL";
+        }
+        String text = text(column, item);
+        return item instanceof List ? text : '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+    }
+}

@@ -1,0 +1,29 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.connectors.jdbc;
+
+import io.sluice.connectors.Change;
+import java.util.List;
+
+/**
+ * One row's change, ready to be bound.
+ *
+ * @param values those of the shape's columns
+ */
+record Write(Change change, Shape shape, List<Object> values) {
+    enum Action {
+        INSERT,
+        UPSERT,
+        /** For a row with an unavailable value: an upsert without it would violate NOT NULL. */
+        UPDATE,
+        DELETE
+    }
+
+    /** Writes of the same shape share a statement. The columns of the key are the last ones. */
+    record Shape(Table table, Action action, List<Column> columns) {}
+
+    /** Empty unless the statement names a key. */
+    List<Object> key() {
+        int keys = shape.action() == Action.INSERT ? 0 : shape.table().keySize();
+        return values.subList(values.size() - keys, values.size());
+    }
+}

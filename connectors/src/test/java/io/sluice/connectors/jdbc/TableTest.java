@@ -1,0 +1,100 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.connectors.jdbc;
+
+import static io.sluice.connectors.Records.change;
+import static io.sluice.connectors.Records.envelope;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.sluice.connectors.Change;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaBuilder;
+import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.junit.jupiter.api.Test;
+
+class TableTest {
+    private final Table table = new Table(
+            TableName.parse("s.t"),
+            List.of(
+                    Column.of("id", "text", true, false),
+                    Column.of("a", "text", false, false),
+                    Column.of("b", "text", false, false),
+                    Column.of("sum", "text", false, true)),
+            new PostgresDialect());
+
+    @Test
+    void aRecordWithAKeyIsUpsertedWithoutItsGeneratedColumns() {
+        Write write = table.plan(change("'k'", "{'A':'x','sum':'y'}"));
+
+        assertThat(sql(write))
+                .isEqualTo("INSERT INTO s.t (a, id) OVERRIDING SYSTEM VALUE VALUES (?, ?)"
+                        + " ON CONFLICT (id) DO UPDATE SET a = EXCLUDED.a");
+        assertThat(write.values()).containsExactly("x", "k");
+    }
+
+    @Test
+    void aRecordWithoutAKeyIsInserted() {
+        assertThat(sql(table.plan(change(null, "{'id':'k'}")))).endsWith("VALUES (?)");
+    }
+
+    @Test
+    void aTombstoneUsesOnlyThePrimaryKey() {
+        assertThat(sql(table.plan(change("{'id':'k','a':'x'}", null)))).isEqualTo("DELETE FROM s.t WHERE id = ?");
+    }
+
+    @Test
+    void anUnavailableValueStaysAsItIs() {
+        Change update = envelope("postgresql", "u", "{'id':'k'}", "{'a':'x','b':'__debezium_unavailable_value'}");
+
+        assertThat(sql(table.plan(update))).isEqualTo("UPDATE s.t SET a = ? WHERE id = ?");
+    }
+
+    @Test
+    void whatDoesNotFitTheTableIsRefused() {
+        assertThatThrownBy(() -> table.plan(change("'k'", "{'c':1}"))).hasMessageContaining("no column \"c\"");
+        assertThatThrownBy(() -> table.plan(change("'k'", "{'a':1,'A':2}"))).hasMessageContaining("two fields");
+        assertThatThrownBy(() -> table.plan(change("{'a':1}", null))).hasMessageContaining("primary key");
+    }
+
+    @Test
+    void aRunEndsAtARepeatedKeyAndAtAnotherStatement() {
+        List<Write> writes = Stream.of(change("1", "{}"), change("2", "{}"), change("1", "{}"), change("3", null))
+                .map(table::plan)
+                .toList();
+
+        assertThat(Writer.endOfRun(writes, 0)).isEqualTo(2);
+        assertThat(Writer.endOfRun(writes, 2)).isEqualTo(3);
+    }
+
+    @Test
+    void theNamesOfANewTableAreQuoted() {
+        Schema schema = SchemaBuilder.struct().field("a\"`); --", Schema.OPTIONAL_INT32_SCHEMA);
+        Change change = Change.of(new SinkRecord("t", 0, Schema.INT64_SCHEMA, 1L, schema, new Struct(schema), 0));
+
+        assertThat(new TableDefinition(new PostgresDialect()).of(change))
+                .isEqualTo("\"a\"\"`); --\" integer, \"record_key\" bigint, PRIMARY KEY (\"record_key\")");
+        assertThat(new TableDefinition(new MySqlDialect()).of(change)).startsWith("`a\"``); --` integer,");
+    }
+
+    @Test
+    void aNameThatMySqlsDriverWouldMisreadIsRefused() {
+        assertThatThrownBy(() -> new MySqlDialect().quote("a\\")).hasMessageContaining("backslash");
+    }
+
+    @Test
+    void aWrongAddressIsNamedWithoutItsPassword() {
+        var problems = new JdbcSinkConnector()
+                .validate(Map.of("connection.url", "jdbc:mysql://me:hunter2@127.0.0.1/shop")).configValues().stream()
+                        .flatMap(value -> value.errorMessages().stream());
+
+        assertThat(problems).singleElement().asString().contains("connection.user").doesNotContain("hunter2");
+    }
+
+    private String sql(Write write) {
+        return table.sql(write.shape()).replace("\"", "");
+    }
+}

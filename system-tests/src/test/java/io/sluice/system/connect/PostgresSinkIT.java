@@ -1,0 +1,101 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.system.connect;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sluice.system.clients.Postgres;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("connect")
+class PostgresSinkIT extends JdbcSinkCases {
+    private Postgres postgres;
+
+    @BeforeAll
+    void start(@TempDir Path database, @TempDir Path data) throws IOException {
+        postgres = new Postgres(database);
+        sql("postgres", "CREATE DATABASE shop; CREATE DATABASE copy;");
+        sql("postgres", "ALTER USER postgres PASSWORD '" + OwnConnectors.PASSWORD + "'");
+        sluice = new OwnConnectors(data, "jdbc postgres");
+        startSink("postgres-types.sql");
+    }
+
+    @AfterAll
+    void stop() {
+        try {
+            sluice.close();
+        } finally {
+            postgres.close();
+        }
+    }
+
+    @Test
+    void aTransactionThatFailsForTheMomentIsRepeated() {
+        sql(
+                "copy",
+                """
+                CREATE TABLE retried (n int);
+                CREATE SEQUENCE attempts;
+                CREATE FUNCTION interfere() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+                    CASE nextval('attempts')
+                        WHEN 1 THEN RAISE deadlock_detected;
+                        WHEN 2 THEN PERFORM pg_terminate_backend(pg_backend_pid());
+                        ELSE NULL;
+                    END CASE;
+                    RETURN NEW;
+                END $$;
+                CREATE TRIGGER interfere BEFORE INSERT ON retried FOR EACH ROW EXECUTE FUNCTION interfere();""");
+
+        sluice.send("retried", null, "{'n':1}");
+
+        awaitRows("SELECT n, last_value FROM retried, attempts", "1|3");
+    }
+
+    @Test
+    @Tag("soak")
+    void aMillionRowsArriveOnceAlthoughTheWorkerIsKilled() {
+        int rows = 1_000_000;
+        sql("copy", "CREATE TABLE many (n int, item text, price numeric(10, 2), at timestamp(3))");
+        sluice.createTopics("many");
+        var records = new String[2 * rows];
+        for (int n = 0; n < rows; n++) {
+            records[2 * n + 1] = "{'n':" + n + ",'item':'apples','price':'12.50','at':1700000000000}";
+        }
+        sluice.send("many", records);
+        sluice.create("many", "--to", url("copy"), "--topics", "many", "consumer.override.session.timeout.ms=6000");
+        String offset = "SELECT next_offset %s FROM sluice_offsets WHERE connector = 'many'";
+        awaitRows(offset.formatted("> 0"), "t");
+
+        sluice.node.worker().orElseThrow().destroyForcibly();
+
+        assertThat(sql("copy", offset.formatted("< " + rows))).containsExactly("t");
+        awaitRows(offset.formatted(""), Integer.toString(rows));
+        assertThat(sql("copy", "SELECT count(*), count(DISTINCT n) FROM many")).containsExactly(rows + "|" + rows);
+    }
+
+    @Override
+    List<String> sql(String database, String script) {
+        return postgres.sql(database, script);
+    }
+
+    @Override
+    String url(String database) {
+        return "postgres://postgres@127.0.0.1:" + postgres.port() + "/" + database;
+    }
+
+    @Override
+    String comparableRows(String table) {
+        return "SELECT * FROM " + table + " ORDER BY id";
+    }
+
+    @Override
+    String schema() {
+        return "public";
+    }
+}
