@@ -31,6 +31,8 @@ final class WorkerSettings {
             entry("key.converter.schemas.enable", "false"),
             entry("value.converter", JSON),
             entry("value.converter.schemas.enable", "false"),
+            // The converter would turn a NULL into the default of its column.
+            entry("value.converter.replace.null.with.default", "false"),
             entry("plugin.discovery", "service_load"),
             entry("offset.storage.partitions", "5"),
             entry("offset.storage.replication.factor", "-1"));
