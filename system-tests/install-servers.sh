@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs the servers that the soak tests of connectors start: mysql and mongodb from conda-forge, opensearch from Maven.
+# Installs the servers that the soak tests of connectors start: mysql, mongodb and seaweedfs from conda-forge, opensearch from Maven.
 # Usage: system-tests/install-servers.sh NAME...     They go to system-tests/target/clients.
 # Needs micromamba and Maven. install-clients.sh installs PostgreSQL.
 # shellcheck disable=SC2317 # servers are installed by name
@@ -18,6 +18,10 @@ install_mysql() { # FOLDER
 
 install_mongodb() { # FOLDER
   conda "$1" mongodb=8.3.7
+}
+
+install_seaweedfs() { # FOLDER
+  conda "$1" seaweedfs=4.18
 }
 
 install_opensearch() { # FOLDER
