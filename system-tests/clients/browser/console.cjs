@@ -50,7 +50,8 @@ async function contrast(page, theme) {
       const light = (name) => [1, 3, 5].map((at) => parseInt(value(name).slice(at, at + 2), 16) / 255)
         .map((part) => (part <= 0.04045 ? part / 12.92 : ((part + 0.055) / 1.055) ** 2.4)).reduce((sum, part, i) => sum + part * [0.2126, 0.7152, 0.0722][i], 0);
       const pairs = [['--ink', '--ground'], ['--soft', '--ground'], ['--soft', '--panel'], ['--soft', '--sunk'], ['--accent', '--ground'], ['--accent', '--sunk'], ['--accent-ink', '--accent'],
-        ['--bad', '--bad-ground'], ['--bad', '--ground'], ['--warn', '--warn-ground'], ['--string', '--sunk'], ['--figure', '--sunk'], ['--word', '--sunk'], ['--bad-ink', '--bad']];
+        ['--bad', '--bad-ground'], ['--bad', '--ground'], ['--warn', '--warn-ground'], ['--string', '--sunk'], ['--figure', '--sunk'], ['--word', '--sunk'], ['--bad-ink', '--bad'],
+        ['--bad', '--panel'], ['--warn', '--ground']];
       return pairs.map(([text, ground]) => {
         const [a, b] = [light(text), light(ground)];
         return { pair: `${text} on ${ground}`, ratio: (Math.max(a, b) + 0.05) / (Math.min(a, b) + 0.05) };

@@ -4,32 +4,10 @@
 'use strict';
 const assert = require('node:assert');
 const fs = require('node:fs');
-const http = require('node:http');
-const net = require('node:net');
-const { base, outcome, complaints, check, rest, eventually, launch, open, go, heading, told } = require('./session.cjs');
+const { PREFIX, proxy } = require('./prefix.cjs');
+const { outcome, complaints, check, rest, eventually, launch, open, go, heading, told } = require('./session.cjs');
 
-const PREFIX = '/tools/sluice';
 const PAGE = 200;
-
-/** Serves the node under the prefix, and nothing outside it. @returns {Promise<string>} its address */
-async function proxy() {
-  const { hostname: host, port } = new URL(base);
-  const server = http.createServer((request, response) => {
-    if (!request.url.startsWith(`${PREFIX}/`)) return response.writeHead(404).end();
-    const passed = http.request({ host, port, method: request.method, path: request.url.slice(PREFIX.length), headers: request.headers },
-      (answer) => answer.pipe(response.writeHead(answer.statusCode, answer.headers)));
-    response.on('close', () => passed.destroy());
-    return request.pipe(passed.on('error', () => response.destroy()));
-  });
-  server.on('upgrade', (request, socket) => {
-    if (!request.url.startsWith(`${PREFIX}/`)) return socket.destroy();
-    const node = net.connect(Number(port), host).on('error', () => socket.destroy());
-    node.write(`GET ${request.url.slice(PREFIX.length)} HTTP/1.1\r\n${Object.entries(request.headers).map(([name, value]) => `${name}: ${value}\r\n`).join('')}\r\n`);
-    return socket.on('error', () => node.destroy()).pipe(node).pipe(socket);
-  });
-  await new Promise((resolve) => server.listen(0, '127.0.0.1', () => resolve(undefined)));
-  return `http://127.0.0.1:${/** @type {net.AddressInfo} */ (server.address()).port}${PREFIX}`;
-}
 
 /** @param {any} locator @param {string[]} texts */
 const shows = (locator, texts) => eventually(async () => assert.deepStrictEqual(await locator.allTextContents(), texts));

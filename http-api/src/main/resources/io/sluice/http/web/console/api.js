@@ -16,14 +16,14 @@ const PATIENCE_MS = 30_000;
 /** For questions, which can be asked again. */
 const SHORT_PATIENCE_MS = 15_000;
 
-export async function call(method, path, body) {
+export async function call(method, path, body, patienceMs = method === 'GET' ? SHORT_PATIENCE_MS : PATIENCE_MS) {
   let response;
   try {
     response = await fetch(path, {
       method,
       headers: body === undefined ? {} : { 'content-type': 'application/json' },
       body: body === undefined ? undefined : JSON.stringify(body),
-      signal: AbortSignal.timeout(method === 'GET' ? SHORT_PATIENCE_MS : PATIENCE_MS),
+      signal: AbortSignal.timeout(patienceMs),
     });
   } catch (error) {
     throw new Refused(0, 'no-answer', error.name === 'TimeoutError' ? 'The node did not answer in time.' : 'The node does not answer.');
@@ -32,7 +32,8 @@ export async function call(method, path, body) {
   const answer = await response.json().catch(() => null);
   if (response.ok) return answer;
   const kind = String(answer?.type ?? '').replace('urn:sluice:problem:', '');
-  throw new Refused(response.status, kind, answer?.detail ?? `The node answered ${response.status} ${response.statusText}.`, answer?.methods);
+  // the errors of Kafka Connect have a message instead of a detail
+  throw new Refused(response.status, kind, answer?.detail ?? answer?.message ?? `The node answered ${response.status} ${response.statusText}.`, answer?.methods);
 }
 
 export const get = (path) => call('GET', path);

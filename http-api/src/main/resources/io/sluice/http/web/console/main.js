@@ -12,21 +12,33 @@ import { topic } from './topic.js';
 import { topics } from './topics.js';
 
 const KEYS = [
-  ['c', 'Cluster'], ['t', 'Topics'], ['g', 'Groups'], ['/', 'search or filter'], ['n', 'new topic (in Topics)'],
+  ['c', 'Cluster'], ['t', 'Topics'], ['g', 'Groups'], ['o', 'Connectors'], ['/', 'search or filter'], ['n', 'new topic or connector (in their lists)'],
   ['p', 'pause or resume (in Records)'], ['↑ ↓', 'previous or next record'], ['Enter', 'open the record'], ['Esc', 'close it'], ['← →', 'read the values of a plot'], ['?', 'this list'],
 ];
-const HOMES = { c: '#/', t: '#/topics', g: '#/groups' };
+const HOMES = { c: '#/', t: '#/topics', g: '#/groups', o: '#/connectors' };
 const main = document.getElementById('room');
 const state = document.getElementById('state');
 const trouble = document.getElementById('trouble');
 let room;
+/** Many clusters have no connectors, so these pages are loaded when one is opened. @type {typeof import('./connectors.js') | undefined} */
+let connectors;
 
 function made() {
   const [, section, name, ...rest] = location.hash.slice(1).split('/').map(unescaped);
   if (section === 'topics') return name ? topic(name, ...rest) : topics();
   if (section === 'groups') return name ? group(name) : groups();
   if (section === 'queues') return name ? queue(name) : groups();
+  if (['connectors', 'mirrors', 'new-connector'].includes(section)) return connectors?.page(section, name, ...rest) ?? loading();
   return cluster();
+}
+
+function loading() {
+  const waiting = { title: 'Connectors', element: h('div'), update() {}, close() {} };
+  import('./connectors.js').then((loaded) => {
+    connectors = loaded;
+    if (room === waiting) enter(true);
+  }, () => waiting.element.append(h('p', { class: 'problem', role: 'alert' }, 'This page could not be loaded. Reload it when the node answers.')));
+  return waiting;
 }
 
 function unescaped(part) {
