@@ -16,8 +16,8 @@
     <!-- the worker has these -->
     <dependency><groupId>org.apache.kafka</groupId><artifactId>connect-api</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><scope>provided</scope></dependency>
-    <!-- "sluice connect install" puts these beside the jar -->
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><scope>provided</scope></dependency>
+    <!-- "sluice connect install" puts it beside the jar -->
     <dependency><groupId>org.mongodb</groupId><artifactId>mongodb-driver-sync</artifactId><scope>provided</scope></dependency>
   </dependencies>
 

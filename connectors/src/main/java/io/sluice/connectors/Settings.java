@@ -8,7 +8,6 @@ import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.Config;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
-import org.apache.kafka.common.config.ConfigDef.Type;
 import org.apache.kafka.common.config.ConfigValue;
 import org.apache.kafka.common.config.types.Password;
 
@@ -30,16 +29,16 @@ public final class Settings extends AbstractConfig {
         return new ConfigDef()
                 .define(
                         URL,
-                        Type.STRING,
+                        ConfigDef.Type.STRING,
                         ConfigDef.NO_DEFAULT_VALUE,
                         new ConfigDef.NonEmptyString(),
                         Importance.HIGH,
                         "The address of the server, such as " + exampleUrl)
-                .define(USER, Type.STRING, "", Importance.HIGH, "The user who logs in to the server.")
-                .define(PASSWORD, Type.PASSWORD, null, Importance.HIGH, "The password of this user.")
+                .define(USER, ConfigDef.Type.STRING, "", Importance.HIGH, "The user who logs in to the server.")
+                .define(PASSWORD, ConfigDef.Type.PASSWORD, null, Importance.HIGH, "The password of this user.")
                 .define(
                         RETRY_TIMEOUT,
-                        Type.LONG,
+                        ConfigDef.Type.LONG,
                         DEFAULT_RETRY_TIMEOUT_MS,
                         ConfigDef.Range.atLeast(0),
                         Importance.LOW,

@@ -80,7 +80,10 @@ class TransactionGateTest {
         try (CallerThread network = new CallerThread("network")) {
             // The mailbox is idle once the network thread has run it.
             await().pollInterval(Duration.ofMillis(1)).until(() -> {
-                network.round(() -> PartitionRig.append(leader, 1)).get();
+                network.round(() -> {
+                            var unused = PartitionRig.append(leader, 1);
+                        })
+                        .get();
                 return rig.store(0).preparedBy == network;
             });
 

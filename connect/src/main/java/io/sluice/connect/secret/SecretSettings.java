@@ -62,13 +62,13 @@ public final class SecretSettings {
                 .matcher(value)
                 .replaceAll(reference -> "\0".repeat(reference.group().length()));
         StringBuilder result = new StringBuilder();
-        int end = 0;
+        int copied = 0;
         for (SecretSyntax.Span password : SecretSyntax.passwords(masked)) {
             if (password.of(masked).indexOf('\0') < 0) {
-                result.append(value, end, password.start()).append(encryption.apply(password.of(value)));
-                end = password.end();
+                result.append(value, copied, password.start()).append(encryption.apply(password.of(value)));
+                copied = password.end();
             }
         }
-        return result.append(value, end, value.length()).toString();
+        return result.append(value, copied, value.length()).toString();
     }
 }

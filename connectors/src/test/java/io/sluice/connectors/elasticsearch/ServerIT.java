@@ -20,7 +20,7 @@ class ServerIT {
 
     @BeforeEach
     void start() throws IOException {
-        server = HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
+        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {
             boolean known = "Basic bWU6cmlnaHQ=".equals(exchange.getRequestHeaders().getFirst("Authorization"));
             boolean root = exchange.getRequestURI().getPath().equals("/");

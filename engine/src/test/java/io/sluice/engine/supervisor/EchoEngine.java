@@ -9,6 +9,7 @@ import io.sluice.engine.child.Child;
 import io.sluice.engine.child.ChildProtocol;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -26,7 +27,7 @@ final class EchoEngine {
 
     public static void main(String[] args) throws IOException {
         EchoEngine engine = new EchoEngine(Child.attach());
-        HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", engine::answer);
         server.setExecutor(Executors.newCachedThreadPool());
         server.start();

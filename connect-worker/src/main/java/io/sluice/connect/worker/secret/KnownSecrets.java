@@ -97,12 +97,12 @@ final class KnownSecrets {
             }
         });
         StringBuilder shown = new StringBuilder();
-        int end = 0;
-        for (int start = places.nextSetBit(0); start >= 0; start = places.nextSetBit(end)) {
-            shown.append(text, end, start).append(HIDDEN);
-            end = places.nextClearBit(start);
+        int copied = 0;
+        for (int place = places.nextSetBit(0); place >= 0; place = places.nextSetBit(copied)) {
+            shown.append(text, copied, place).append(HIDDEN);
+            copied = places.nextClearBit(place);
         }
-        return end == 0 ? text : shown.append(text, end, text.length()).toString();
+        return copied == 0 ? text : shown.append(text, copied, text.length()).toString();
     }
 
     private static void mark(String text, String secret, BitSet places) {

@@ -7,7 +7,6 @@ import java.util.Map;
 import org.apache.kafka.common.config.Config;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
-import org.apache.kafka.common.config.ConfigDef.Type;
 import org.apache.kafka.common.config.ConfigValue;
 import org.apache.kafka.connect.connector.Task;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -22,9 +21,9 @@ public final class CarelessSink extends SinkConnector {
     @Override
     public ConfigDef config() {
         return new ConfigDef()
-                .define("pin", Type.PASSWORD, null, Importance.HIGH, "Secret by its type.")
-                .define("api.token", Type.STRING, null, Importance.HIGH, "Secret by its name.")
-                .define("url", Type.STRING, null, Importance.HIGH, "Secret by its value.");
+                .define("pin", ConfigDef.Type.PASSWORD, null, Importance.HIGH, "Secret by its type.")
+                .define("api.token", ConfigDef.Type.STRING, null, Importance.HIGH, "Secret by its name.")
+                .define("url", ConfigDef.Type.STRING, null, Importance.HIGH, "Secret by its value.");
     }
 
     @Override

@@ -11,7 +11,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.config.ConfigDef;
-import org.apache.kafka.common.config.ConfigDef.Type;
 import org.apache.kafka.connect.connector.Task;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.source.ExactlyOnceSupport;
@@ -26,9 +25,9 @@ public final class CountingSource extends SourceConnector {
     @Override
     public ConfigDef config() {
         return TestSettings.common()
-                .define("topic", Type.STRING, ConfigDef.NO_DEFAULT_VALUE, HIGH, "Where the numbers go.")
-                .define("count", Type.LONG, 10L, ConfigDef.Range.atLeast(0), LOW, "How many each task writes.")
-                .define("interval.ms", Type.LONG, 0L, LOW, "The time before each number.");
+                .define("topic", ConfigDef.Type.STRING, ConfigDef.NO_DEFAULT_VALUE, HIGH, "Where the numbers go.")
+                .define("count", ConfigDef.Type.LONG, 10L, ConfigDef.Range.atLeast(0), LOW, "How many each task writes.")
+                .define("interval.ms", ConfigDef.Type.LONG, 0L, LOW, "The time before each number.");
     }
 
     @Override

@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.apache.kafka.common.config.ConfigDef;
-import org.apache.kafka.common.config.ConfigDef.Type;
 import org.apache.kafka.connect.errors.ConnectException;
 
 /** What both connectors of the test plugin have: a secret, and a way to fail. */
@@ -18,9 +17,9 @@ final class TestSettings {
     /** Only its type tells that {@code pin} is secret. */
     static ConfigDef common() {
         return new ConfigDef()
-                .define("password", Type.PASSWORD, null, HIGH, "A secret.")
-                .define("pin", Type.PASSWORD, null, LOW, "Another secret.")
-                .define("fail.file", Type.STRING, null, LOW, "Tasks fail while this file exists.");
+                .define("password", ConfigDef.Type.PASSWORD, null, HIGH, "A secret.")
+                .define("pin", ConfigDef.Type.PASSWORD, null, LOW, "Another secret.")
+                .define("fail.file", ConfigDef.Type.STRING, null, LOW, "Tasks fail while this file exists.");
     }
 
     /** The message has the password, as that of a careless driver would. */
