@@ -10,6 +10,7 @@ import static org.awaitility.Awaitility.await;
 import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.security.DerivedLogins;
 import io.sluice.cluster.security.EngineClaim;
+import io.sluice.cluster.share.queue.QueueService;
 import io.sluice.testing.NodeSettings;
 import io.sluice.testing.TestCertificate;
 import java.net.URI;
@@ -26,6 +27,8 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
+import org.apache.kafka.clients.admin.MemberToRemove;
+import org.apache.kafka.clients.admin.RemoveMembersFromConsumerGroupOptions;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -81,6 +84,13 @@ class DerivedLoginsIT {
         assertThatThrownBy(() -> read(anonymous(), "g", CONFIGS)).isInstanceOf(TopicAuthorizationException.class);
         assertThatThrownBy(() -> read(anonymous(), CONNECT.group(), CONFIGS))
                 .isInstanceOf(GroupAuthorizationException.class);
+        assertThatThrownBy(() -> read(with(anonymous(), "group.protocol", "consumer"), CONNECT.group(), CONFIGS))
+                .isInstanceOf(GroupAuthorizationException.class);
+        assertThatThrownBy(() -> write(with(anonymous(), "transactional.id", CONNECT.transactionalId()), "orders"))
+                .hasMessageContaining("Transactional Id authorization failed");
+        assertThatThrownBy(
+                        () -> broker.node().service(QueueService.class).queues().topic(CONFIGS))
+                .hasMessageContaining("does not exist");
         try (Admin admin = Admin.create(new HashMap<>(anonymous()))) {
             assertThat(admin.listTopics().names().get()).isEmpty();
             assertThat(admin.listTopics(new ListTopicsOptions().listInternal(true))
@@ -89,6 +99,11 @@ class DerivedLoginsIT {
                     .contains(CONFIGS);
             assertThatThrownBy(() -> admin.deleteTopics(List.of(CONFIGS)).all().get())
                     .hasMessageContaining("Internal topics can't be deleted");
+            var member = new RemoveMembersFromConsumerGroupOptions(List.of(new MemberToRemove("worker")));
+            assertThatThrownBy(() -> admin.removeMembersFromConsumerGroup(CONNECT.group(), member)
+                            .all()
+                            .get())
+                    .hasCauseInstanceOf(GroupAuthorizationException.class);
         }
         assertThat(get("/v1/topics/" + CONFIGS + "/partitions/0/records", "Bearer other")
                         .body())

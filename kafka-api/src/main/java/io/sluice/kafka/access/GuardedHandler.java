@@ -6,6 +6,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import io.sluice.cluster.Node;
 import io.sluice.kafka.api.ApiHandler;
 import io.sluice.kafka.api.RequestContext;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.message.ApiMessageType;
@@ -14,11 +15,22 @@ import org.apache.kafka.common.protocol.ApiMessage;
 /** A handler behind the guard of its API. */
 record GuardedHandler<Q extends ApiMessage, R extends ApiMessage>(ApiRule rule, ApiHandler<Q, R> handler, Node node)
         implements ApiHandler<Q, R> {
+    /**
+     * These guards apply to every client. Whoever leads an engine's group or sends its assignment receives the requests
+     * of the workers, with their token. The other requests would lock the workers out.
+     */
+    private static final Set<ApiRule> PROTECT_ENGINES = Set.of(
+            ApiRule.JOIN_GROUP,
+            ApiRule.SYNC_GROUP,
+            ApiRule.LEAVE_GROUP,
+            ApiRule.CONSUMER_GROUP_HEARTBEAT,
+            ApiRule.SHARE_GROUP_HEARTBEAT,
+            ApiRule.INIT_PRODUCER_ID);
+
     @Override
     @SuppressWarnings("unchecked") // guard, handler and messages have the same API key
     public CompletionStage<R> handle(RequestContext context, Q request) {
-        // A member of an engine's group could become its leader, and would then receive the requests of the others.
-        if (context.access().isUnrestricted() && rule != ApiRule.JOIN_GROUP) {
+        if (context.access().isUnrestricted() && !PROTECT_ENGINES.contains(rule)) {
             return handler.handle(context, request);
         }
         ApiMessageType type = ApiMessageType.fromApiKey(rule.key);

@@ -56,7 +56,7 @@ public final class Access {
 
     /**
      * Whether there is no authorizer or the client is a super user. This never changes. Such a client needs no checks,
-     * except before it reads or writes an internal topic or joins a group, because these may belong to an engine.
+     * except before it uses an internal topic, a group or a transactional id, because these may belong to an engine.
      */
     public boolean isUnrestricted() {
         return unrestricted;

@@ -13,6 +13,7 @@ import io.sluice.cluster.config.GroupConfig;
 import io.sluice.cluster.config.GroupConfigs;
 import io.sluice.cluster.metadata.ClusterFeature;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
+import io.sluice.cluster.security.EngineResources;
 import io.sluice.cluster.security.UserText;
 import io.sluice.log.ErrorCode;
 import java.util.List;
@@ -105,9 +106,11 @@ public final class Queues {
         return new GroupConfigs(node.settings()).of(node.metadata(), group);
     }
 
+    /** An engine may have claimed the name since the client's rights were checked. */
     public TopicInfo topic(String name) {
         return node.metadata()
                 .topic(name)
+                .filter(topic -> !EngineResources.owns(topic))
                 .orElseThrow(() -> new SubscriptionException(
                         SubscriptionException.Code.UNKNOWN_TOPIC,
                         "topic " + UserText.quoted(name) + " does not exist"));
