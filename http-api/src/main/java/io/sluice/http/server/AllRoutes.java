@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.server;
 
+import io.sluice.actors.subscription.Subscriptions;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.produce.RecordProducer;
 import io.sluice.cluster.produce.Transactions;
@@ -34,6 +35,7 @@ import io.sluice.http.transaction.TransactionRoutes;
 import io.sluice.http.web.ConsoleRoutes;
 import io.sluice.http.web.ScriptRoutes;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The table of all routes. A service adds its own with an {@link HttpApi}. */
@@ -70,6 +72,7 @@ final class AllRoutes {
         PartitionEnds ends = new PartitionEnds(node, finder, others, services.blocking());
         RecordProducer producer = node.producer();
         Queues queues = node.service(QueueService.class).queues();
+        Supplier<Subscriptions> subscriptions = () -> new ClientSubscriptions(node.subscriptions(), node::metadata);
         SocketHandshake handshake = new SocketHandshake(services.sockets(), services.origins());
         return endpoints(
                 new TopicRoutes(node, others, ends, services.bodies(), services.blocking()),
@@ -86,12 +89,10 @@ final class AllRoutes {
                         services.memory(),
                         services.blocking(),
                         services.meters()),
-                new StreamRoutes(
-                        node::subscriptions, others, services.system(), services.heartbeat(), services.streams()),
+                new StreamRoutes(subscriptions, others, services.system(), services.heartbeat(), services.streams()),
                 new GroupRoutes(node, finder, others, ends, services.bodies(), services.clock()),
                 new ClusterRoutes(node, others, services.blocking(), services.clock()),
-                new WebSocketRoute(
-                        handshake, services.sockets(), node::subscriptions, queues, producer, services.memory()));
+                new WebSocketRoute(handshake, services.sockets(), subscriptions, queues, producer, services.memory()));
     }
 
     private static Stream<Endpoint> endpoints(Routes... resources) {
