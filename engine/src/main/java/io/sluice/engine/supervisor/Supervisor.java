@@ -110,6 +110,10 @@ final class Supervisor extends AbstractBehavior<Supervisor.Command> implements S
     private Behavior<Command> after(Runnable event) {
         event.run();
         long nowMs = clock.millis();
+        if (!waiters.isEmpty()) {
+            // A start may take longer than the idle time.
+            supervision.used(nowMs);
+        }
         long nextMs = supervision.advance(nowMs);
         publish();
         answerWaiters(nowMs);
@@ -123,7 +127,6 @@ final class Supervisor extends AbstractBehavior<Supervisor.Command> implements S
     }
 
     private void onUse(Use use) {
-        supervision.used(clock.millis());
         waiters.add(new Waiter(use.running(), clock.millis() + timing.requestMs()));
         replaceIfOutdated();
     }

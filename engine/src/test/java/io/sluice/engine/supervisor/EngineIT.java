@@ -110,7 +110,10 @@ class EngineIT {
     }
 
     private void open(long silenceMs, long delayMs) {
-        Timing timing = new Timing(LONG, LONG, 20, silenceMs, LONG, delayMs, delayMs, LONG, LONG);
+        open(new Timing(LONG, LONG, 20, silenceMs, LONG, delayMs, delayMs, LONG, LONG));
+    }
+
+    private void open(Timing timing) {
         EngineProgram echo = new Echo();
         var supervisor = Supervisor.create(echo, timing, data, status, InstantSource.system());
         String name = UUID.randomUUID().toString();
@@ -160,6 +163,16 @@ class EngineIT {
         assertThat(data.resolve("echo.pid")).doesNotExist();
         assertThat(data.resolve("logs/echo.log")).hasContent("sluice-engine ready 1");
         assertThat(status.failures.sum()).isZero();
+    }
+
+    @Test
+    void aStartThatTakesLongerThanTheIdleTimeStillServesItsRequest() {
+        open(new Timing(1, LONG, 20, LONG, LONG, LONG, LONG, LONG, LONG));
+
+        Engine.Address address = join(engine.awaitRunning());
+
+        assertThat(address.port()).isPositive();
+        assertThat(status.starts.sum()).isOne();
     }
 
     @Test
