@@ -40,9 +40,14 @@ public final class ConfigKeys {
     private static final String ANY_KEY = "KEY";
 
     private final Map<String, ConfigKey> byName;
+    private final List<String> passedOnPrefixes;
 
     private ConfigKeys(Map<String, ConfigKey> byName) {
         this.byName = Collections.unmodifiableMap(byName);
+        this.passedOnPrefixes = byName.keySet().stream()
+                .filter(name -> name.endsWith("." + ANY_KEY))
+                .map(name -> name.substring(0, name.length() - ANY_KEY.length()))
+                .toList();
     }
 
     /** @param names of tables beside this class, or {@link #OF_MODULES} */
@@ -124,13 +129,10 @@ public final class ConfigKeys {
     }
 
     private Optional<ConfigKey> passedOn(String name) {
-        for (int dot = name.indexOf('.'); dot >= 0 && dot < name.length() - 1; dot = name.indexOf('.', dot + 1)) {
-            ConfigKey row = byName.get(name.substring(0, dot + 1) + ANY_KEY);
-            if (row != null) {
-                return Optional.of(row.passedOnAs(name));
-            }
-        }
-        return Optional.empty();
+        return passedOnPrefixes.stream()
+                .filter(prefix -> name.length() > prefix.length() && name.startsWith(prefix))
+                .findFirst()
+                .map(prefix -> byName.get(prefix + ANY_KEY).passedOnAs(name));
     }
 
     /** A key that the code itself names: it is there, or the code is wrong. */
