@@ -16,11 +16,13 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -78,6 +80,23 @@ class ServiceIT {
         assertThatThrownBy(running.toCompletableFuture()::join)
                 .hasRootCauseMessage("This broker can't run connectors, because it has no"
                         + " lib/connect/sluice-connect-worker.jar: start a node from Sluice's archive, package or image.");
+    }
+
+    @Test
+    void theMetricsPageNamesThoseOfConnect() throws Exception {
+        String name = "sluice\\.(?:engine|connect)\\.[a-z.]+";
+        List<String> documented = Pattern.compile("(?m)^\\| `(" + name + ")` \\|")
+                .matcher(Files.readString(Path.of("../docs/reference/metrics.md")))
+                .results()
+                .map(row -> row.group(1))
+                .toList();
+
+        assertThat(broker.metrics().getMeters().stream()
+                        .map(meter -> meter.getId().getName())
+                        .filter(one -> one.matches(name))
+                        .distinct())
+                .isNotEmpty()
+                .containsExactlyInAnyOrderElementsOf(documented);
     }
 
     @Test
