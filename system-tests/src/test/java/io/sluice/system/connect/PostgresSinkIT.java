@@ -3,6 +3,7 @@ package io.sluice.system.connect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.system.clients.Command;
 import io.sluice.system.clients.Postgres;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -55,6 +56,21 @@ class PostgresSinkIT extends JdbcSinkCases {
         sluice.send("retried", null, "{'n':1}");
 
         awaitRows("SELECT n, last_value FROM retried, attempts", "1|3");
+    }
+
+    @Test
+    @Tag("soak")
+    void aResetOfTheOffsetsWritesTheRecordsAgain() {
+        sql("copy", "CREATE TABLE again (n int)");
+        sluice.createTopics("again");
+        sluice.send("again", null, "{'n':1}");
+        sluice.create("again", "--to", url("copy"), "--topics", "again");
+        awaitRows("SELECT n FROM again", "1");
+
+        Command.Result reset = sluice.node.sluice("connect", "offsets", "again", "--reset", "--yes");
+
+        assertThat(reset.exitCode()).as("%s", reset).isZero();
+        awaitRows("SELECT n FROM again", "1", "1");
     }
 
     @Test
