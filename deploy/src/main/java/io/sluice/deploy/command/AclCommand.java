@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code sluice security acl ...}. */
 @Command(name = "acl", description = "List, add and remove ACLs.")
-final class AclCommand {
+public final class AclCommand {
     private static final Comparator<AclBinding> ORDER = Comparator.<AclBinding, String>comparing(
                     acl -> acl.entry().principal())
             .thenComparing(acl -> acl.pattern().resourceType())
@@ -87,11 +87,14 @@ final class AclCommand {
     }
 
     private static void print(Output output, Collection<AclBinding> acls) {
-        List<Map<String, Object>> json =
-                acls.stream().sorted(ORDER).map(AclCommand::fields).toList();
+        output.print(acls.stream().sorted(ORDER).map(AclCommand::fields).toList(), table(acls), "no ACLs");
+    }
+
+    /** One row for each ACL, by principal. */
+    public static Table table(Collection<AclBinding> acls) {
         Table table = new Table("PRINCIPAL", "PERMISSION", "OPERATION", "RESOURCE", "NAME", "PATTERN", "HOST");
-        json.forEach(fields -> table.row(fields.values().toArray()));
-        output.print(json, table, "no ACLs");
+        acls.stream().sorted(ORDER).forEach(acl -> table.row(fields(acl).values().toArray()));
+        return table;
     }
 
     private static Map<String, Object> fields(AclBinding acl) {

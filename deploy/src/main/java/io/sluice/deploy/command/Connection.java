@@ -52,6 +52,15 @@ public final class Connection {
             description = "How long to wait for the broker (default: ${DEFAULT-VALUE}).")
     private int timeoutSeconds;
 
+    /** Another cluster, with the same timeout. */
+    public Connection to(String address, Map<String, String> settings) {
+        Connection other = new Connection();
+        other.bootstrap = address;
+        other.configured = settings;
+        other.timeoutSeconds = timeoutSeconds;
+        return other;
+    }
+
     public int timeoutMs() {
         return Math.multiplyExact(timeoutSeconds, 1000);
     }

@@ -2,6 +2,7 @@
 package io.sluice.deploy.command;
 
 import io.sluice.deploy.command.connect.ConnectCommand;
+import io.sluice.deploy.command.mirror.MirrorCommand;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -55,6 +56,7 @@ public final class SluiceCommand {
         commands.put("cluster", ClusterCommand::new);
         commands.put("security", SecurityCommand::new);
         commands.put("quotas", QuotasCommand::new);
+        commands.put("mirror", MirrorCommand::new);
         commands.put("log", LogCommand::new);
         commands.put("completion", CompletionCommand::new);
         commands.put("prepare", PrepareCommand::new);

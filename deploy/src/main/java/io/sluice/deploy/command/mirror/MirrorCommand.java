@@ -1,0 +1,61 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.deploy.command.mirror;
+
+import static io.sluice.deploy.command.TopicsCommand.ordered;
+
+import io.sluice.deploy.command.Confirmation;
+import io.sluice.deploy.command.Output;
+import io.sluice.deploy.command.Table;
+import io.sluice.deploy.command.connect.ConnectClient;
+import io.sluice.deploy.command.connect.ConnectOptions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code sluice mirror ...}. */
+@Command(
+        name = "mirror",
+        description = "Copy topics and groups from another cluster: to move from Kafka, or between data centres.",
+        subcommands = {CreateCommand.class, StatusCommand.class, FinishCommand.class})
+public final class MirrorCommand {
+    @Command(description = "List the mirrors that this cluster receives.")
+    void list(@Mixin ConnectOptions options, @Mixin Output output) throws Exception {
+        ConnectClient client = options.client();
+        List<Map<String, Object>> json = new ArrayList<>();
+        Table table = new Table("MIRROR", "FROM", "KIND", "STATE", "ERROR");
+        MirrorConnectors.states(client).forEach((name, state) -> {
+            Optional<Mirror> mirror = new MirrorConnectors(client, name).find();
+            Map<String, Object> fields = ordered(
+                    "name", name,
+                    "from", mirror.map(Mirror::from).orElse(null),
+                    "kind", mirror.map(found -> found.kind().word()).orElse(null),
+                    "state", state.word(),
+                    "error", state.error());
+            json.add(fields);
+            table.row(fields.values().toArray());
+        });
+        output.print(json, table, "no mirrors");
+    }
+
+    @Command(description = "Give a mirror up. What it has copied stays.")
+    void delete(
+            @Mixin ConnectOptions options,
+            @Mixin Output output,
+            @Mixin Confirmation confirmation,
+            @Parameters(paramLabel = "NAME") String name)
+            throws Exception {
+        MirrorConnectors connectors = new MirrorConnectors(options.client(), name);
+        String state = connectors.state().word();
+        confirmation.ask("delete the " + state + " mirror " + name + ", which cannot be continued later");
+        try (Cluster here = Cluster.here(options.connection())) {
+            connectors.delete(here);
+        }
+        if (!output.printedJson(ordered("deleted", name))) {
+            output.say("deleted the mirror " + name + "; its topics stay");
+        }
+    }
+}

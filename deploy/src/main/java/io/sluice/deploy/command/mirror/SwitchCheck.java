@@ -1,0 +1,94 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.deploy.command.mirror;
+
+import static io.sluice.deploy.command.TopicsCommand.plural;
+
+import io.sluice.deploy.command.CommandFailure;
+import io.sluice.deploy.command.Output;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.apache.kafka.common.TopicPartition;
+import picocli.CommandLine.Option;
+
+/** The check that {@code status} and {@code finish} share: whether applications can switch to the copy. */
+final class SwitchCheck {
+    @Option(names = "--verify", description = "Also compare the records. This reads all of them, in both clusters.")
+    private boolean verifies;
+
+    @Option(
+            names = "--quiet-for",
+            paramLabel = "SECONDS",
+            defaultValue = "10",
+            description = "How long the source must not grow (default: ${DEFAULT-VALUE}).")
+    private int quietSeconds;
+
+    @Option(
+            names = "--ignore-users",
+            paramLabel = "USER",
+            split = ",",
+            description = "Users in ACLs who need no stored password here: names or regular expressions.")
+    private List<String> ignoredUsers;
+
+    boolean verifies() {
+        return verifies;
+    }
+
+    /** What is still missing. It waits and verifies only if nothing else is. */
+    List<String> unmet(Survey survey, Supplier<Survey> again, Cluster source, Cluster here, Output output) {
+        if (quietSeconds < 0) {
+            throw CommandFailure.usage("--quiet-for: must be at least 0");
+        }
+        List<String> unmet = Conditions.unmet(survey, ignored());
+        if (!unmet.isEmpty()) {
+            return unmet;
+        }
+        long quietUntil = System.nanoTime() + Duration.ofSeconds(quietSeconds).toNanos();
+        List<String> differences = verifies ? differences(survey, source, here, output) : List.of();
+        while (System.nanoTime() - quietUntil < 0) {
+            LockSupport.parkNanos(quietUntil - System.nanoTime());
+        }
+        unmet = unmetSince(survey, again.get());
+        return unmet.isEmpty() ? differences : unmet;
+    }
+
+    /** The same without waiting, after a check that has passed. */
+    List<String> unmetSince(Survey before, Survey now) {
+        return Stream.concat(Conditions.changes(before, now).stream(), Conditions.unmet(now, ignored()).stream())
+                .toList();
+    }
+
+    private Predicate<String> ignored() {
+        return ignoredUsers == null
+                ? user -> false
+                : Selection.of("--ignore-users", ignoredUsers).matcher();
+    }
+
+    private static List<String> differences(Survey survey, Cluster source, Cluster here, Output output) {
+        List<String> differences = new ArrayList<>();
+        for (Topic topic : survey.topics().values()) {
+            Map<TopicPartition, Log> originals = source.logs(topic.topicPartitions());
+            Map<TopicPartition, Log> copies =
+                    here.logs(survey.copies().get(topic.name()).topicPartitions());
+            long compared = 0;
+            int before = differences.size();
+            for (TopicPartition partition : topic.topicPartitions()) {
+                var verification = new Verification(new RecordSearch(
+                        originals.get(partition), copies.get(survey.mirror().copyOf(partition))));
+                Verification.Result result =
+                        topic.compacts() ? verification.keys(topic.expires()) : verification.records();
+                result.difference().ifPresent(how -> differences.add(partition + " differs from its copy: " + how));
+                compared += result.compared();
+            }
+            if (differences.size() == before) {
+                output.say("verified " + topic.name() + ": " + plural(compared, topic.compacts() ? "key" : "record"));
+            }
+        }
+        return differences;
+    }
+}

@@ -1,0 +1,92 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.system.connect;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.sluice.system.clients.Command;
+import io.sluice.testing.NodeSettings;
+import io.sluice.testing.Patience;
+import io.sluice.testing.ReservedPorts;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A migration from Apache Kafka's own server, which {@code bench/setup.sh} fetches. {@code -Dsluice.kafka.libs} names another folder of jars. */
+@Tag("connect")
+@Tag("soak")
+class KafkaMigrationIT {
+    private static final Path LIBS = Path.of(System.getProperty("sluice.kafka.libs", "../bench/target/kafka"));
+
+    @TempDir
+    private Path folder;
+
+    private ProcessHandle kafka;
+
+    @AfterEach
+    void stopKafka() throws Exception {
+        if (kafka != null) {
+            kafka.destroyForcibly();
+            kafka.onExit().get(Patience.WITHIN.toSeconds(), TimeUnit.SECONDS);
+        }
+    }
+
+    @Test
+    void everyCommittedRecordMovesOnceAndEachGroupContinuesWhereItStopped() throws Exception {
+        Path data = folder.resolve("sluice");
+        try (ConnectNode node = new ConnectNode(data, Migration.target(data).launch())) {
+            String source = startKafka();
+            node.process().awaitReady();
+            try (Migration migration = new Migration(folder, source, node)) {
+                migration.run();
+
+                String login = migration.oldLogin().toString();
+                assertRefused(migration, source, login, "these topics hold records that are not from this mirror");
+                Files.writeString(
+                        migration.oldLogin(),
+                        Files.readString(migration.oldLogin()).replace("secret", "wrong"));
+                assertRefused(migration, source, login, "the source: Authentication failed");
+            }
+        }
+    }
+
+    private static void assertRefused(Migration migration, String source, String login, String reason) {
+        Command.Result result = migration
+                .type(ConnectNode.command("mirror", "create", "again", "--migrate", "--from", source))
+                .with("--from-config", login)
+                .tryRun("");
+
+        assertThat(result.exitCode()).as("%s", result).isEqualTo(1);
+        assertThat(result.errors()).hasLineCount(1).startsWith("sluice: " + reason);
+    }
+
+    private String startKafka() {
+        assertThat(LIBS).as("Kafka's jars; run bench/setup.sh").isDirectory();
+        int port = ReservedPorts.next();
+        int controllerPort = ReservedPorts.next();
+        Map<String, String> settings = NodeSettings.of(Migration.settingsOfSource());
+        settings.put("listeners", "PLAINTEXT://127.0.0.1:" + port + ",CONTROLLER://127.0.0.1:" + controllerPort);
+        settings.put("advertised.listeners", settings.get("listeners"));
+        settings.put("controller.quorum.voters", "1@127.0.0.1:" + controllerPort);
+        // Kafka's broker does not log in at its controller.
+        settings.put("super.users", "User:root;User:ANONYMOUS");
+        List<String> pid = Command.of("../bench/kafka-peer/start.sh", "" + port, folder.resolve("kafka") + "")
+                .with(settings.entrySet().stream().map(Object::toString).toArray(String[]::new))
+                .withEnvironment("LIBS", LIBS.toString())
+                .withEnvironment("JAVA_TOOL_OPTIONS", ConnectNode.QUICK_JVM)
+                .run("");
+        kafka = ProcessHandle.of(Long.parseLong(pid.get(0))).orElseThrow();
+        await("Kafka's port")
+                .ignoreExceptions()
+                .untilAsserted(() -> new Socket(InetAddress.getLoopbackAddress(), port).close());
+        return "127.0.0.1:" + port;
+    }
+}

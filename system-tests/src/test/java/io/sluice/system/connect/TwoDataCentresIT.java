@@ -1,0 +1,187 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.system.connect;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.sluice.system.clients.Command;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Follows docs/guides/two-data-centres.md with two nodes, each with its own worker. */
+@Tag("connect")
+@Tag("soak")
+class TwoDataCentresIT {
+    private static final String LOOK_OFTEN = "refresh.topics.interval.seconds=1";
+
+    private ConnectNode eastNode;
+    private ConnectNode westNode;
+    private MirrorPeer east;
+    private MirrorPeer west;
+    private GuideCommands guide;
+
+    @BeforeEach
+    void start(@TempDir Path folder) throws Exception {
+        eastNode = ConnectNode.start(folder.resolve("east"));
+        westNode = ConnectNode.start(folder.resolve("west"));
+        east = new MirrorPeer(eastNode.bootstrap(), Map.of());
+        west = new MirrorPeer(westNode.bootstrap(), Map.of());
+        guide = new GuideCommands(
+                "two-data-centres.md", Map.of("east:9092", eastNode.bootstrap(), "west:9092", westNode.bootstrap()));
+    }
+
+    @AfterEach
+    void close() throws Exception {
+        for (AutoCloseable part : Arrays.asList(east, west, eastNode, westNode)) {
+            if (part != null) {
+                part.close();
+            }
+        }
+    }
+
+    @Test
+    void twoClustersMirrorEachOtherUntilOneIsLost() throws Exception {
+        for (MirrorPeer peer : List.of(east, west)) {
+            peer.create("orders", 1, Map.of());
+            write(peer, "orders", 500, System.currentTimeMillis());
+        }
+        east.commit("billing", "orders", 300);
+
+        guide.command("mirror create east").with(LOOK_OFTEN).run("");
+        guide.command("mirror create west").run("");
+
+        assertThereIsNoLoop();
+        assertAPlannedSwitchIsExact();
+        assertStatusShowsTheAge();
+        assertForceKeepsTheLastOffsets();
+        guide.assertAllWereUsed();
+    }
+
+    @Test
+    void aMirrorWithTheNameOfADeletedOneBeginsAgain() throws Exception {
+        // Given a mirror that was brought up to date, and deleted with its copy
+        east.create("orders", 1, Map.of());
+        write(east, "orders", 10, System.currentTimeMillis());
+        guide.command("mirror create east").run("");
+        await().until(() -> west.read("east.orders").size() == 10);
+        east.create("later", 2, Map.of());
+        assertThat(guide.command("mirror create east").run(""))
+                .containsExactly("updated the mirror east, which copies 2 topics from " + eastNode.bootstrap());
+        assertThat(westNode.sluice("mirror", "delete", "east", "--yes").exitCode())
+                .isZero();
+        west.admin().deleteTopics(List.of("east.orders")).all().get();
+
+        // When
+        guide.command("mirror create east").run("");
+
+        // Then
+        await().untilAsserted(() -> assertThat(west.read("east.orders")).isEqualTo(east.read("orders")));
+    }
+
+    @Test
+    void aRecordThatFitsOnlyCompressedHoldsTheMirrorUpAndIsNotLost() throws Exception {
+        // Given
+        east.create("orders", 1, Map.of());
+        guide.command("mirror create east").run("");
+        try (var producer = east.producer(Map.of("compression.type", "gzip"))) {
+            producer.send(new ProducerRecord<>("orders", "x".repeat(2_000_000))).get();
+        }
+        westNode.awaitTasks("east.records", "FAILED");
+        assertThat(guide.command("mirror status").tryRun("").lines().get(0)).contains("failed: ", "larger than");
+
+        // When
+        guide.command("mirror create east")
+                .with("producer.override.compression.type=gzip")
+                .run("");
+
+        // Then it arrives once, and --verify notices a record that is not the mirror's
+        await().untilAsserted(() -> assertThat(west.read("east.orders")).isEqualTo(east.read("orders")));
+        write(west, "east.orders", 1, System.currentTimeMillis());
+        Command.Result status = guide.command("mirror status")
+                .with("--verify", "--quiet-for", "0", "--json")
+                .tryRun("");
+        assertThat(status.exitCode()).as("%s", status).isEqualTo(1);
+        assertThat(ConnectNode.JSON.readTree(String.join("\n", status.lines())).path("missing"))
+                .extracting(JsonNode::asText)
+                .containsExactly(
+                        "orders-0 differs from its copy: the source has 1 record, and the copy has 2 records");
+    }
+
+    private void assertThereIsNoLoop() throws Exception {
+        await().until(() -> west.read("east.orders").size() == 500
+                && east.read("west.orders").size() == 500);
+        // A mirror that has found this topic has seen west.orders too.
+        east.create("payments", 1, Map.of());
+        await().until(() -> west.topics().contains("east.payments"));
+
+        assertThat(west.topics())
+                .filteredOn(topic -> !topic.endsWith(".internal"))
+                .containsExactlyInAnyOrder("orders", "east.orders", "east.payments");
+        assertThat(east.topics()).noneMatch(topic -> topic.startsWith("west.east."));
+    }
+
+    private void assertAPlannedSwitchIsExact() throws Exception {
+        write(east, "payments", 500, System.currentTimeMillis());
+        east.commit("ledger", "payments", 333);
+        guide.command("mirror create standby").run("");
+        await().until(() -> west.read("payments").size() == 500);
+
+        stop("standby.records"); // as after a finish that was interrupted
+        guide.command("mirror finish standby").with("--quiet-for", "1").run("");
+
+        assertThat(west.unread("payments", "ledger")).hasSize(167).isEqualTo(east.unread("payments", "ledger"));
+    }
+
+    private void assertStatusShowsTheAge() {
+        assertThat(guide.command("mirror status").run("")).anyMatch(line -> line.matches("east.orders +1 +none"));
+        assertThat(guide.command("mirror list").run(""))
+                .anyMatch(line -> line.matches("east +" + eastNode.bootstrap() + " +prefix +running +-"));
+        stop("east.records");
+        write(east, "orders", 1, System.currentTimeMillis() - Duration.ofHours(5).toMillis());
+
+        Command.Result status = guide.command("mirror status").tryRun("");
+
+        assertThat(status.exitCode()).as("%s", status).isEqualTo(1);
+        assertThat(status.lines()).anyMatch(line -> line.matches("east.orders +1 +5 h"));
+    }
+
+    private void assertForceKeepsTheLastOffsets() throws Exception {
+        await().until(() -> west.offsets("billing").containsKey(new TopicPartition("east.orders", 0)));
+        List<MirrorPeer.Stored> unread = east.unread("orders", "billing").subList(0, 200);
+        eastNode.close();
+        assertThat(guide.command("mirror status").tryRun("").errors())
+                .hasLineCount(1)
+                .startsWith("sluice: the source: cannot reach");
+
+        guide.command("mirror finish east").run("");
+
+        assertThat(west.unread("east.orders", "billing")).containsAll(unread);
+        await().untilAsserted(() ->
+                assertThat(westNode.get("/v1/connectors").ok().path("connectors")).isEmpty());
+    }
+
+    private void stop(String connector) {
+        String path = "/connect/connectors/" + connector;
+        await().until(() -> westNode.send("PUT", path + "/stop", null).status() < 300);
+        await().until(() -> westNode.get(path + "/status").ok().path("tasks").isEmpty());
+    }
+
+    private static void write(MirrorPeer peer, String topic, int records, long timestamp) {
+        try (var producer = peer.producer(Map.of())) {
+            for (int i = 0; i < records; i++) {
+                var unused = producer.send(new ProducerRecord<>(topic, 0, timestamp, "k", "record " + i));
+            }
+        }
+    }
+}
