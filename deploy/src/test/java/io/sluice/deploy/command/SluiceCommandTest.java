@@ -51,6 +51,9 @@ class SluiceCommandTest {
                 "quotas set --user a producer_byte_rate=1MB | producer_byte_rate=1MB: must be a number without a unit, such as 1000000",
                 "quotas list --user a --default-user | --user and --default-user can't be combined",
                 "quotas remove | say whose quota it is: --user, --client-id, --ip, or one of --default-user, --default-client-id and --default-ip",
+                "connect create c | give one of --from URL, --to URL and --file FILE",
+                "connect create c --to mysql://db/shop | --to needs --topics, or the setting topics.regex",
+                "connect create c --from mysql://a@db/shop --tables a,,b | --tables: a name is empty",
                 "topics configure t | nothing to change: give KEY=VALUE, --default KEY or --partitions N",
             })
     void aWrongCallIsOneLineAndExitCode2(String arguments, String line) {
@@ -90,6 +93,7 @@ class SluiceCommandTest {
                 "groups configure",
                 "quotas set",
                 "cluster status",
+                "connect create",
                 "log dump",
                 "start"
             })

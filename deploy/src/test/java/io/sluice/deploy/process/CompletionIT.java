@@ -36,6 +36,7 @@ class CompletionIT {
                 "sluice cluster un | unregister",
                 "sluice cluster upgrade --dr | --dry-run",
                 "sluice topics create t --part | --partitions",
+                "sluice connect create c --tab | --tables",
                 "sluice start --see | --seeds",
             })
     void whatCanFollowIsOffered(String typed, String offered) throws Exception {

@@ -1,11 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.connect.worker.secret;
 
+import io.sluice.connect.worker.check.DatabaseCheck;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.config.ConfigValue;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.connect.connector.policy.ConnectorClientConfigOverridePolicy;
 import org.apache.kafka.connect.runtime.Worker;
@@ -13,6 +16,7 @@ import org.apache.kafka.connect.runtime.distributed.DistributedConfig;
 import org.apache.kafka.connect.runtime.distributed.DistributedHerder;
 import org.apache.kafka.connect.runtime.rest.RestClient;
 import org.apache.kafka.connect.runtime.rest.entities.ConfigInfos;
+import org.apache.kafka.connect.source.SourceConnector;
 import org.apache.kafka.connect.storage.ConfigBackingStore;
 import org.apache.kafka.connect.storage.StatusBackingStore;
 import org.apache.kafka.connect.util.Callback;
@@ -58,6 +62,14 @@ final class RedactingHerder extends DistributedHerder {
     @Override
     public void validateConnectorConfig(Map<String, String> settings, Callback<ConfigInfos> callback, boolean logs) {
         super.validateConnectorConfig(transformer.forValidation(settings), callback, logs);
+    }
+
+    /** Only here are both the plugin and the resolved password at hand. */
+    @Override
+    protected Map<String, ConfigValue> validateSourceConnectorConfig(
+            SourceConnector connector, ConfigDef definition, Map<String, String> settings) {
+        return DatabaseCheck.addTo(
+                super.validateSourceConnectorConfig(connector, definition, settings), connector, settings);
     }
 
     @Override

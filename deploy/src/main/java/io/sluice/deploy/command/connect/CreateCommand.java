@@ -48,8 +48,7 @@ final class CreateCommand implements Callable<Integer> {
 
     @Option(
             names = {"--tables", "--collection"},
-            paramLabel = "NAME",
-            split = ",",
+            paramLabel = "NAME,...",
             description = "With --from: the tables, such as public.stock (default: all), or one collection of MongoDB.")
     private List<String> tables = List.of();
 
@@ -60,7 +59,7 @@ final class CreateCommand implements Callable<Integer> {
                     "Write records to postgres://USER@HOST:PORT/DATABASE, mysql://..., mongodb://..., elasticsearch://HOST:PORT/INDEX or elasticsearch+https://...")
     private String to;
 
-    @Option(names = "--topics", paramLabel = "TOPIC", split = ",", description = "With --to: the topics to read.")
+    @Option(names = "--topics", paramLabel = "TOPIC,...", description = "With --to: the topics to read.")
     private List<String> topics = List.of();
 
     @Option(
@@ -80,6 +79,8 @@ final class CreateCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
+        tables = split("--tables", tables);
+        topics = split("--topics", topics);
         checkOptions();
         DatabaseUrl url = file != null ? null : DatabaseUrl.parse(from != null ? "--from" : "--to", from != null ? from : to);
         Preset preset = preset(url);
@@ -99,7 +100,7 @@ final class CreateCommand implements Callable<Integer> {
         try (ProgressLine progress = ProgressLine.onTerminal()) {
             progress.show("checking the settings");
             plugins.requireLoaded(type, client.get(Plugins.CLASSES), output::warn);
-            problems = Validation.problems(client, withTables(settings, preset));
+            problems = Validation.problems(client, withChecks(settings, preset));
         }
         if (!problems.isEmpty()) {
             problems.forEach(output::warn);
@@ -125,16 +126,24 @@ final class CreateCommand implements Callable<Integer> {
             throw CommandFailure.usage("--topics belongs to --to");
         } else if (to != null && topics.isEmpty() && !overrides.containsKey("topics.regex")) {
             throw CommandFailure.usage("--to needs --topics, or the setting topics.regex");
-        } else if (Stream.concat(tables.stream(), topics.stream()).anyMatch(String::isBlank)) {
-            throw CommandFailure.usage((from != null ? "--tables" : "--topics") + ": a name is empty");
         } else if (file == null && !name.matches("[A-Za-z0-9][\\w.-]{0,99}")) {
             throw CommandFailure.usage("NAME begins the names of topics, so it has at most 100 letters, digits, dots,"
                     + " hyphens and underscores, and begins with a letter or a digit");
         } else if (name.isBlank() || !name.equals(name.strip())) {
             throw CommandFailure.usage("NAME must not be empty, or begin or end with a space");
         }
-        tables = tables.stream().map(String::strip).toList();
-        topics = topics.stream().map(String::strip).toList();
+    }
+
+    /** picocli's own splitting would give quotes a meaning. */
+    private static List<String> split(String option, List<String> lists) {
+        List<String> names = lists.stream()
+                .flatMap(list -> Stream.of(list.split(",", -1)))
+                .map(String::strip)
+                .toList();
+        if (names.contains("")) {
+            throw CommandFailure.usage(option + ": a name is empty");
+        }
+        return names;
     }
 
     private Preset preset(DatabaseUrl url) {
@@ -176,8 +185,9 @@ final class CreateCommand implements Callable<Integer> {
     }
 
     /** If settings select the tables, it is not known which they are. */
-    private Map<String, String> withTables(Map<String, String> settings, Preset preset) {
+    private Map<String, String> withChecks(Map<String, String> settings, Preset preset) {
         Map<String, String> checked = new LinkedHashMap<>(settings);
+        checked.put(Validation.CHECK, "true");
         if (from != null && !overrides("(table|schema|database)\\.(in|ex)clude\\.list")) {
             checked.put(Validation.TABLES, String.join(",", preset.tables()));
         }

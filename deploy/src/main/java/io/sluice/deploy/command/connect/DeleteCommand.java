@@ -54,7 +54,7 @@ final class DeleteCommand implements Callable<Integer> {
         }
         List<String> statements = statements(connector.settings());
         confirmation.ask("delete the connector " + name + (keepOffsets ? "" : " and its offsets"));
-        boolean offsetsDeleted = !keepOffsets && deleteOffsets(connector);
+        boolean offsetsDeleted = stop(connector);
         connector.call("DELETE", "", null);
         output.printedJson(ordered("name", name, "deleted", true, "offsetsDeleted", offsetsDeleted, "sql", statements));
         output.say("deleted " + name);
@@ -66,12 +66,14 @@ final class DeleteCommand implements Callable<Integer> {
         return 0;
     }
 
-    /** A connector must be deletable when its plugin or its database is gone. */
-    private boolean deleteOffsets(Connector connector) {
+    /** Frees its slot, and tells whether its offsets are gone. It must be deletable without its plugin or database too. */
+    private boolean stop(Connector connector) {
         try {
             connector.stop();
-            connector.call("DELETE", "/offsets", null);
-            return true;
+            if (!keepOffsets) {
+                connector.call("DELETE", "/offsets", null);
+            }
+            return !keepOffsets;
         } catch (CommandFailure e) {
             output.warn("the offsets of " + name + " remain: " + e.getMessage());
             return false;

@@ -1,0 +1,65 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.system.connect;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sluice.system.clients.Command;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Bad input for {@code sluice connect create --from mysql://}, with a real MySQL. */
+@Tag("connect")
+@Tag("soak")
+class MySqlCheckIT {
+    private static MySql mysql;
+    private static OwnConnectors sluice;
+    private static String server;
+
+    @BeforeAll
+    static void start(@TempDir Path database, @TempDir Path data) throws IOException {
+        mysql = new MySql(database);
+        mysql.sql("mysql", """
+                CREATE USER ann IDENTIFIED BY '%s';
+                GRANT SELECT, RELOAD, SHOW DATABASES, REPLICATION SLAVE, REPLICATION CLIENT ON *.* TO ann;
+                CREATE DATABASE shop;
+                CREATE TABLE shop.stock (item varchar(9) PRIMARY KEY, price decimal(5, 2));
+                """.formatted(OwnConnectors.PASSWORD));
+        sluice = new OwnConnectors(data, "mysql");
+        server = "mysql://ann@127.0.0.1:" + mysql.port();
+    }
+
+    @AfterAll
+    static void stop() {
+        try {
+            sluice.close();
+        } finally {
+            mysql.close();
+        }
+    }
+
+    @Test
+    void eachProblemIsOneLine() {
+        assertThat(refused(OwnConnectors.PASSWORD, server + "/shop?sslMode=REQUIRED", "--tables", "stock,stok"))
+                .isEqualTo("sluice: the table shop.stok does not exist, or ann may not read it\n");
+        assertThat(refused(OwnConnectors.PASSWORD, server + "/shp"))
+                .isEqualTo("sluice: the database has no table or does not exist, or ann may not read it\n");
+        assertThat(refused("wrong-word", server + "/shop"))
+                .startsWith("sluice: cannot connect to 127.0.0.1:")
+                .contains("Access denied")
+                .hasLineCount(1);
+    }
+
+    private static String refused(String password, String url, String... more) {
+        Command.Result result = ConnectNode.command("connect", "create", "bad", "--from", url)
+                .with("--bootstrap", sluice.node.bootstrap())
+                .with(more)
+                .tryRun(password + "\n");
+        assertThat(result.exitCode()).as("%s", result).isOne();
+        return result.errors();
+    }
+}
