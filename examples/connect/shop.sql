@@ -5,4 +5,5 @@ CREATE DATABASE shop;
 CREATE TABLE stock (item text PRIMARY KEY, quantity integer NOT NULL);
 INSERT INTO stock VALUES ('apples', 10), ('pears', 20);
 GRANT SELECT ON stock TO debezium;
-CREATE PUBLICATION shop FOR TABLE stock;
+-- With this, the role need not own the table. A connector NAME uses the publication sluice_NAME.
+CREATE PUBLICATION sluice_shop FOR TABLE stock;

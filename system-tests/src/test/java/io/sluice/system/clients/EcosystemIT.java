@@ -66,6 +66,7 @@ class EcosystemIT {
     }
 
     @Test
+    @Tag("soak")
     void debeziumCapturesEachChangeOnceWhileBrokersAndWorkersAreKilled(@TempDir Path database) throws Exception {
         try (var postgres = new Postgres(database);
                 var workers = new ConnectWorkers(cluster.bootstrap(), folder, "shop")) {

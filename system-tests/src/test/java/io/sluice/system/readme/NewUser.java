@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -19,6 +20,9 @@ final class NewUser {
     private final Path folder;
     private final PrivateNetwork network = PrivateNetwork.create();
     private final Deque<Terminal> terminals = new ArrayDeque<>();
+
+    /** Python keeps back what it prints where there is no real terminal. */
+    private final Map<String, String> environment = new HashMap<>(Map.of("PYTHONUNBUFFERED", "1"));
 
     NewUser(Path folder) throws IOException {
         this.folder = folder;
@@ -39,8 +43,21 @@ final class NewUser {
     }
 
     Terminal type(String commands) throws IOException {
-        // Python keeps back what it prints where there is no real terminal
-        Terminal terminal = Terminal.open(folder, network.wrapper(), Map.of("PYTHONUNBUFFERED", "1"), commands);
+        return open(network.wrapper(), commands);
+    }
+
+    /** For commands that download something, which the private network does not allow. */
+    Terminal typeOnline(String commands) throws IOException {
+        return open(List.of(), commands);
+    }
+
+    /** Sets a variable for all later terminals. */
+    void export(String name, String value) {
+        environment.put(name, value);
+    }
+
+    private Terminal open(List<String> wrapper, String commands) throws IOException {
+        Terminal terminal = Terminal.open(folder, wrapper, environment, commands);
         terminals.push(terminal);
         return terminal;
     }

@@ -33,7 +33,10 @@ class ReadmeIT {
 
     @BeforeEach
     void open() throws Exception {
-        readme = Files.readString(Path.of("..", "README.md"));
+        // ConnectorsIT runs the part that needs PostgreSQL.
+        readme = ConnectorsIT.SECTION
+                .matcher(Files.readString(Path.of("..", "README.md")))
+                .replaceFirst("");
         user = new NewUser(folder);
     }
 
@@ -84,6 +87,8 @@ class ReadmeIT {
         user.type("curl -sS --fail --cacert secure/ca.pem -u admin:$(cat secure/admin.password)"
                         + " https://localhost:8080/v1/topics/greetings")
                 .awaitEnd();
+        user.follow(new Step(
+                "./sluice connect list --client-config secure/client.properties", false, "no connectors yet...\n"));
     }
 
     private void assertShown(String example, String from) throws IOException {
