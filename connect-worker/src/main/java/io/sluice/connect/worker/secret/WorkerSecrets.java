@@ -3,6 +3,7 @@ package io.sluice.connect.worker.secret;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.sluice.connect.worker.offset.BackgroundOffsetStore;
 import io.sluice.engine.secret.SecretCipher;
 import jakarta.ws.rs.container.ContainerResponseFilter;
 import java.io.PrintStream;
@@ -96,7 +97,7 @@ public final class WorkerSecrets {
 
         Converter keys =
                 plugins.newInternalConverter(true, JsonConverter.class.getName(), Map.of("schemas.enable", "false"));
-        KafkaOffsetBackingStore offsets = new KafkaOffsetBackingStore(admin, () -> clientId, keys);
+        KafkaOffsetBackingStore offsets = new BackgroundOffsetStore(admin, () -> clientId, keys);
         offsets.configure(config);
         Worker worker = new Worker(workerId, Time.SYSTEM, plugins, config, offsets, policy);
 
