@@ -12,6 +12,7 @@ import io.sluice.log.ErrorCode;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
@@ -26,7 +27,7 @@ final class SinkLag {
         this.node = node;
     }
 
-    /** Null if the coordinator or a leader can't be asked: no figure is better than a wrong one. Never fails. */
+    /** Null if its topics, offsets or their ends are unknown: no figure is better than a wrong one. Never fails. */
     CompletionStage<Long> of(String connector, Map<String, String> settings) {
         if (node.metadata().topic(GroupCoordinators.TOPIC).isEmpty()) {
             return CompletableFuture.completedFuture(null);
@@ -34,24 +35,33 @@ final class SinkLag {
         String group = settings.getOrDefault("consumer.override.group.id", "connect-" + connector);
         return node.groupAccess()
                 .ask(new FetchOffsets(group, null), TIMEOUT_MS)
-                .thenCompose(fetched -> fetched.error() == ErrorCode.NONE
-                        ? sum(positions(settings.getOrDefault("topics", ""), fetched.offsets()))
-                        : CompletableFuture.completedFuture(null))
+                .thenCompose(fetched -> {
+                    List<String> topics = topics(settings, fetched.offsets().keySet());
+                    return fetched.error() == ErrorCode.NONE && topics != null
+                            ? sum(positions(topics, fetched.offsets()))
+                            : CompletableFuture.completedFuture(null);
+                })
                 .exceptionally(unknown -> null);
     }
 
     /**
-     * A sink that fails at its first record has no offsets, but it lags. The offsets of a topic that it no longer reads
-     * do not count.
-     *
-     * @param topics empty if a pattern selects them
+     * The offsets of a topic that the sink no longer names do not count. The node runs no pattern of a user, so with
+     * {@code topics.regex} only the offsets tell the topics. Null while there are none.
      */
-    private Map<PartitionKey, Long> positions(String topics, Map<PartitionKey, CommittedOffset> committed) {
-        Stream<String> names = topics.isBlank()
-                ? committed.keySet().stream().map(PartitionKey::topic).distinct()
-                : Stream.of(topics.split(",", -1)).map(String::strip);
+    static List<String> topics(Map<String, String> settings, Set<PartitionKey> committed) {
+        String named = settings.getOrDefault("topics", "");
+        if (!named.isBlank()) {
+            return Stream.of(named.split(",", -1)).map(String::strip).toList();
+        }
+        return committed.isEmpty()
+                ? null
+                : committed.stream().map(PartitionKey::topic).distinct().toList();
+    }
+
+    /** A sink that fails at its first record has no offsets, but it lags. */
+    private Map<PartitionKey, Long> positions(List<String> topics, Map<PartitionKey, CommittedOffset> committed) {
         Map<PartitionKey, Long> positions = new HashMap<>();
-        for (TopicInfo topic : names.flatMap(name -> node.metadata().topic(name).stream()).toList()) {
+        for (TopicInfo topic : topics.stream().flatMap(name -> node.metadata().topic(name).stream()).toList()) {
             for (int partition = 0; partition < topic.partitions().size(); partition++) {
                 PartitionKey key = new PartitionKey(topic.name(), partition);
                 CommittedOffset offset = committed.get(key);
