@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.connect.install;
 
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -79,7 +80,9 @@ final class MavenSettings {
                 .filter(found -> found.getSeverity() != SettingsProblem.Severity.WARNING)
                 .findFirst()
                 .orElseThrow();
-        if (problem.getLineNumber() <= 0) {
+        if (problem.getException() instanceof EOFException) {
+            return problem.getSource() + " is empty or cut off; correct the file";
+        } else if (problem.getLineNumber() <= 0) {
             return problem.getSource() + ": " + problem.getMessage();
         }
         byte[] bytes = Files.readAllBytes(Path.of(problem.getSource()));

@@ -148,6 +148,16 @@ class InstallFromMavenTest {
     }
 
     @Test
+    void aSettingsFileThatIsCutOffIsNamedWithoutItsText() throws Exception {
+        Path settings = machine.write("cut.xml", text("<settings><servers><server><password>hush</password>"));
+
+        Machine.Said said = machine.install(SHOP, "--maven-settings", settings.toString());
+
+        assertThat(said.err()).doesNotContain("hush");
+        said.refused("cut.xml is empty or cut off");
+    }
+
+    @Test
     void aSettingsFileInUtf16IsNamedAsThat() throws Exception {
         Path settings = Path.of(settings());
         Files.writeString(settings, "\uFEFF" + Files.readString(settings), StandardCharsets.UTF_16LE);
