@@ -24,6 +24,9 @@ import java.util.Map;
 public final class Json {
     private static final ObjectMapper MAPPER = mapper();
 
+    /** PostgreSQL's limit. A record chooses its scale, and two billion zeros would end the worker. */
+    private static final int MAX_PLAIN_SCALE = 16_383;
+
     private Json() {}
 
     /** Writes one line. */
@@ -53,7 +56,7 @@ public final class Json {
         } else if (value instanceof Duration time) {
             return Values.timeText(time);
         } else if (value instanceof BigDecimal decimal) {
-            return decimal.toPlainString();
+            return Math.abs((long) decimal.scale()) <= MAX_PLAIN_SCALE ? decimal.toPlainString() : decimal.toString();
         }
         return String.valueOf(value);
     }

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.connectors.Refusal;
+import java.math.BigDecimal;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -70,5 +72,15 @@ class ConversionTest {
         assertThatThrownBy(() -> new Conversion("mysql", "mysql").convert(column, json(value)))
                 .isInstanceOf(Refusal.class)
                 .hasMessageContainingAll("\"c\"", hint);
+    }
+
+    @Test
+    void theScaleInTheSchemaOfARecordCannotFillTheMemory() {
+        Column column = Column.of("c", "text", false, false);
+        var conversion = new Conversion("", "postgresql");
+
+        assertThat((String) conversion.convert(column, new BigDecimal("1e-9"))).isEqualTo("0.000000001");
+        assertThat(((String) conversion.convert(column, new BigDecimal("1e999999"))).length())
+                .isEqualTo("1E+999999".length());
     }
 }
