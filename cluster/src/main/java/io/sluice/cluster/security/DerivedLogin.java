@@ -41,7 +41,10 @@ public record DerivedLogin(EngineResources engine, Principal principal, Optional
         return parts.length == 1
                 ? new DerivedLogin(engine, engine.principal(), Optional.empty(), false)
                 : new DerivedLogin(
-                        engine, Principal.user(decode(parts[2])), Optional.of(decode(parts[3])), parts[1].equals(STORED));
+                        engine,
+                        Principal.user(decode(parts[2])),
+                        Optional.of(decode(parts[3])),
+                        parts[1].equals(STORED));
     }
 
     Identity identity() {

@@ -161,7 +161,8 @@ public final class DerivedLogins {
 
     private boolean mayBeExternal(Principal user) {
         return user.isAnonymous()
-                || Stream.concat(settings.kafkaListeners().stream(), Stream.of(settings.listener(SecuritySettings.HTTP)))
+                || Stream.concat(
+                                settings.kafkaListeners().stream(), Stream.of(settings.listener(SecuritySettings.HTTP)))
                         .anyMatch(listener -> listener.clientAuth() != ClientAuth.NONE
                                 || settings.tokens(listener.name()).isPresent()
                                 || settings.passwords(listener.name()).containsKey(user.name()));

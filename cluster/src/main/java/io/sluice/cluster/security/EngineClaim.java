@@ -79,8 +79,8 @@ public record EngineClaim(Node node, EngineResources resources) {
 
     private static void requireCreated(TopicResult result) {
         if (result.error() != ErrorCode.NONE) {
-            throw new IllegalStateException(
-                    "The topic " + result.name() + " could not be created (" + result.error() + "): " + result.message());
+            throw new IllegalStateException("The topic " + result.name() + " could not be created (" + result.error()
+                    + "): " + result.message());
         }
     }
 

@@ -148,7 +148,8 @@ public final class TlsMaterial {
     public String trustedPem() {
         X509TrustManager trust = (X509TrustManager) trustManagers.getTrustManagers()[0];
         return Stream.concat(
-                        Arrays.stream(trust.getAcceptedIssuers()), chains.stream().map(own -> own.get(own.size() - 1)))
+                        Arrays.stream(trust.getAcceptedIssuers()),
+                        chains.stream().map(own -> own.get(own.size() - 1)))
                 .distinct()
                 .map(TlsMaterial::pem)
                 .collect(Collectors.joining());

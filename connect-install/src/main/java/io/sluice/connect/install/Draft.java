@@ -75,7 +75,9 @@ final class Draft {
     private Path resolve(Path origin, String name) {
         try {
             Path file = folder.resolve(name.replace('\\', '/')).normalize();
-            if (!file.startsWith(folder) || file.equals(folder) || List.of(name.split("[/\\\\]", -1)).contains("..")) {
+            if (!file.startsWith(folder)
+                    || file.equals(folder)
+                    || List.of(name.split("[/\\\\]", -1)).contains("..")) {
                 throw InstallFailure.failed(
                         origin + ": the entry " + name + " leaves the plugin's folder; do not trust this archive");
             }

@@ -86,7 +86,8 @@ final class MavenDownload {
                 DependencyNode root =
                         system.collectDependencies(session, request).getRoot();
                 List<ArtifactRequest> jars = system
-                        .flattenDependencyNodes(session, root, DependencyFilterUtils.classpathFilter(JavaScopes.RUNTIME))
+                        .flattenDependencyNodes(
+                                session, root, DependencyFilterUtils.classpathFilter(JavaScopes.RUNTIME))
                         .stream()
                         .filter(node -> node.getArtifact() != null
                                 && node.getArtifact().getExtension().equals("jar"))

@@ -54,8 +54,7 @@ record Recipe(String name, List<String> artifacts, List<Path> files, List<Provid
             throw InstallFailure.usage("\"" + source + "\" is not a file, a folder, GROUP:ARTIFACT:VERSION, or one of "
                     + String.join(", ", names));
         }
-        String name =
-                AFTER_NAME.matcher(String.valueOf(file.getFileName())).replaceFirst("");
+        String name = AFTER_NAME.matcher(String.valueOf(file.getFileName())).replaceFirst("");
         return new Recipe(name.replaceAll("[^\\w.-]+", "-"), List.of(), List.of(file), List.of());
     }
 

@@ -52,7 +52,10 @@ class InstallFromMavenTest {
 
         assertThat(machine.files())
                 .containsExactly(
-                        "shop/core-1.jar", "shop/org.other.core-1.jar", "shop/shop-1.0.jar", "shop/sluice-services.jar");
+                        "shop/core-1.jar",
+                        "shop/org.other.core-1.jar",
+                        "shop/shop-1.0.jar",
+                        "shop/sluice-services.jar");
     }
 
     @Test
@@ -130,7 +133,8 @@ class InstallFromMavenTest {
                 </profile></profiles>
                 <activeProfiles><activeProfile>ours</activeProfile></activeProfiles>
                 """.formatted(repository.url());
-        Path settings = Path.of(repository.settings(machine.path("empty").toUri().toString(), profile));
+        Path settings =
+                Path.of(repository.settings(machine.path("empty").toUri().toString(), profile));
         String xml = Files.readString(settings).replace("<mirrorOf>*", "<mirrorOf>*,!vendor");
         Files.writeString(settings, "\uFEFF" + xml.replace("\n", "\r\n"));
 

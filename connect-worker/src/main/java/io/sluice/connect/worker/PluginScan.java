@@ -75,7 +75,8 @@ final class PluginScan {
     private static void checkClasses(ClassLoader loader) throws IOException {
         Throwable first = null;
         for (PluginType type : PluginType.values()) {
-            var providers = ServiceLoader.load(type.superClass(), loader).stream().iterator();
+            var providers =
+                    ServiceLoader.load(type.superClass(), loader).stream().iterator();
             for (boolean more = true; more; ) {
                 try {
                     more = providers.hasNext();

@@ -27,16 +27,21 @@ final class ConnectorList {
     private JsonNode statuses = MissingNode.getInstance();
 
     /** @param reports by node. Every worker knows all statuses, and the first is believed */
-    ConnectorList(Map<Integer, JsonNode> reports, Function<String, Optional<Integer>> nodeOfWorker, boolean showsErrors) {
+    ConnectorList(
+            Map<Integer, JsonNode> reports, Function<String, Optional<Integer>> nodeOfWorker, boolean showsErrors) {
         this.nodeOfWorker = nodeOfWorker;
         this.showsErrors = showsErrors;
         reports.forEach((node, report) -> {
             statuses = statuses.isMissingNode() ? report.path("statuses") : statuses;
             report.path("restarts")
                     .properties()
-                    .forEach(count -> restarts.merge(count.getKey(), count.getValue().asLong(), Long::sum));
+                    .forEach(count ->
+                            restarts.merge(count.getKey(), count.getValue().asLong(), Long::sum));
             for (JsonNode total : report.path("totals")) {
-                Task task = new Task(node, total.path("connector").asText(), total.path("task").asInt());
+                Task task = new Task(
+                        node,
+                        total.path("connector").asText(),
+                        total.path("task").asInt());
                 totals.put(task, total.path("records").asLong());
             }
         });
@@ -82,12 +87,16 @@ final class ConnectorList {
     private static String direction(StoredConnector connector, JsonNode status) {
         String type = status.path("type").asText("unknown");
         boolean readsTopics = !connector.config().containsKey("source.cluster.alias")
-                && (connector.config().containsKey("topics") || connector.config().containsKey("topics.regex"));
+                && (connector.config().containsKey("topics")
+                        || connector.config().containsKey("topics.regex"));
         return type.equals("unknown") && readsTopics ? "sink" : type;
     }
 
     private static String state(StoredConnector connector, JsonNode own) {
-        return known(own.isMissingNode() ? connector.targetState() : own.path("state").asText());
+        return known(
+                own.isMissingNode()
+                        ? connector.targetState()
+                        : own.path("state").asText());
     }
 
     private static String known(String state) {

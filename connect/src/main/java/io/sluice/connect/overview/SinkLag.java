@@ -61,7 +61,9 @@ final class SinkLag {
     /** A sink that fails at its first record has no offsets, but it lags. */
     private Map<PartitionKey, Long> positions(List<String> topics, Map<PartitionKey, CommittedOffset> committed) {
         Map<PartitionKey, Long> positions = new HashMap<>();
-        for (TopicInfo topic : topics.stream().flatMap(name -> node.metadata().topic(name).stream()).toList()) {
+        for (TopicInfo topic : topics.stream()
+                .flatMap(name -> node.metadata().topic(name).stream())
+                .toList()) {
             for (int partition = 0; partition < topic.partitions().size(); partition++) {
                 PartitionKey key = new PartitionKey(topic.name(), partition);
                 CommittedOffset offset = committed.get(key);

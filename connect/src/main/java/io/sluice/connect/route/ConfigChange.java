@@ -7,8 +7,8 @@ import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.security.DerivedLogins;
 import io.sluice.cluster.security.Principal;
 import io.sluice.cluster.security.Security;
-import io.sluice.connect.secret.DeclaredPasswords;
 import io.sluice.connect.secret.CipherKey;
+import io.sluice.connect.secret.DeclaredPasswords;
 import io.sluice.connect.secret.SecretSettings;
 import io.sluice.engine.proxy.EngineProxy.Answer;
 import io.sluice.engine.secret.SecretCipher;
@@ -68,7 +68,8 @@ record ConfigChange(Security security, WorkerCalls worker, String connector) {
                     .asException();
         }
         Caller caller = worker.exchange().caller();
-        String named = Objects.requireNonNullElse(all.get(ConnectorUser.SETTING), "").strip();
+        String named =
+                Objects.requireNonNullElse(all.get(ConnectorUser.SETTING), "").strip();
         String name = named.isEmpty() ? caller.identity().principal().name() : named;
         Principal user = ConnectorUser.require(name, caller, security);
         String jaas = logins.credentials(logins.ofConnector(user, connector)).get("sasl.jaas.config");

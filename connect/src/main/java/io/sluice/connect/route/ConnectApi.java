@@ -18,7 +18,8 @@ public final class ConnectApi implements HttpApi {
     @Override
     public Routes routes(HttpServices http) {
         ConnectService connect = http.node().service(ConnectService.class);
-        ConnectRights rights = new ConnectRights(http.node().settings(), http.node().security());
+        ConnectRights rights =
+                new ConnectRights(http.node().settings(), http.node().security());
         Overview overview = new Overview(http.node(), connect, http.others(), http.blocking(), http.clock());
         Right describe = rights.toRead(Operation.DESCRIBE);
         List<Endpoint> all = new ArrayList<>(new ConnectRoutes(http, connect, rights).endpoints());

@@ -116,14 +116,18 @@ final class ConnectRoutes implements Routes {
 
     /** The first node has checked and prepared the request. Its bytes must not change, because they may be signed. */
     private Endpoint ofWorker(HttpMethod method, String path) {
-        return Endpoint.of(method, path, rights.ofEngine(), exchange -> bodies.whole(exchange, body -> {
-            HttpRequest request = exchange.request();
-            return connect.proxy()
-                    .forward(
-                            request.withEntity(request.entity().getContentType(), body),
-                            exchange.caller().identity().principal(),
-                            IfStopped.REFUSE);
-        }));
+        return Endpoint.of(
+                method,
+                path,
+                rights.ofEngine(),
+                exchange -> bodies.whole(exchange, body -> {
+                    HttpRequest request = exchange.request();
+                    return connect.proxy()
+                            .forward(
+                                    request.withEntity(request.entity().getContentType(), body),
+                                    exchange.caller().identity().principal(),
+                                    IfStopped.REFUSE);
+                }));
     }
 
     private CompletionStage<HttpResponse> serve(Route route, Exchange exchange) {
@@ -148,7 +152,9 @@ final class ConnectRoutes implements Routes {
         List<String> path = List.of("connectors", answer.body().path("name").asText());
         return response.addHeader(RawHeader.create(
                 "Location",
-                PathPrefix.of(exchange.request()) + PREFIX + WorkerCalls.uri(path).path()));
+                PathPrefix.of(exchange.request())
+                        + PREFIX
+                        + WorkerCalls.uri(path).path()));
     }
 
     private CompletionStage<Answer> list(WorkerCalls worker) {
@@ -181,7 +187,9 @@ final class ConnectRoutes implements Routes {
     private Handler change(String done, Handler handler) {
         return ofConnector((worker, body) -> handler.handle(worker, body).thenApply(answer -> {
             if (answer.isSuccess()) {
-                worker.exchange().caller().changed(done + " connector " + worker.exchange().path("connector"));
+                worker.exchange()
+                        .caller()
+                        .changed(done + " connector " + worker.exchange().path("connector"));
             }
             return answer;
         }));

@@ -24,7 +24,8 @@ final class ResponseFilter {
         if (node instanceof ObjectNode object && object.path("trace").isTextual()) {
             object.remove("trace");
         }
-        if (node instanceof ObjectNode object && object.at("/config/connector.class").isTextual()) {
+        if (node instanceof ObjectNode object
+                && object.at("/config/connector.class").isTextual()) {
             object.putObject("config");
         }
         node.forEach(ResponseFilter::removeDetails);

@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 /** Finds the settings of the type PASSWORD: those of the connector, and of its converters, transforms and predicates. */
 public final class DeclaredPasswords {
     /** A setting that names a plugin. Its one group that matches is the prefix of that plugin's settings. */
-    private static final Pattern PLUGIN =
-            Pattern.compile("connector\\.class|((?:key|value|header)\\.converter)|((?:transforms|predicates)\\..+)\\.type");
+    private static final Pattern PLUGIN = Pattern.compile(
+            "connector\\.class|((?:key|value|header)\\.converter)|((?:transforms|predicates)\\..+)\\.type");
 
     private DeclaredPasswords() {}
 

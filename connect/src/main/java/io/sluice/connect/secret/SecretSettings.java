@@ -58,9 +58,8 @@ public final class SecretSettings {
 
     /** References must stay readable, but a password may be written next to one. */
     private static String besideReferences(String value, UnaryOperator<String> encryption) {
-        String masked = SecretSyntax.REFERENCE
-                .matcher(value)
-                .replaceAll(reference -> "\0".repeat(reference.group().length()));
+        String masked = SecretSyntax.REFERENCE.matcher(value).replaceAll(reference -> "\0"
+                .repeat(reference.group().length()));
         StringBuilder result = new StringBuilder();
         int copied = 0;
         for (SecretSyntax.Span password : SecretSyntax.passwords(masked)) {

@@ -47,8 +47,8 @@ final class ConfigRecords {
 
     SortedMap<String, StoredConnector> connectors() {
         SortedMap<String, StoredConnector> all = new TreeMap<>();
-        configs.forEach(
-                (name, config) -> all.put(name, new StoredConnector(name, config, states.getOrDefault(name, "STARTED"))));
+        configs.forEach((name, config) ->
+                all.put(name, new StoredConnector(name, config, states.getOrDefault(name, "STARTED"))));
         return Collections.unmodifiableSortedMap(all);
     }
 
@@ -59,7 +59,8 @@ final class ConfigRecords {
             return;
         }
         Map<String, String> config = new TreeMap<>();
-        for (Map.Entry<String, JsonNode> setting : json(value).path("properties").properties()) {
+        for (Map.Entry<String, JsonNode> setting :
+                json(value).path("properties").properties()) {
             if (!setting.getValue().isNull()) {
                 config.put(setting.getKey(), setting.getValue().asText());
             }
@@ -72,7 +73,10 @@ final class ConfigRecords {
             states.remove(name);
         } else {
             JsonNode state = json(value);
-            states.put(name, state.path(state.hasNonNull("state.v2") ? "state.v2" : "state").asText());
+            states.put(
+                    name,
+                    state.path(state.hasNonNull("state.v2") ? "state.v2" : "state")
+                            .asText());
         }
     }
 

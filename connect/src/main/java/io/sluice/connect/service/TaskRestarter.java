@@ -68,7 +68,8 @@ public final class TaskRestarter {
             return;
         }
         call(HttpRequest.GET("/connectors?expand=status"))
-                .thenCompose(answer -> restartDue(failed(answer.body(), WorkerId.of(node.httpAddress().orElseThrow()))))
+                .thenCompose(answer -> restartDue(
+                        failed(answer.body(), WorkerId.of(node.httpAddress().orElseThrow()))))
                 .whenComplete((done, failure) -> {
                     if (failure != null) {
                         LOG.debug("could not check the tasks of the Connect worker: {}", failure.toString());

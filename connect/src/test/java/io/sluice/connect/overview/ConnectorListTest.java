@@ -30,7 +30,8 @@ class ConnectorListTest {
                   {'id': 0, 'state': 'RUNNING', 'worker_id': '1'},
                   {'id': 1, 'state': 'FAILED', 'worker_id': '2', 'trace': 'a.B: no\\n\\tat x'},
                   {'id': 2, 'state': 'UNASSIGNED', 'worker_id': '2'}]}}}""");
-        JsonNode moved = json("[{'connector':'shop','task':0,'records':99}, {'connector':'shop','task':1,'records':7}]");
+        JsonNode moved =
+                json("[{'connector':'shop','task':0,'records':99}, {'connector':'shop','task':1,'records':7}]");
         Map<Integer, JsonNode> reports = Map.of(
                 1, NodeReport.of(Map.of("shop", 1L), statuses, json("[{'connector':'shop','task':0,'records':5}]")),
                 2, NodeReport.of(Map.of("shop", 2L), statuses, moved),

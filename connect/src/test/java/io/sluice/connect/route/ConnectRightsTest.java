@@ -97,8 +97,8 @@ class ConnectRightsTest {
         String table = new ConnectApi()
                 .routes(http).endpoints().stream()
                         .filter(endpoint -> !endpoint.path().toString().startsWith("/connectors"))
-                        .map(endpoint ->
-                                "| `" + endpoint.name() + "` | " + endpoint.right().description() + " |\n")
+                        .map(endpoint -> "| `" + endpoint.name() + "` | "
+                                + endpoint.right().description() + " |\n")
                         .collect(Collectors.joining("", "| route | needs |\n|---|---|\n", "\n"));
 
         assertThat(Files.readString(Path.of("..", "docs", "reference", "connect-api.md")))

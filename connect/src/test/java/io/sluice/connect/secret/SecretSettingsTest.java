@@ -56,8 +56,8 @@ class SecretSettingsTest {
 
     @Test
     void convertersAndTransformsDeclarePasswordsToo() {
-        Map<String, String> settings = Map.of(
-                "connector.class", "A", "value.converter", "B", "transforms.mask.type", "C", "table.type", "D");
+        Map<String, String> settings =
+                Map.of("connector.class", "A", "value.converter", "B", "transforms.mask.type", "C", "table.type", "D");
 
         Set<String> passwords = DeclaredPasswords.of(
                         settings,

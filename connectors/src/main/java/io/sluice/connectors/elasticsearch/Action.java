@@ -42,7 +42,8 @@ record Action(SinkRecord record, byte[] lines) {
     /** A document may not have a field {@code _id}. Those of MongoDB repeat their key in it. */
     private static Map<?, ?> document(Change change, String id) {
         change.requireWholeRow();
-        if (!change.row().containsKey("_id") || !Json.text(change.row().get("_id")).equals(id)) {
+        if (!change.row().containsKey("_id")
+                || !Json.text(change.row().get("_id")).equals(id)) {
             return change.row();
         }
         var fields = new HashMap<Object, Object>(change.row());

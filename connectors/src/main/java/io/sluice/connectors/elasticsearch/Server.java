@@ -104,10 +104,10 @@ final class Server {
     }
 
     private String unexpected(HttpResponse<String> response) {
-        String reason = Json.read(response.body()) instanceof Map<?, ?> body
-                        && body.get("error") instanceof Map<?, ?> error
-                ? ": " + Outcome.reason(error)
-                : ", but not as Elasticsearch does";
+        String reason =
+                Json.read(response.body()) instanceof Map<?, ?> body && body.get("error") instanceof Map<?, ?> error
+                        ? ": " + Outcome.reason(error)
+                        : ", but not as Elasticsearch does";
         return address + " answers with the status " + response.statusCode() + reason;
     }
 

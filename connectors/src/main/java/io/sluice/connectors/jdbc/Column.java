@@ -35,9 +35,8 @@ record Column(String name, Kind kind, int precision, boolean array, boolean unsi
         Kind kind = parts.lookingAt() ? kind(parts.group(1)) : Kind.TEXT;
         // PostgreSQL's times have microseconds by default, and MySQL's have seconds.
         int implied = type.contains("time zone") ? 6 : -1;
-        int precision = parts.group(2) == null || type.startsWith("bit varying")
-                ? implied
-                : Integer.parseInt(parts.group(2));
+        int precision =
+                parts.group(2) == null || type.startsWith("bit varying") ? implied : Integer.parseInt(parts.group(2));
         return new Column(name, kind, precision, type.endsWith("[]"), type.contains(" unsigned"), key, generated);
     }
 

@@ -25,10 +25,14 @@ final class MySqlDialect implements Dialect {
     @Override
     public Map<String, String> driverProperties() {
         return Map.of(
-                "rewriteBatchedStatements", "true",
-                "useLocalSessionState", "true",
-                "connectTimeout", Integer.toString(CONNECT_SECONDS * 1000),
-                "socketTimeout", Integer.toString(RESPONSE_SECONDS * 1000));
+                "rewriteBatchedStatements",
+                "true",
+                "useLocalSessionState",
+                "true",
+                "connectTimeout",
+                Integer.toString(CONNECT_SECONDS * 1000),
+                "socketTimeout",
+                Integer.toString(RESPONSE_SECONDS * 1000));
     }
 
     /** Without a strict mode, MySQL changes a value that does not fit. It would also replace the id 0. */

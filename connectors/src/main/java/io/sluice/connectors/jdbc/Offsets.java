@@ -104,7 +104,8 @@ final class Offsets {
     /** Null removes an offset. Connect passes no partition at all for the reset of a group that has committed none. */
     void alter(Database database, Map<TopicPartition, Long> offsets) throws SQLException {
         createTable(database);
-        Collection<TopicPartition> partitions = offsets.isEmpty() ? read(database).keySet() : offsets.keySet();
+        Collection<TopicPartition> partitions =
+                offsets.isEmpty() ? read(database).keySet() : offsets.keySet();
         for (TopicPartition partition : partitions.stream().sorted(ORDER).toList()) {
             if (offsets.get(partition) != null) {
                 upsert(database, partition, offsets.get(partition), List.of("next_offset"));

@@ -22,10 +22,14 @@ final class PostgresDialect implements Dialect {
     @Override
     public Map<String, String> driverProperties() {
         return Map.of(
-                "ApplicationName", "sluice",
-                "reWriteBatchedInserts", "true",
-                "loginTimeout", Integer.toString(CONNECT_SECONDS),
-                "socketTimeout", Integer.toString(RESPONSE_SECONDS));
+                "ApplicationName",
+                "sluice",
+                "reWriteBatchedInserts",
+                "true",
+                "loginTimeout",
+                Integer.toString(CONNECT_SECONDS),
+                "socketTimeout",
+                Integer.toString(RESPONSE_SECONDS));
     }
 
     @Override

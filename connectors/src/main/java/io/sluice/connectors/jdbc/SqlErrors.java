@@ -57,7 +57,8 @@ final class SqlErrors {
 
     /** For a failure to connect. 08004 means that PostgreSQL wants a password, and there is none. */
     static WrongSetting wrongSetting(SQLException e) {
-        return hasState(e, List.of("28")) || (hasState(e, List.of("08004")) && reason(e).contains("password"))
+        return hasState(e, List.of("28"))
+                        || (hasState(e, List.of("08004")) && reason(e).contains("password"))
                 ? new WrongSetting(Settings.PASSWORD, "The database refuses the login: " + reason(e))
                 : new WrongSetting(Settings.URL, "Cannot connect to the database: " + reason(e));
     }

@@ -27,7 +27,8 @@ final class Table {
     Table(TableName name, List<Column> columns, Dialect dialect) {
         this.name = name;
         this.dialect = dialect;
-        this.columns = columns.stream().sorted(Comparator.comparing(Column::key)).toList();
+        this.columns =
+                columns.stream().sorted(Comparator.comparing(Column::key)).toList();
         firstKey = (int) columns.stream().filter(column -> !column.key()).count();
         for (int i = 0; i < columns.size(); i++) {
             String column = this.columns.get(i).name();
@@ -108,7 +109,8 @@ final class Table {
         if (position == null) {
             throw new Refusal("the table " + name + " has no column \"" + field + "\"; add it, or remove the field");
         } else if (!ABSENT.equals(fields.set(position, value))) {
-            throw new Refusal("two fields belong to the column \"" + columns.get(position).name() + "\"");
+            throw new Refusal(
+                    "two fields belong to the column \"" + columns.get(position).name() + "\"");
         }
     }
 

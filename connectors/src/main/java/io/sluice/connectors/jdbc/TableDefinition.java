@@ -95,7 +95,8 @@ record TableDefinition(Dialect dialect) {
     /** A parameter comes with the record, so only a number may go into the statement. */
     private static int parameter(Schema schema, String name) {
         try {
-            return Integer.parseInt(schema.parameters() == null ? "" : schema.parameters().get(name));
+            return Integer.parseInt(
+                    schema.parameters() == null ? "" : schema.parameters().get(name));
         } catch (NumberFormatException e) {
             throw new Refusal("the parameter \"" + name + "\" of the schema " + schema.name() + " is not a number");
         }

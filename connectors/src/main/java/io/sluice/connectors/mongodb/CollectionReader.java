@@ -90,7 +90,8 @@ final class CollectionReader implements AutoCloseable {
     }
 
     private BsonDocument currentToken() {
-        try (var cursor = collection.watch().maxAwaitTime(1, TimeUnit.MILLISECONDS).cursor()) {
+        try (var cursor =
+                collection.watch().maxAwaitTime(1, TimeUnit.MILLISECONDS).cursor()) {
             // The driver knows a token only after a read. If that finds a change, the copy will contain it.
             cursor.tryNext();
             return cursor.getResumeToken();

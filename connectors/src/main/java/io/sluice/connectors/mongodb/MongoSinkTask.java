@@ -26,7 +26,8 @@ public final class MongoSinkTask extends BatchSinkTask {
      * parallel arrays, the size, a duplicate in a unique index, and what an index cannot take.
      */
     private static final Set<Integer> REFUSED = Set.of(
-            2, 14, 15, 52, 53, 54, 55, 56, 57, 61, 66, 121, 171, 10334, 11000, 16755, 16766, 17262, 17280, 17419, 17420);
+            2, 14, 15, 52, 53, 54, 55, 56, 57, 61, 66, 121, 171, 10334, 11000, 16755, 16766, 17262, 17280, 17419,
+            17420);
 
     private Settings settings;
     private Mongo mongo;
@@ -47,8 +48,8 @@ public final class MongoSinkTask extends BatchSinkTask {
         Batch batch = batch(records);
         try {
             batch.convert(Write::of).stream()
-                    .collect(groupingBy(write ->
-                            settings.nameOrEndOfTopic(Mongo.COLLECTION, write.record().topic())))
+                    .collect(groupingBy(write -> settings.nameOrEndOfTopic(
+                            Mongo.COLLECTION, write.record().topic())))
                     .forEach((collection, writes) -> write(collection, writes, batch));
         } catch (MongoException e) {
             throw mongo.failure(e);
@@ -82,8 +83,8 @@ public final class MongoSinkTask extends BatchSinkTask {
 
     private static BulkWriteError refusal(MongoBulkWriteException e) {
         if (e.getWriteConcernError() != null) {
-            throw new RetriableException(
-                    "MongoDB did not confirm a write: " + e.getWriteConcernError().getMessage());
+            throw new RetriableException("MongoDB did not confirm a write: "
+                    + e.getWriteConcernError().getMessage());
         }
         BulkWriteError error = e.getWriteErrors().get(0);
         if (!REFUSED.contains(error.getCode())) {

@@ -65,7 +65,9 @@ record Write(SinkRecord record, WriteModel<RawBsonDocument> model) {
     private static int depth(BsonValue value) {
         Collection<BsonValue> parts =
                 value.isDocument() ? value.asDocument().values() : value.isArray() ? value.asArray() : null;
-        return parts == null ? 0 : 1 + parts.stream().mapToInt(Write::depth).max().orElse(0);
+        return parts == null
+                ? 0
+                : 1 + parts.stream().mapToInt(Write::depth).max().orElse(0);
     }
 
     /** Inside a bulk write, these errors would fail all documents at once. */

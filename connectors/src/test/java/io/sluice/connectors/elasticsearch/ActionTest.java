@@ -47,7 +47,8 @@ class ActionTest {
     void aKeyThatCannotBeAnIdIsRefused() {
         assertThatThrownBy(() -> lines(change("'\\ud800'", "{}"))).hasMessageContaining("Unicode");
         assertThatThrownBy(() -> lines(change("''", "{}"))).isInstanceOf(Refusal.class);
-        assertThatThrownBy(() -> lines(change("'" + "ä".repeat(257) + "'", "{}"))).hasMessageContaining("514 bytes");
+        assertThatThrownBy(() -> lines(change("'" + "ä".repeat(257) + "'", "{}")))
+                .hasMessageContaining("514 bytes");
     }
 
     @Test

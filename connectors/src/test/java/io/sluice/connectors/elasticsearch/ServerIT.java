@@ -22,7 +22,8 @@ class ServerIT {
     void start() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {
-            boolean known = "Basic bWU6cmlnaHQ=".equals(exchange.getRequestHeaders().getFirst("Authorization"));
+            boolean known =
+                    "Basic bWU6cmlnaHQ=".equals(exchange.getRequestHeaders().getFirst("Authorization"));
             boolean root = exchange.getRequestURI().getPath().equals("/");
             exchange.sendResponseHeaders(known ? 200 : 401, 0);
             exchange.getResponseBody().write((root ? "{\"cluster_name\":\"c\"}" : "<html>").getBytes(UTF_8));

@@ -13,11 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ConversionTest {
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             postgresql | timestamp without time zone    | 1000001                | 1970-01-01 00:00:01.000001
             postgresql | timestamp(3) without time zone | 1000001                | 1970-01-01 00:16:40.001
             postgresql | timestamp(0) without time zone | 1700000000000000       | 2023-11-14 22:13:20
@@ -54,11 +50,7 @@ class ConversionTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             int           | 1.5                   | a whole number
             int           | '0 OR 1=1'            | a whole number
             int           | '1e999999999'         | a whole number

@@ -91,7 +91,11 @@ class TableTest {
                 .validate(Map.of("connection.url", "jdbc:mysql://me:hunter2@127.0.0.1/shop")).configValues().stream()
                         .flatMap(value -> value.errorMessages().stream());
 
-        assertThat(problems).singleElement().asString().contains("connection.user").doesNotContain("hunter2");
+        assertThat(problems)
+                .singleElement()
+                .asString()
+                .contains("connection.user")
+                .doesNotContain("hunter2");
     }
 
     private String sql(Write write) {

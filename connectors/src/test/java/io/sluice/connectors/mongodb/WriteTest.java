@@ -52,18 +52,19 @@ class WriteTest {
 
     @Test
     void theTypesOfADocumentSurviveTheTopic() {
-        BsonDocument document = BsonDocument.parse(
-                """
+        BsonDocument document = BsonDocument.parse("""
                 {_id: ObjectId('65a1b2c3d4e5f60718293a4b'), at: ISODate('1960-01-02T03:04:05.678Z'), whole: 1.0,
                  big: NumberLong('9007199254740993'), price: NumberDecimal('1.50'), nan: NaN, none: null,
                  bytes: BinData(0, 'AP8='), list: [{time: Timestamp(1, 2)}, /a.c/i]}""");
 
-        assertThat(Documents.toDocument((Map<?, ?>) Documents.toValue(document))).isEqualTo(document);
+        assertThat(Documents.toDocument((Map<?, ?>) Documents.toValue(document)))
+                .isEqualTo(document);
     }
 
     @Test
     void anOffsetKeepsTheTypeOfTheLastCopiedId() {
-        var position = new Position(BsonDocument.parse("{_data:'82'}"), true, BsonDocument.parse("{_id:NumberLong(1)}"));
+        var position =
+                new Position(BsonDocument.parse("{_data:'82'}"), true, BsonDocument.parse("{_id:NumberLong(1)}"));
 
         assertThat(Position.of(position.offset())).isEqualTo(position);
     }

@@ -93,7 +93,9 @@ public final class AclCommand {
     /** One row for each ACL, by principal. */
     public static Table table(Collection<AclBinding> acls) {
         Table table = new Table("PRINCIPAL", "PERMISSION", "OPERATION", "RESOURCE", "NAME", "PATTERN", "HOST");
-        acls.stream().sorted(ORDER).forEach(acl -> table.row(fields(acl).values().toArray()));
+        acls.stream()
+                .sorted(ORDER)
+                .forEach(acl -> table.row(fields(acl).values().toArray()));
         return table;
     }
 

@@ -78,8 +78,9 @@ class ServiceIT {
         CompletionStage<?> running = worker.awaitRunning();
 
         assertThatThrownBy(running.toCompletableFuture()::join)
-                .hasRootCauseMessage("This broker can't run connectors, because it has no"
-                        + " lib/connect/sluice-connect-worker.jar: start a node from Sluice's archive, package or image.");
+                .hasRootCauseMessage(
+                        "This broker can't run connectors, because it has no"
+                                + " lib/connect/sluice-connect-worker.jar: start a node from Sluice's archive, package or image.");
     }
 
     @Test

@@ -87,7 +87,8 @@ class ManifestsTest {
 
         String install = "connect|install|--config|/etc/sluice/sluice.properties|--data|/var/lib/sluice/data|";
         assertThat(release.installs())
-                .containsExactly(install + "postgres|", install + "jdbc|--with|mysql|", install + "/more/o'neil$x.zip|");
+                .containsExactly(
+                        install + "postgres|", install + "jdbc|--with|mysql|", install + "/more/o'neil$x.zip|");
         assertThat(release.startOf(0)).containsSequence("--data", "/var/lib/sluice/data");
     }
 

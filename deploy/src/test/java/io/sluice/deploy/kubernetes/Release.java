@@ -95,8 +95,11 @@ final class Release {
     /** The command lines of the init container, with a {@code |} after each word. */
     List<String> installs() throws Exception {
         assertThat(podSpec().getInitContainers()).hasSize(1);
-        List<String> command = new ArrayList<>(podSpec().getInitContainers().get(0).getCommand());
-        command.set(2, "words() { printf '%s|' \"$@\"; echo; }\n" + command.get(2).replace("/opt/sluice/bin/sluice", "words"));
+        List<String> command =
+                new ArrayList<>(podSpec().getInitContainers().get(0).getCommand());
+        command.set(
+                2,
+                "words() { printf '%s|' \"$@\"; echo; }\n" + command.get(2).replace("/opt/sluice/bin/sluice", "words"));
         return outputOf(command, 0);
     }
 
@@ -105,7 +108,8 @@ final class Release {
         return Stream.of(
                         container.getResources().getRequests(),
                         container.getResources().getLimits())
-                .map(amounts -> amounts.containsKey("memory") ? amounts.get("memory").toString() : "none")
+                .map(amounts ->
+                        amounts.containsKey("memory") ? amounts.get("memory").toString() : "none")
                 .toList();
     }
 

@@ -167,13 +167,19 @@ public final class EngineProxy {
     private synchronized ConnectionPoolSettings settings() {
         if (settings == null) {
             Map<String, Object> values = Map.of(
-                    "max-connections", CONNECTIONS_MAX,
-                    "max-open-requests", REQUESTS_MAX,
-                    "max-retries", 0,
+                    "max-connections",
+                    CONNECTIONS_MAX,
+                    "max-open-requests",
+                    REQUESTS_MAX,
+                    "max-retries",
+                    0,
                     // Shorter than an engine's own limit, so that it never closes a connection as a request leaves.
-                    "keep-alive-timeout", "20s",
-                    "response-entity-subscription-timeout", "1m",
-                    "client.idle-timeout", "6m");
+                    "keep-alive-timeout",
+                    "20s",
+                    "response-entity-subscription-timeout",
+                    "1m",
+                    "client.idle-timeout",
+                    "6m");
             settings = ConnectionPoolSettings.create(ConfigFactory.parseMap(values)
                     .atPath("akka.http.host-connection-pool")
                     .withFallback(system.settings().config()));
@@ -194,7 +200,8 @@ public final class EngineProxy {
                     .orElseGet(() -> Problem.of(ProblemKind.NO_ENGINE, down.getMessage()));
         } else if (cause instanceof BufferOverflowException) {
             return Problem.of(
-                    ProblemKind.BUSY, REQUESTS_MAX + " requests are waiting for the " + engine.title() + ": retry later.");
+                    ProblemKind.BUSY,
+                    REQUESTS_MAX + " requests are waiting for the " + engine.title() + ": retry later.");
         } else if (cause instanceof EntityStreamSizeException) {
             return Problem.of(
                     ProblemKind.TOO_LARGE,

@@ -27,8 +27,7 @@ final class EngineLog {
     static final int WARNINGS_PER_MINUTE = 10;
 
     private static final Logger LOG = LoggerFactory.getLogger(EngineLog.class);
-    private static final Pattern WARNING =
-            Pattern.compile("[\\d-]{10} [\\d:.]{12} (WARN|ERROR) +(.*)", Pattern.DOTALL);
+    private static final Pattern WARNING = Pattern.compile("[\\d-]{10} [\\d:.]{12} (WARN|ERROR) +(.*)", Pattern.DOTALL);
     private static final int FILES = 5;
     private static final int WARNING_MAX_CHARS = 1_000;
     private static final long MINUTE_MS = 60_000;
@@ -56,9 +55,7 @@ final class EngineLog {
     /** The message of a line with the level ERROR. */
     static Optional<String> error(String line) {
         Matcher warning = WARNING.matcher(line);
-        return warning.matches() && warning.group(1).equals("ERROR")
-                ? Optional.of(warning.group(2))
-                : Optional.empty();
+        return warning.matches() && warning.group(1).equals("ERROR") ? Optional.of(warning.group(2)) : Optional.empty();
     }
 
     Path file() {

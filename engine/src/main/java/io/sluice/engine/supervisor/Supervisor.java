@@ -117,7 +117,8 @@ final class Supervisor extends AbstractBehavior<Supervisor.Command> implements S
         long nextMs = supervision.advance(nowMs);
         publish();
         answerWaiters(nowMs);
-        nextMs = waiters.isEmpty() ? nextMs : Math.min(nextMs, waiters.getFirst().untilMs());
+        nextMs =
+                waiters.isEmpty() ? nextMs : Math.min(nextMs, waiters.getFirst().untilMs());
         if (nextMs == Supervision.NEVER) {
             timers.cancelAll();
         } else {
@@ -163,7 +164,11 @@ final class Supervisor extends AbstractBehavior<Supervisor.Command> implements S
             child = new ChildProcess(
                     program, prepared.launch(), log, event -> self.tell(new Reported(prepared.attempt(), event)));
             pidFile.write(child.handle());
-            LOG.info("started the {}: pid={} log={}", program.title(), child.handle().pid(), log.file());
+            LOG.info(
+                    "started the {}: pid={} log={}",
+                    program.title(),
+                    child.handle().pid(),
+                    log.file());
         } catch (IOException e) {
             self.tell(notStarted(attempt, e));
         }
@@ -242,13 +247,12 @@ final class Supervisor extends AbstractBehavior<Supervisor.Command> implements S
     private void publish() {
         EngineState state = supervision.state();
         status.address = state == EngineState.RUNNING ? new Engine.Address(port, child.authorization()) : null;
-        status.explanation =
-                switch (state) {
-                    case STARTING -> "is still starting";
-                    case WAITING -> "has failed: " + failure.replaceFirst("\\.$", "");
-                    case STOPPING -> "is stopping";
-                    case STOPPED, RUNNING -> "is not running";
-                };
+        status.explanation = switch (state) {
+            case STARTING -> "is still starting";
+            case WAITING -> "has failed: " + failure.replaceFirst("\\.$", "");
+            case STOPPING -> "is stopping";
+            case STOPPED, RUNNING -> "is not running";
+        };
         status.state = state;
         if (supervision.isClosed() && state == EngineState.STOPPED) {
             log.close();

@@ -26,7 +26,8 @@ class SecretCipherTest {
 
     @Test
     void aStoredCiphertextStaysReadable() {
-        assertThat(cipher.decrypt("shop", "password", "pYTQUib1Rs4dHSo6BGmQh3EBiEYsbTIzwzbnjipvpgnsqlCF")).contains("grüße}");
+        assertThat(cipher.decrypt("shop", "password", "pYTQUib1Rs4dHSo6BGmQh3EBiEYsbTIzwzbnjipvpgnsqlCF"))
+                .contains("grüße}");
     }
 
     @Test

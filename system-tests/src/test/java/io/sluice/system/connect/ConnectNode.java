@@ -170,16 +170,20 @@ public final class ConnectNode implements AutoCloseable {
 
     /** Waits until a connector has tasks, and all are in a state. Returns its status. */
     public JsonNode awaitTasks(String name, String state) {
-        return await().until(() -> get("/connect/connectors/" + name + "/status").json(), status -> {
-            List<String> states = status.path("tasks").findValuesAsText("state");
-            return !states.isEmpty() && states.stream().allMatch(state::equals);
-        });
+        return await().until(
+                        () -> get("/connect/connectors/" + name + "/status").json(), status -> {
+                            List<String> states = status.path("tasks").findValuesAsText("state");
+                            return !states.isEmpty() && states.stream().allMatch(state::equals);
+                        });
     }
 
     /** The sum of the series in {@code /metrics} whose line begins like this. There must be one. */
     public double metric(String start) {
-        List<String> lines =
-                get("/metrics").body().lines().filter(line -> line.startsWith(start)).toList();
+        List<String> lines = get("/metrics")
+                .body()
+                .lines()
+                .filter(line -> line.startsWith(start))
+                .toList();
         assertThat(lines).as("series of %s", start).isNotEmpty();
         return lines.stream()
                 .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))

@@ -92,10 +92,14 @@ class ConnectSecurityIT {
         Stream<AclBinding> ofCluster = RIGHTS.stream()
                 .map(right -> acl(right, AclOperation.valueOf(right), ResourceType.CLUSTER, "kafka-cluster"));
         try (Admin admin = Admin.create(Map.of(
-                "bootstrap.servers", node.bootstrap(),
-                "security.protocol", "SASL_PLAINTEXT",
-                "sasl.mechanism", "PLAIN",
-                "sasl.jaas.config", PLAIN + "username=\"root\" password=\"pw\";"))) {
+                "bootstrap.servers",
+                node.bootstrap(),
+                "security.protocol",
+                "SASL_PLAINTEXT",
+                "sasl.mechanism",
+                "PLAIN",
+                "sasl.jaas.config",
+                PLAIN + "username=\"root\" password=\"pw\";"))) {
             admin.createAcls(Stream.concat(
                                     ofCluster, Stream.of(acl("app", AclOperation.ALL, ResourceType.TOPIC, "numbers")))
                             .toList())
@@ -130,10 +134,12 @@ class ConnectSecurityIT {
                 assertRight(words.get(0), words.get(1), path);
             }
         }
-        assertError(send("DESCRIBE", "GET", CONNECTORS + "?expand=status&expand=%69nfo", null), 403, "DESCRIBE_CONFIGS");
+        assertError(
+                send("DESCRIBE", "GET", CONNECTORS + "?expand=status&expand=%69nfo", null), 403, "DESCRIBE_CONFIGS");
         assertError(send("root", "GET", "/connectors", null), 403, "own workers");
         assertError(send("root", "PUT", "/connectors/x/fence", null), 403, "own workers");
-        assertError(node.send("GET", CONNECTORS, null, "Authorization", login("root"), "Origin", "http://localhost:1"),
+        assertError(
+                node.send("GET", CONNECTORS, null, "Authorization", login("root"), "Origin", "http://localhost:1"),
                 403,
                 "another origin");
     }
@@ -148,7 +154,9 @@ class ConnectSecurityIT {
                         .as("%s %s as %s: %s", method, path, user, response.body())
                         .isIn(200, 400, 404);
             } else {
-                assertThat(response.status()).as("%s %s as %s", method, path, user).isEqualTo(403);
+                assertThat(response.status())
+                        .as("%s %s as %s", method, path, user)
+                        .isEqualTo(403);
                 assertThat(response.body()).contains("the right " + right + " on");
             }
         }
@@ -159,20 +167,28 @@ class ConnectSecurityIT {
     void aConnectorHasTheRightsOfItsUserWhoeverChangesIt() {
         String settings = CONNECTORS + "/sink/config";
         Map<String, String> sink = TestPlugin.sink("numbers", folder.resolve("numbers"));
-        put("ALTER", "source", TestPlugin.source("numbers", "sluice.user", "app")).ok();
+        put("ALTER", "source", TestPlugin.source("numbers", "sluice.user", "app"))
+                .ok();
         put("ALTER", "sink", sink).ok();
         assertThat(get(settings).get("sluice.user").asText()).isEqualTo("ALTER");
-        assertThat(overview("sink", entry -> entry.hasNonNull("error")).get("error").asText())
+        assertThat(overview("sink", entry -> entry.hasNonNull("error"))
+                        .get("error")
+                        .asText())
                 .contains("Not authorized", "numbers");
 
         Response patched = send("ALTER", "PATCH", settings, Map.of("sluice.user", "User:app"));
         assertThat(patched.ok().get("config")).isEmpty();
-        overview("sink", entry -> entry.path("records").asInt() == 10 && entry.path("lag").asInt(-1) == 0);
-        assertThat(put("root", "sink", sink).ok().at("/config/sluice.user").asText()).isEqualTo("User:app");
+        overview(
+                "sink",
+                entry ->
+                        entry.path("records").asInt() == 10 && entry.path("lag").asInt(-1) == 0);
+        assertThat(put("root", "sink", sink).ok().at("/config/sluice.user").asText())
+                .isEqualTo("User:app");
 
         assertError(put("ALTER", "x", TestPlugin.source("t", "sluice.user", "root")), 403, "super user");
         assertError(put("ALTER", "x", TestPlugin.source("t", "sluice.user", "ghost")), 400, "no user \"ghost\"");
-        assertError(put("root", "x", TestPlugin.source("t", "producer.override.sasl.mechanism", "PLAIN")), 400, "Remove");
+        assertError(
+                put("root", "x", TestPlugin.source("t", "producer.override.sasl.mechanism", "PLAIN")), 400, "Remove");
     }
 
     @Test
@@ -182,14 +198,17 @@ class ConnectSecurityIT {
         String sink = CONNECTORS + "/a%20sink%20%C3%BC";
         assertThat(created.headers().firstValue("Location")).as(created.body()).contains(sink);
 
-        JsonNode entry = overview("a sink ü", one -> one.hasNonNull("error") && one.path("lag").asInt() >= 10);
+        JsonNode entry = overview(
+                "a sink ü", one -> one.hasNonNull("error") && one.path("lag").asInt() >= 10);
 
         int length = ("pin=" + MARK + "-type").length();
         assertThat(entry.get("error").asText()).isEqualTo("IllegalStateException: wrong [hidden] of length " + length);
         assertThat(entry.at("/tasks/0/node").asInt()).isEqualTo(1);
         for (String path : List.of(sink + "/status", sink + "/tasks/0/status", CONNECTORS + "?expand=status")) {
             assertThat(get(path).toString()).contains("cannot open [hidden]");
-            assertThat(send("DESCRIBE", "GET", path, null).body()).contains("FAILED").doesNotContain("trace");
+            assertThat(send("DESCRIBE", "GET", path, null).body())
+                    .contains("FAILED")
+                    .doesNotContain("trace");
         }
         assertThat(send("DESCRIBE", "GET", "/v1/connectors", null).body()).doesNotContain("wrong");
         assertThat(get(sink + "/tasks").at("/0/config/moved").asText()).startsWith("${sluice:");
@@ -218,7 +237,8 @@ class ConnectSecurityIT {
                 send("root", "PATCH", CONNECTORS + "/failing/config", Map.of("topics", read.get("pin"))),
                 400,
                 "setting topics can't be read");
-        assertThat(send("root", "DELETE", CONNECTORS + "/failing", null).status()).isEqualTo(204);
+        assertThat(send("root", "DELETE", CONNECTORS + "/failing", null).status())
+                .isEqualTo(204);
     }
 
     @Test
@@ -233,7 +253,10 @@ class ConnectSecurityIT {
         assertError(put("root", "x", Map.of("password", MARK + "-classless")), 400, "connector.class is missing");
         assertError(put("root", "x", "{\"pin\": " + MARK + "}"), 400, "not valid JSON (line 1");
         assertError(put("root", "x", TestPlugin.source("${env:HOME}")), 400, "sluice.connect.secret.variables");
-        assertError(send("root", "PUT", validate, Map.of("connector.class", "CarelessSink", "pin", "${env:X}")), 400, "pin");
+        assertError(
+                send("root", "PUT", validate, Map.of("connector.class", "CarelessSink", "pin", "${env:X}")),
+                400,
+                "pin");
         assertError(put("root", "x", TestPlugin.source("t".repeat(600_000))), 413, "sluice.connect.config.max.bytes");
     }
 
@@ -253,10 +276,13 @@ class ConnectSecurityIT {
 
         assertThat(texts.entrySet())
                 .as("the search can read Connect's topics")
-                .anyMatch(text -> text.getKey().contains("__connect_status") && text.getValue().contains("[hidden]"))
-                .anyMatch(text -> text.getKey().contains("__connect_configs") && text.getValue().contains("${login:"));
+                .anyMatch(text -> text.getKey().contains("__connect_status")
+                        && text.getValue().contains("[hidden]"))
+                .anyMatch(text -> text.getKey().contains("__connect_configs")
+                        && text.getValue().contains("${login:"));
         assertThat(texts.keySet())
-                .filteredOn(name -> texts.get(name).contains(MARK) || texts.get(name).contains("DerivedLoginModule req"))
+                .filteredOn(name ->
+                        texts.get(name).contains(MARK) || texts.get(name).contains("DerivedLoginModule req"))
                 .isEmpty();
         assertThat(texts.get("answers")).doesNotContain("${login:");
     }
@@ -274,7 +300,9 @@ class ConnectSecurityIT {
 
     private static JsonNode overview(String name, Predicate<JsonNode> condition) {
         return await().until(
-                        () -> get("/v1/connectors").get("connectors").valueStream()
+                        () -> get("/v1/connectors")
+                                .get("connectors")
+                                .valueStream()
                                 .filter(entry -> entry.get("name").asText().equals(name))
                                 .findFirst()
                                 .orElseThrow(),

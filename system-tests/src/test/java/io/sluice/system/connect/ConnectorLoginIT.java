@@ -141,7 +141,8 @@ class ConnectorLoginIT {
             client.put("auto.offset.reset", "earliest");
             try (var consumer = new KafkaConsumer<>(client, new StringDeserializer(), new StringDeserializer())) {
                 consumer.assign(List.of(new TopicPartition(CONFIGS, 0)));
-                assertThatThrownBy(() -> consumer.poll(Patience.WITHIN)).isInstanceOf(TopicAuthorizationException.class);
+                assertThatThrownBy(() -> consumer.poll(Patience.WITHIN))
+                        .isInstanceOf(TopicAuthorizationException.class);
             }
         }
 
@@ -171,8 +172,7 @@ class ConnectorLoginIT {
     }
 
     private static String status(String login, String connector) throws Exception {
-        return send(login, "/connect/connectors/" + connector + "/status", null)
-                .body();
+        return send(login, "/connect/connectors/" + connector + "/status", null).body();
     }
 
     private static Response ann(String path, Object body) throws Exception {

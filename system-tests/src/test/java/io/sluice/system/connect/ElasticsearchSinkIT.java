@@ -41,19 +41,26 @@ class ElasticsearchSinkIT {
 
     @Test
     void documentsFollowTheirKeysAndARefusedOneGoesToTheDeadLetters() {
-        sluice.send(
-                "Stock",
-                new String[] {
-                    "'../_all/a?b\\nc'", "{'n':1}",
-                    "{'id':2}", "{'op':'c','source':{'connector':'mysql'},'after':{'n':2}}",
-                    "3", "{'n':'three'}",
-                    "4", "{'n':4}",
-                    "4", null,
-                    "5", "{'n':5}",
-                    "{'id':5}", "{'op':'d','source':{'connector':'mysql'},'after':null}",
-                    "''", "{'n':6}",
-                    null, "{'n':7}"
-                });
+        sluice.send("Stock", new String[] {
+            "'../_all/a?b\\nc'",
+            "{'n':1}",
+            "{'id':2}",
+            "{'op':'c','source':{'connector':'mysql'},'after':{'n':2}}",
+            "3",
+            "{'n':'three'}",
+            "4",
+            "{'n':4}",
+            "4",
+            null,
+            "5",
+            "{'n':5}",
+            "{'id':5}",
+            "{'op':'d','source':{'connector':'mysql'},'after':null}",
+            "''",
+            "{'n':6}",
+            null,
+            "{'n':7}"
+        });
 
         awaitDocuments("stock", Map.of("../_all/a?b\nc", 1, "2", 2, "Stock-0@8", 7));
         assertThat(sluice.deadLetters("search", 2))

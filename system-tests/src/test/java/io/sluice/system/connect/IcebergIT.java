@@ -82,7 +82,8 @@ class IcebergIT {
             // Then
             await("a commit to the table")
                     .pollInterval(Duration.ofSeconds(1))
-                    .failFast(() -> assertThat(node.get("/connect/connectors/lake/status").body())
+                    .failFast(() -> assertThat(
+                                    node.get("/connect/connectors/lake/status").body())
                             .doesNotContain("FAILED"))
                     .until(() -> committed(postgres));
             List<String> rows = await("all rows").until(() -> read(node, settings), read -> read.size() >= RECORDS);
@@ -106,7 +107,8 @@ class IcebergIT {
 
     /** Asks the catalog, because the reader takes seconds to start. */
     private static boolean committed(Postgres postgres) {
-        return postgres.sql("lake", "SELECT to_regclass('iceberg_tables') IS NOT NULL;").contains("t")
+        return postgres.sql("lake", "SELECT to_regclass('iceberg_tables') IS NOT NULL;")
+                        .contains("t")
                 && !postgres.sql("lake", "SELECT 1 FROM iceberg_tables WHERE previous_metadata_location IS NOT NULL;")
                         .isEmpty();
     }
@@ -117,7 +119,8 @@ class IcebergIT {
                 .getCodeSource()
                 .getLocation()
                 .toURI());
-        return Command.of(Path.of(System.getProperty("java.home"), "bin", "java").toString())
+        return Command.of(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString())
                 .with(ConnectNode.QUICK_JVM.split(" ", -1))
                 .with(NO_METADATA_SERVICE, "-cp", node.plugins().resolve("iceberg") + "/*:" + slf4j)
                 .with(Installed.program("iceberg/ReadTable.java").toString(), settings.toString())

@@ -70,20 +70,18 @@ abstract class JdbcSinkCases {
     void aRefusedRecordGoesToTheDeadLettersAndTheOthersAreWritten() {
         sql("copy", "CREATE TABLE stock (id int PRIMARY KEY, item varchar(9) UNIQUE, n int NOT NULL CHECK (n > 0))");
 
-        sluice.send(
-                "stock",
-                new String[] {
-                    "1", "{'item':'apples','n':1}",
-                    "2", "{'item':'apples','n':2}",
-                    "3", "{'item':'pears','n':0}",
-                    "4", "{'item':'plums','n':4}",
-                    "4", "{'item':'plums','n':5}",
-                    "5", "{'n':5,'n) VALUES (1); --':1}",
-                    "'1 OR 1=1'", null,
-                    "6", "{'n':6}",
-                    "6", null,
-                    "7", "{'item':'figs','n':7}"
-                });
+        sluice.send("stock", new String[] {
+            "1", "{'item':'apples','n':1}",
+            "2", "{'item':'apples','n':2}",
+            "3", "{'item':'pears','n':0}",
+            "4", "{'item':'plums','n':4}",
+            "4", "{'item':'plums','n':5}",
+            "5", "{'n':5,'n) VALUES (1); --':1}",
+            "'1 OR 1=1'", null,
+            "6", "{'n':6}",
+            "6", null,
+            "7", "{'item':'figs','n':7}"
+        });
 
         awaitRows("SELECT * FROM stock ORDER BY id", "1|apples|1", "4|plums|5", "7|figs|7");
         assertThat(sluice.deadLetters("copy", 4))

@@ -214,7 +214,10 @@ final class Migration implements AutoCloseable {
 
     private void awaitCopy() {
         await().untilAsserted(() -> {
-            assertThat(sluice.read("prices")).last().extracting(MirrorPeer.Stored::value).isEqualTo("" + (prices - 1));
+            assertThat(sluice.read("prices"))
+                    .last()
+                    .extracting(MirrorPeer.Stored::value)
+                    .isEqualTo("" + (prices - 1));
             for (String topic : TOPICS) {
                 assertThat(sluice.read(topic)).hasSameSizeAs(old.read(topic));
             }
@@ -284,7 +287,9 @@ final class Migration implements AutoCloseable {
     private static Path save(Path file, Map<String, String> settings) throws IOException {
         return Files.writeString(
                 file,
-                settings.entrySet().stream().map(Object::toString).collect(Collectors.joining("\r\n", "\uFEFF", "\r\n")));
+                settings.entrySet().stream()
+                        .map(Object::toString)
+                        .collect(Collectors.joining("\r\n", "\uFEFF", "\r\n")));
     }
 
     @Override

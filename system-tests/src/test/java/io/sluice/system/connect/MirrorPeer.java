@@ -81,10 +81,14 @@ final class MirrorPeer implements AutoCloseable {
     KafkaConsumer<String, String> consumer(Map<String, Object> more) {
         Map<String, Object> all = new HashMap<>(settings);
         all.putAll(Map.of(
-                "isolation.level", "read_committed",
-                "enable.auto.commit", false,
-                "auto.offset.reset", "earliest",
-                "fetch.max.wait.ms", 10));
+                "isolation.level",
+                "read_committed",
+                "enable.auto.commit",
+                false,
+                "auto.offset.reset",
+                "earliest",
+                "fetch.max.wait.ms",
+                10));
         all.putAll(more);
         return new KafkaConsumer<>(all, new StringDeserializer(), new StringDeserializer());
     }
@@ -122,7 +126,9 @@ final class MirrorPeer implements AutoCloseable {
             List<Stored> records = new ArrayList<>();
             long deadline = System.nanoTime() + Patience.WITHIN.toNanos();
             while (partitions.stream().anyMatch(partition -> consumer.position(partition) < ends.get(partition))) {
-                assertThat(System.nanoTime() - deadline).as("%s is read in time", topic).isNegative();
+                assertThat(System.nanoTime() - deadline)
+                        .as("%s is read in time", topic)
+                        .isNegative();
                 consumer.poll(Duration.ofMillis(20)).forEach(record -> records.add(Stored.of(record)));
             }
             records.sort(Comparator.comparingInt(Stored::partition));

@@ -47,7 +47,8 @@ class MongoConnectorsIT {
         MongoCollection<BsonDocument> stock = collection("shop", "stock");
         stock.insertMany(List.of(
                 bson("{_id:1, n:1}"),
-                bson("{_id:'two', at:ISODate('1960-01-02T03:04:05.678Z'), list:[{big:NumberLong('9007199254740993')}]}"),
+                bson(
+                        "{_id:'two', at:ISODate('1960-01-02T03:04:05.678Z'), list:[{big:NumberLong('9007199254740993')}]}"),
                 bson("{_id:{a:1, b:2}, whole:1.0}"),
                 bson("{price:NumberDecimal('1.50'), bytes:BinData(0, 'AP8=')}")));
         sluice.create("shop", "--from", url("shop"), "--collection", "stock");
@@ -72,7 +73,8 @@ class MongoConnectorsIT {
                 .toList());
         sluice.createTopics("many");
         // Small batches make the copy slow enough to be interrupted.
-        sluice.create("many", "--from", url("shop"), "--collection=many", "topic=many", "producer.override.batch.size=500");
+        sluice.create(
+                "many", "--from", url("shop"), "--collection=many", "topic=many", "producer.override.batch.size=500");
         String offsets = "/connect/connectors/many/offsets";
         sluice.awaiting().until(() -> sluice.node.get(offsets).body().contains("copied"));
 
@@ -92,16 +94,14 @@ class MongoConnectorsIT {
     void operatorsInKeysStayDataAndRefusedRecordsGoToTheDeadLetters() {
         mongo.database("copy").runCommand(bson("{create:'orders', validator:{n:{$gt:0}}}"));
 
-        sluice.send(
-                "orders",
-                new String[] {
-                    "'a'", "{'n':1}",
-                    "{'$ne':null}", null,
-                    "{'$regularExpression':{'pattern':'.*','options':''}}", null,
-                    "'b'", "{'n':0}",
-                    "'a'", "{'$set':{'n':9}}",
-                    "'c'", "{'n':3}"
-                });
+        sluice.send("orders", new String[] {
+            "'a'", "{'n':1}",
+            "{'$ne':null}", null,
+            "{'$regularExpression':{'pattern':'.*','options':''}}", null,
+            "'b'", "{'n':0}",
+            "'a'", "{'$set':{'n':9}}",
+            "'c'", "{'n':3}"
+        });
 
         awaitDocuments("orders", List.of(bson("{_id:'a', n:1}"), bson("{_id:'c', n:3}")));
         assertThat(sluice.deadLetters("copy", 3))
@@ -120,9 +120,8 @@ class MongoConnectorsIT {
     }
 
     private static void awaitDocuments(String collection, List<BsonDocument> expected) {
-        sluice.awaiting()
-                .untilAsserted(() ->
-                        assertThat(documents(collection("copy", collection))).isEqualTo(expected));
+        sluice.awaiting().untilAsserted(() -> assertThat(documents(collection("copy", collection)))
+                .isEqualTo(expected));
     }
 
     private static List<BsonDocument> documents(MongoCollection<BsonDocument> collection) {

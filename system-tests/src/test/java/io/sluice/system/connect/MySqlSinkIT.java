@@ -49,8 +49,7 @@ class MySqlSinkIT extends JdbcSinkCases {
                 SELECT id, `odd "name" ?'; --`, flag, twice, price, day, CAST(clock AS time(6)), clock6,
                        CAST(at AS datetime(6)), at6, CAST(zoned AS datetime(6)), year, bytes, bits + 0, one + 0,
                        document, feeling, letters, large
-                FROM %s ORDER BY id"""
-                .formatted(table);
+                FROM %s ORDER BY id""".formatted(table);
     }
 
     @Override

@@ -56,7 +56,8 @@ class MySqlSourceIT {
             awaitChanges(node, consumer, 2);
 
             // When
-            mysql.sql("shop", "UPDATE stock SET price = 9 WHERE item = 'apples'; DELETE FROM stock WHERE item = 'pears'");
+            mysql.sql(
+                    "shop", "UPDATE stock SET price = 9 WHERE item = 'apples'; DELETE FROM stock WHERE item = 'pears'");
             awaitChanges(node, consumer, 5);
             // A new task knows the columns only from its schema history, which it reads with a client of its own.
             Command.Result restarted = node.sluice("connect", "restart", "shop");

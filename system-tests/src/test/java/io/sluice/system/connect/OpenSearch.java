@@ -23,8 +23,8 @@ public final class OpenSearch implements AutoCloseable {
 
     /** Starts a node in an empty folder. */
     public OpenSearch(Path folder) throws IOException {
-        server = new Daemon(
-                "opensearch-" + port, Command.java("opensearch", "OpenSearchNode", folder.toString(), port));
+        server =
+                new Daemon("opensearch-" + port, Command.java("opensearch", "OpenSearchNode", folder.toString(), port));
         server.awaiting("OpenSearch").until(() -> server.output().contains("ready\n"));
     }
 

@@ -38,9 +38,7 @@ class PostgresSinkIT extends JdbcSinkCases {
 
     @Test
     void aTransactionThatFailsForTheMomentIsRepeated() {
-        sql(
-                "copy",
-                """
+        sql("copy", """
                 CREATE TABLE retried (n int);
                 CREATE SEQUENCE attempts;
                 CREATE FUNCTION interfere() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN

@@ -28,7 +28,8 @@ final class SeaweedFs implements AutoCloseable {
     /** Starts a server in an empty folder. */
     SeaweedFs(Path folder) throws IOException {
         Path identities = Files.writeString(folder.resolve("s3.json"), IDENTITIES);
-        Command weed = Command.of(Installed.folder("seaweedfs").resolve("bin/weed").toString())
+        Command weed = Command.of(
+                        Installed.folder("seaweedfs").resolve("bin/weed").toString())
                 .with("-logtostderr", "server", "-dir=" + folder, "-ip=127.0.0.1", "-master.telemetry=false")
                 .with("-master.port=" + ReservedPorts.next(), "-volume.port=" + ReservedPorts.next())
                 .with("-master.volumeSizeLimitMB=64", "-volume.max=32", "-volume.minFreeSpace=100MiB")

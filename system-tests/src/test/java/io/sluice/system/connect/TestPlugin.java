@@ -34,7 +34,8 @@ public final class TestPlugin {
     /** Writes the plugin's jar, and the folders above it. */
     public static Path write(Path jar) throws IOException {
         Files.createDirectories(jar.getParent());
-        Path classes = Path.of(URI.create(FileSink.class.getResource("FileSink.class").toString()))
+        Path classes = Path.of(
+                        URI.create(FileSink.class.getResource("FileSink.class").toString()))
                 .getParent();
         String folder = FileSink.class.getPackageName().replace('.', '/') + "/";
         try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(jar));

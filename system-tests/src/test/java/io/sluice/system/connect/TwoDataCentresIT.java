@@ -114,8 +114,7 @@ class TwoDataCentresIT {
         assertThat(status.exitCode()).as("%s", status).isEqualTo(1);
         assertThat(ConnectNode.JSON.readTree(String.join("\n", status.lines())).path("missing"))
                 .extracting(JsonNode::asText)
-                .containsExactly(
-                        "orders-0 differs from its copy: the source has 1 record, and the copy has 2 records");
+                .containsExactly("orders-0 differs from its copy: the source has 1 record, and the copy has 2 records");
     }
 
     private void assertThereIsNoLoop() throws Exception {
@@ -148,7 +147,11 @@ class TwoDataCentresIT {
         assertThat(guide.command("mirror list").run(""))
                 .anyMatch(line -> line.matches("east +" + eastNode.bootstrap() + " +prefix +running +-"));
         stop("east.records");
-        write(east, "orders", 1, System.currentTimeMillis() - Duration.ofHours(5).toMillis());
+        write(
+                east,
+                "orders",
+                1,
+                System.currentTimeMillis() - Duration.ofHours(5).toMillis());
 
         Command.Result status = guide.command("mirror status").tryRun("");
 
@@ -167,8 +170,9 @@ class TwoDataCentresIT {
         guide.command("mirror finish east").run("");
 
         assertThat(west.unread("east.orders", "billing")).containsAll(unread);
-        await().untilAsserted(() ->
-                assertThat(westNode.get("/v1/connectors").ok().path("connectors")).isEmpty());
+        await().untilAsserted(
+                        () -> assertThat(westNode.get("/v1/connectors").ok().path("connectors"))
+                                .isEmpty());
     }
 
     private void stop(String connector) {

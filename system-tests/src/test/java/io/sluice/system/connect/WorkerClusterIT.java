@@ -51,7 +51,8 @@ class WorkerClusterIT {
     void anyNodeTakesAChangeAndTheTasksOfAKilledNodeMoveWithoutLossOrRepeat() throws Exception {
         startNodes();
         for (ConnectNode node : nodes) {
-            await().until(() -> send(node, "GET", "/connect/connector-plugins", "").statusCode() == 200);
+            await().until(() ->
+                    send(node, "GET", "/connect/connector-plugins", "").statusCode() == 200);
         }
         // Only one worker leads, so two of these are forwarded.
         for (int i = 0; i < nodes.size(); i++) {
@@ -72,7 +73,8 @@ class WorkerClusterIT {
         System.out.println("its tasks ran elsewhere " + (System.nanoTime() - killedAt) / 1_000_000 + " ms after it");
         for (String topic : SOURCES) {
             int before = survivor.sluice("consume", topic).lines().size();
-            List<String> all = await().until(() -> survivor.sluice("consume", topic).lines(), now -> now.size() > before);
+            List<String> all =
+                    await().until(() -> survivor.sluice("consume", topic).lines(), now -> now.size() > before);
             assertThat(all)
                     .isEqualTo(IntStream.range(0, all.size())
                             .mapToObj(Integer::toString)
@@ -87,7 +89,8 @@ class WorkerClusterIT {
             settings.putAll(NodeSettings.ofMember(id, ports, Map.of("default.replication.factor", "3")));
             settings.putAll(authority.localhost().settings());
             settings.putAll(authority.trustSettings());
-            settings.putAll(Map.of("listeners", "PLAINTEXT://127.0.0.1:0", "sluice.http.listen", "https://127.0.0.1:0"));
+            settings.putAll(
+                    Map.of("listeners", "PLAINTEXT://127.0.0.1:0", "sluice.http.listen", "https://127.0.0.1:0"));
             Path file = folder.resolve(id + ".properties");
             try (Writer out = Files.newBufferedWriter(file)) {
                 settings.store(out, null);

@@ -91,7 +91,8 @@ class WorkerIT {
         assertThat(plugins).doesNotContain(TestPlugin.SOURCE);
         await().untilAsserted(() -> assertThat(node.process().output().lines().filter(line -> line.contains("plugins")))
                 .satisfiesExactly(
-                        line -> assertThat(line).contains("cut is damaged", "cut.jar can't be read", "Install it again"),
+                        line -> assertThat(line)
+                                .contains("cut is damaged", "cut.jar can't be read", "Install it again"),
                         line -> assertThat(line).contains("hollow.jar is damaged", "a.B not found")));
     }
 

@@ -74,7 +74,8 @@ class WorkerRestartIT {
     private static List<Long> ends(Admin admin, IsolationLevel level, TopicPartition[] partitions) throws Exception {
         Map<TopicPartition, OffsetSpec> latest = new HashMap<>();
         Stream.of(partitions).forEach(partition -> latest.put(partition, OffsetSpec.latest()));
-        var ends = admin.listOffsets(latest, new ListOffsetsOptions(level)).all().get();
+        var ends =
+                admin.listOffsets(latest, new ListOffsetsOptions(level)).all().get();
         return Stream.of(partitions).map(one -> ends.get(one).offset()).toList();
     }
 
@@ -94,7 +95,8 @@ class WorkerRestartIT {
 
     @Test
     void aWrongSettingOfTheWorkerIsNamedInTheAnswer() throws IOException {
-        try (ConnectNode node = ConnectNode.start(data, Map.of("sluice.connect.worker.offset.flush.interval.ms", "x"))) {
+        try (ConnectNode node =
+                ConnectNode.start(data, Map.of("sluice.connect.worker.offset.flush.interval.ms", "x"))) {
             ConnectNode.Response response = node.get("/connect/connector-plugins");
 
             assertThat(response.status()).isEqualTo(503);

@@ -102,11 +102,14 @@ class ConnectorsIT {
     void eachProblemIsOneLineAndNothingIsCreated() throws Exception {
         // Given
         postgres("replica", "-p 5433").awaitOutput(Pattern.compile("ready to accept connections"));
-        user.type("psql -q -h \"$PWD/replica\" -p 5433 -f examples/connect/shop.sql").awaitEnd();
+        user.type("psql -q -h \"$PWD/replica\" -p 5433 -f examples/connect/shop.sql")
+                .awaitEnd();
         sql("CREATE TABLE notes (line text)");
         String file = Files.readString(Path.of("..", "examples", "connect", "shop.json"));
         Files.writeString(
-                folder.resolve("windows.json"), "\uFEFF" + file.replace("5432", "5433").replace("\n", "\r\n"), UTF_16LE);
+                folder.resolve("windows.json"),
+                "\uFEFF" + file.replace("5432", "5433").replace("\n", "\r\n"),
+                UTF_16LE);
         String tables = "'Stock,notes,x\"; DROP TABLE stock; --.*'";
 
         // When, Then

@@ -41,7 +41,8 @@ record MySqlSource(Map<String, String> settings) implements SourceDatabase {
         properties.put("socketTimeout", Integer.toString(QUERY_SECONDS * 1000));
         properties.remove("protocol"); // Debezium's is the scheme, and the driver's is the kind of socket
         String url = "jdbc:mysql://%s:%s/"
-                .formatted(properties.remove("hostname"), Objects.requireNonNullElse(properties.remove("port"), "3306"));
+                .formatted(
+                        properties.remove("hostname"), Objects.requireNonNullElse(properties.remove("port"), "3306"));
         return driver.connect(url, properties);
     }
 

@@ -69,7 +69,8 @@ record PostgresSource(Map<String, String> settings) implements SourceDatabase {
             }
             String slot = settings.getOrDefault("slot.name", "debezium");
             if (!rows(connection, USED_SLOT, slot).isEmpty()) {
-                problems.add("something else uses the replication slot " + slot + "; choose another with slot.name=NAME");
+                problems.add(
+                        "something else uses the replication slot " + slot + "; choose another with slot.name=NAME");
             }
         }
         if (settings.get(DatabaseCheck.TABLES) != null) {

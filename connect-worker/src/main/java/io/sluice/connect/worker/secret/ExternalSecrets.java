@@ -35,7 +35,8 @@ record ExternalSecrets(List<Path> folders, List<String> variables, Map<String, S
         }
         Path file = Path.of(pathAndKey.substring(0, colon)).toAbsolutePath().normalize();
         String key = pathAndKey.substring(colon + 1);
-        if (folders.stream().noneMatch(folder -> file.startsWith(folder.toAbsolutePath().normalize()))) {
+        if (folders.stream()
+                .noneMatch(folder -> file.startsWith(folder.toAbsolutePath().normalize()))) {
             throw new IllegalArgumentException(
                     "add the folder of " + file + " to sluice.connect.secret.folders on every node");
         }

@@ -55,10 +55,7 @@ final class KnownSecrets {
     /** A driver may print only the password of a URL, and the log is filtered line by line. */
     private static Set<String> forms(String secret) {
         Set<String> forms = new HashSet<>(List.of(secret.strip()));
-        secret.lines()
-                .map(String::strip)
-                .filter(KnownSecrets::isUnmistakable)
-                .forEach(forms::add);
+        secret.lines().map(String::strip).filter(KnownSecrets::isUnmistakable).forEach(forms::add);
         for (SecretSyntax.Span span : SecretSyntax.passwords(secret)) {
             forms.add(span.of(secret));
             forms.add(decoded(span.of(secret)));

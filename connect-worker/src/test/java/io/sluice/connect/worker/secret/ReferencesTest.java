@@ -38,12 +38,18 @@ class ReferencesTest {
     @Test
     void everyKindOfReferenceIsResolvedOnce() throws Exception {
         Map<String, String> resolved = resolve(Map.of(
-                "a", "${sluice:" + cipher.encrypt("shop", "a", "${env:DB}") + "}",
-                "b", "<${env:DB}|${file:" + folder + "/allowed/db:password}>",
-                "c", "${login:" + cipher.encrypt("shop", "c", "jaas") + "}",
-                "d", "${node:bootstrap.servers}",
-                "e", "${node:ssl.truststore.type}",
-                "f", "${topic}-${other:x}"));
+                "a",
+                "${sluice:" + cipher.encrypt("shop", "a", "${env:DB}") + "}",
+                "b",
+                "<${env:DB}|${file:" + folder + "/allowed/db:password}>",
+                "c",
+                "${login:" + cipher.encrypt("shop", "c", "jaas") + "}",
+                "d",
+                "${node:bootstrap.servers}",
+                "e",
+                "${node:ssl.truststore.type}",
+                "f",
+                "${topic}-${other:x}"));
 
         assertThat(resolved)
                 .isEqualTo(Map.of(
@@ -77,8 +83,8 @@ class ReferencesTest {
     void aSecretThatATaskGetsUnderAnotherNameIsEncryptedForThatName() throws Exception {
         KnownSecrets known = new KnownSecrets(InstantSource.system());
         known.add("debezium");
-        Map<String, String> task = Map.of(
-                "dsn", "me:debezium@db", "user", "debezium", "task.class", "io.debezium.Task", "table", "stock");
+        Map<String, String> task =
+                Map.of("dsn", "me:debezium@db", "user", "debezium", "task.class", "io.debezium.Task", "table", "stock");
 
         Map<String, String> stored = TaskSecrets.encrypt(cipher, "shop", task, Map.of("user", "debezium"), known);
 

@@ -75,7 +75,8 @@ public final class ConnectCommand {
         Plugins plugins = Plugins.of(client, output::warn);
         Table table = new Table("PLUGIN", "NODES", "MISSING ON");
         List<Map<String, Object>> json = plugins.names().stream()
-                .map(name -> ordered("plugin", name, "nodes", plugins.nodes(name, true), "missingOn", plugins.nodes(name, false)))
+                .map(name -> ordered(
+                        "plugin", name, "nodes", plugins.nodes(name, true), "missingOn", plugins.nodes(name, false)))
                 .toList();
         for (String name : plugins.names()) {
             List<Integer> lacking = plugins.nodes(name, false);
@@ -98,16 +99,22 @@ public final class ConnectCommand {
         }
         output.say(name + "  (" + cell(overview, "direction") + ", " + cell(overview, "state") + ", "
                 + plural(overview.path("restarts").asLong(), "automatic restart") + ")");
-        settings.forEach((key, value) ->
-                output.say("  " + key + " = " + value.replaceAll("\\$\\{sluice:[^}]*}", "(hidden)")));
+        settings.forEach(
+                (key, value) -> output.say("  " + key + " = " + value.replaceAll("\\$\\{sluice:[^}]*}", "(hidden)")));
         Table table = new Table("TASK", "STATE", "NODE", "RECORDS", "ERROR");
         for (JsonNode task : overview.path("tasks")) {
-            table.row(cell(task, "id"), cell(task, "state"), cell(task, "node"), cell(task, "records"), cell(task, "error"));
+            table.row(
+                    cell(task, "id"),
+                    cell(task, "state"),
+                    cell(task, "node"),
+                    cell(task, "records"),
+                    cell(task, "error"));
         }
         if (!table.isEmpty()) {
             table.lines().forEach(line -> output.say("  " + line));
         }
-        if (overview.hasNonNull("error") && !overview.path("tasks").findValues("error").contains(overview.get("error"))) {
+        if (overview.hasNonNull("error")
+                && !overview.path("tasks").findValues("error").contains(overview.get("error"))) {
             output.say("  error: " + cell(overview, "error"));
         }
     }

@@ -28,7 +28,8 @@ public final class ConnectOptions {
             names = "--http",
             paramLabel = "URL",
             defaultValue = "${env:SLUICE_HTTP}",
-            description = "HTTP address of a node, for example behind a proxy (default: $SLUICE_HTTP, or ask the broker).")
+            description =
+                    "HTTP address of a node, for example behind a proxy (default: $SLUICE_HTTP, or ask the broker).")
     private String http;
 
     /** For Kafka's clients of the same cluster. */

@@ -47,7 +47,8 @@ record Connector(ConnectClient client, String name) {
         Map<String, String> settings = new TreeMap<>();
         call("GET", "/config", null)
                 .properties()
-                .forEach(setting -> settings.put(setting.getKey(), setting.getValue().asText()));
+                .forEach(setting ->
+                        settings.put(setting.getKey(), setting.getValue().asText()));
         return settings;
     }
 
@@ -86,7 +87,8 @@ record Connector(ConnectClient client, String name) {
     /** Waits until the tasks have left the state that they had before a change. */
     void awaitRestart(JsonNode before) {
         long deadline = System.nanoTime() + RESTART_NOTICED.toNanos();
-        client.await(() -> System.nanoTime() - deadline > 0 || !status().path("tasks").equals(before.path("tasks")));
+        client.await(() ->
+                System.nanoTime() - deadline > 0 || !status().path("tasks").equals(before.path("tasks")));
     }
 
     /**
@@ -120,8 +122,8 @@ record Connector(ConnectClient client, String name) {
 
     private static Stream<String> states(JsonNode status) {
         return Stream.concat(
-                Stream.of(state(status)),
-                status.path("tasks").valueStream().map(task -> task.path("state").asText()));
+                Stream.of(state(status)), status.path("tasks").valueStream().map(task -> task.path("state")
+                        .asText()));
     }
 
     private CommandFailure late(String what) {

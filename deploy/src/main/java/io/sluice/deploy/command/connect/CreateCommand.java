@@ -68,7 +68,10 @@ final class CreateCommand implements Callable<Integer> {
             description = "The settings of any connector, in Connect's JSON or as a .properties file.")
     private Path file;
 
-    @Option(names = "--secret", paramLabel = "KEY", description = "Ask for the value of this setting, as for a password.")
+    @Option(
+            names = "--secret",
+            paramLabel = "KEY",
+            description = "Ask for the value of this setting, as for a password.")
     private String secret;
 
     @Mixin
@@ -82,7 +85,8 @@ final class CreateCommand implements Callable<Integer> {
         tables = split("--tables", tables);
         topics = split("--topics", topics);
         checkOptions();
-        DatabaseUrl url = file != null ? null : DatabaseUrl.parse(from != null ? "--from" : "--to", from != null ? from : to);
+        DatabaseUrl url =
+                file != null ? null : DatabaseUrl.parse(from != null ? "--from" : "--to", from != null ? from : to);
         Preset preset = preset(url);
         Map<String, String> settings = settings(preset);
         String type = settings.get(KnownConnector.CLASS);

@@ -50,7 +50,8 @@ final class DeleteCommand implements Callable<Integer> {
         }
         JsonNode mirror = connector.require().path("mirror");
         if (mirror.isTextual()) {
-            throw CommandFailure.failed(name + " is a part of the mirror " + mirror.asText() + "; see sluice mirror --help");
+            throw CommandFailure.failed(
+                    name + " is a part of the mirror " + mirror.asText() + "; see sluice mirror --help");
         }
         List<String> statements = statements(connector.settings());
         confirmation.ask("delete the connector " + name + (keepOffsets ? "" : " and its offsets"));

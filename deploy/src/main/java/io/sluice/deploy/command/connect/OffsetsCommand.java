@@ -41,7 +41,8 @@ final class OffsetsCommand implements Callable<Integer> {
         if (reset && file != null) {
             throw CommandFailure.usage("--reset and --file can't be combined");
         }
-        JsonNode wanted = file == null ? null : SettingsFile.read(file, output::warn).json();
+        JsonNode wanted =
+                file == null ? null : SettingsFile.read(file, output::warn).json();
         Connector connector = new Connector(options.client(), name);
         connector.require();
         if (reset) {

@@ -36,7 +36,8 @@ record Plugins(JsonNode answer) {
         return answer.path("nodes")
                 .valueStream()
                 .filter(node -> have
-                        == node.path("plugins").valueStream().anyMatch(name -> name.asText().equals(plugin)))
+                        == node.path("plugins").valueStream().anyMatch(name -> name.asText()
+                                .equals(plugin)))
                 .map(node -> node.path("node").asInt())
                 .toList();
     }
@@ -57,11 +58,12 @@ record Plugins(JsonNode answer) {
         Optional<String> plugin = plugin(type);
         boolean isInstalled = plugin.filter(names()::contains).isPresent();
         if (classes.valueStream()
-                .anyMatch(loaded -> KnownConnector.isNameOf(type, loaded.path("class").asText()))) {
+                .anyMatch(loaded ->
+                        KnownConnector.isNameOf(type, loaded.path("class").asText()))) {
             names().stream()
                     .filter(name -> !isInstalled && !nodes(name, false).isEmpty())
-                    .forEach(name -> warnings.accept(
-                            "the plugin " + name + " is missing on " + lacking(name) + "; tasks that need it fail there"));
+                    .forEach(name -> warnings.accept("the plugin " + name + " is missing on " + lacking(name)
+                            + "; tasks that need it fail there"));
         } else if (isInstalled) {
             throw CommandFailure.failed("the plugin " + plugin.get() + " is damaged, and the node's log says how;"
                     + " repair it with: sluice connect install " + plugin.get());

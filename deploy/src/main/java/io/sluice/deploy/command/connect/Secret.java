@@ -39,8 +39,8 @@ final class Secret {
     static String ofSetting(String key) throws IOException {
         String value = read(key);
         if (value.isEmpty()) {
-            throw CommandFailure.usage(
-                    "--secret " + key + ": the value is empty; type it, or pass it on standard input or in " + VARIABLE);
+            throw CommandFailure.usage("--secret " + key
+                    + ": the value is empty; type it, or pass it on standard input or in " + VARIABLE);
         }
         return value;
     }

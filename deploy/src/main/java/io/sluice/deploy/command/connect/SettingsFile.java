@@ -63,7 +63,8 @@ record SettingsFile(Path path, SavedText saved) {
             throw wrong(path, "this command starts the connector; remove initial_state, or use the REST API");
         }
         Map<String, String> settings = new LinkedHashMap<>();
-        for (Map.Entry<String, JsonNode> member : (root.path("config").isObject() ? root.get("config") : root).properties()) {
+        for (Map.Entry<String, JsonNode> member :
+                (root.path("config").isObject() ? root.get("config") : root).properties()) {
             if (member.getValue().isContainerNode()) {
                 throw wrong(path, member.getKey() + " must be text; write a list as \"a,b\"");
             } else if (!member.getValue().isNull()) {

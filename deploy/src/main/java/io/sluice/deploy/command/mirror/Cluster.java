@@ -86,10 +86,11 @@ final class Cluster implements AutoCloseable {
     }
 
     SortedMap<String, Topic> topics(Collection<String> names) {
-        Map<String, TopicDescription> described = get(admin.describeTopics(names).allTopicNames());
-        Map<ConfigResource, Config> configs = get(admin.describeConfigs(
-                        names.stream().map(Cluster::resource).toList())
-                .all());
+        Map<String, TopicDescription> described =
+                get(admin.describeTopics(names).allTopicNames());
+        Map<ConfigResource, Config> configs =
+                get(admin.describeConfigs(names.stream().map(Cluster::resource).toList())
+                        .all());
         SortedMap<String, Topic> topics = new TreeMap<>();
         described.forEach((name, topic) -> topics.put(
                 name,
@@ -153,9 +154,9 @@ final class Cluster implements AutoCloseable {
     /** @param settings by topic */
     void configure(Map<String, Map<String, String>> settings) {
         Map<ConfigResource, Collection<AlterConfigOp>> changes = new HashMap<>();
-        settings.forEach((topic, values) -> values.forEach((key, value) -> changes.computeIfAbsent(
-                        resource(topic), unused -> new ArrayList<>())
-                .add(new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET))));
+        settings.forEach((topic, values) ->
+                values.forEach((key, value) -> changes.computeIfAbsent(resource(topic), unused -> new ArrayList<>())
+                        .add(new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET))));
         admin.incrementalAlterConfigs(changes).values().forEach((topic, result) -> get(topic.name(), result));
     }
 
@@ -260,8 +261,8 @@ final class Cluster implements AutoCloseable {
     Optional<Collection<AclBinding>> acls() {
         return call(() -> {
             try {
-                return Optional.of(
-                        connection.await(admin.describeAcls(AclBindingFilter.ANY).values()));
+                return Optional.of(connection.await(
+                        admin.describeAcls(AclBindingFilter.ANY).values()));
             } catch (SecurityDisabledException e) {
                 return Optional.empty();
             } catch (ClusterAuthorizationException e) {

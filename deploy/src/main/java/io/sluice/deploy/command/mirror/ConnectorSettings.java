@@ -24,8 +24,9 @@ final class ConnectorSettings {
     private static final long RECORD_BYTES_MAX = 100L << 20;
 
     /** The commands rely on these. */
-    private static final Pattern RESERVED = Pattern.compile("name|connector\\.class|sluice\\.mirror.*|source\\.cluster\\..*"
-            + "|(topics|groups)(\\.exclude)?|replication\\.policy\\..*|.*\\.filter\\.class|offset-syncs\\.topic\\.location");
+    private static final Pattern RESERVED = Pattern.compile(
+            "name|connector\\.class|sluice\\.mirror.*|source\\.cluster\\..*"
+                    + "|(topics|groups)(\\.exclude)?|replication\\.policy\\..*|.*\\.filter\\.class|offset-syncs\\.topic\\.location");
 
     private final Mirror mirror;
     private final Map<String, String> login;

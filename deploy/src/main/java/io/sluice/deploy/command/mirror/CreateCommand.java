@@ -77,7 +77,14 @@ final class CreateCommand implements Callable<Integer> {
         try (Cluster source = from.open(options.connection());
                 Cluster here = Cluster.here(options.connection())) {
             Mirror mirror = new Mirror(
-                    name, kind(), from.address(), source.id(), topics, groups, migrates && !withoutAcls, from.protocol());
+                    name,
+                    kind(),
+                    from.address(),
+                    source.id(),
+                    topics,
+                    groups,
+                    migrates && !withoutAcls,
+                    from.protocol());
             if (mirror.sourceId().equals(here.id())) {
                 throw CommandFailure.usage(from.address() + " has the id of this cluster; --from names the source,"
                         + " and --bootstrap the cluster that receives the records");
@@ -153,7 +160,8 @@ final class CreateCommand implements Callable<Integer> {
 
     private boolean exists(Mirror mirror, MirrorConnectors connectors) {
         Optional<Mirror> old = connectors.find();
-        if (old.isPresent() && (old.get().kind() != mirror.kind() || !old.get().sourceId().equals(mirror.sourceId()))) {
+        if (old.isPresent()
+                && (old.get().kind() != mirror.kind() || !old.get().sourceId().equals(mirror.sourceId()))) {
             throw CommandFailure.failed("the mirror " + name + " exists with another source or kind ("
                     + old.get().from() + ", " + old.get().kind().word() + "); choose another name, or delete it");
         }

@@ -126,7 +126,8 @@ final class FinishCommand implements Callable<Integer> {
         List<Map<String, Object>> groups = new ArrayList<>();
         for (GroupMove move : moves) {
             table.row(move.group(), move.offsets().size(), move.isExact() ? "exactly" : "too early");
-            groups.add(ordered("name", move.group(), "partitions", move.offsets().size(), "exact", move.isExact()));
+            groups.add(
+                    ordered("name", move.group(), "partitions", move.offsets().size(), "exact", move.isExact()));
         }
         if (!output.printedJson(ordered("name", name, "groups", groups, "notes", notes))) {
             if (!table.isEmpty()) {

@@ -22,7 +22,8 @@ record GroupMove(String group, Map<TopicPartition, OffsetAndMetadata> offsets, b
 
     static List<GroupMove> plan(Survey survey, Cluster source, Cluster here) {
         Map<TopicPartition, Log> originals = source.logs(survey.progress().keySet());
-        Map<TopicPartition, Log> copies = here.logs(Topic.partitionsOf(survey.copies().values()));
+        Map<TopicPartition, Log> copies =
+                here.logs(Topic.partitionsOf(survey.copies().values()));
         Map<String, Map<TopicPartition, OffsetAndMetadata>> cautious =
                 here.offsets(survey.groups().keySet());
         Function<TopicPartition, OffsetTranslation> translations = partition -> new OffsetTranslation(

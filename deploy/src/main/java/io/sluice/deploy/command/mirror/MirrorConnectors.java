@@ -51,7 +51,9 @@ record MirrorConnectors(ConnectClient client, String name) {
                 return new State("failed", connector.path("error").asText(null));
             }
             states.add(connector.path("state").asText());
-            connector.path("tasks").forEach(task -> states.add(task.path("state").asText()));
+            connector
+                    .path("tasks")
+                    .forEach(task -> states.add(task.path("state").asText()));
         }
         String word = states.stream()
                 .filter(state -> !state.equals("RUNNING"))

@@ -38,7 +38,8 @@ record OffsetTranslation(RecordSearch search, boolean compacts, long lastCopied)
             }
         }
         long kept = Math.max(copy.start(), Math.min(copy.end(), cautious));
-        return new Result(kept, false, 0, Math.max(0, copy.count(kept, copy.end()) - source.count(offset, source.end())));
+        return new Result(
+                kept, false, 0, Math.max(0, copy.count(kept, copy.end()) - source.count(offset, source.end())));
     }
 
     /** Where the mirror's records end. A producer that has moved early may have written more. */

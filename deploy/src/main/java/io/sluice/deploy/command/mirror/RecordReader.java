@@ -25,14 +25,21 @@ final class RecordReader implements AutoCloseable {
     RecordReader(Connection connection) {
         timeout = connection.timeout();
         consumer = connection.consumer(Map.of(
-                "isolation.level", "read_committed",
-                "enable.auto.commit", false,
-                "allow.auto.create.topics", false,
-                "auto.offset.reset", "earliest",
-                "max.poll.records", 10_000,
+                "isolation.level",
+                "read_committed",
+                "enable.auto.commit",
+                false,
+                "allow.auto.create.topics",
+                false,
+                "auto.offset.reset",
+                "earliest",
+                "max.poll.records",
+                10_000,
                 // Each read waits for the last fetch of the one before, and for the metadata of its topic.
-                "fetch.max.wait.ms", 10,
-                "retry.backoff.ms", 10));
+                "fetch.max.wait.ms",
+                10,
+                "retry.backoff.ms",
+                10));
     }
 
     /** Reads each partition to its end, or until {@code more} returns false for one of its records. */

@@ -21,7 +21,8 @@ import picocli.CommandLine.Parameters;
 /** {@code sluice mirror status}. */
 @Command(
         name = "status",
-        description = "Show how far a mirror has come. Exit code 0 if a migration is safe to switch, or another mirror runs.")
+        description =
+                "Show how far a mirror has come. Exit code 0 if a migration is safe to switch, or another mirror runs.")
 final class StatusCommand implements Callable<Integer> {
     @Mixin
     private ConnectOptions options;

@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Config;
-import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
 import org.apache.kafka.common.TopicPartition;
 
 /**
@@ -21,7 +21,12 @@ import org.apache.kafka.common.TopicPartition;
  * @param defaults the keys that are set nowhere
  */
 record Topic(
-        String name, int partitions, int replicas, Map<String, String> settings, Set<String> own, Set<String> defaults) {
+        String name,
+        int partitions,
+        int replicas,
+        Map<String, String> settings,
+        Set<String> own,
+        Set<String> defaults) {
     static Topic of(String name, int partitions, int replicas, Config config) {
         Map<String, String> settings = new TreeMap<>();
         config.entries().stream()
@@ -43,7 +48,9 @@ record Topic(
     }
 
     static List<TopicPartition> partitionsOf(Collection<Topic> topics) {
-        return topics.stream().flatMap(topic -> topic.topicPartitions().stream()).toList();
+        return topics.stream()
+                .flatMap(topic -> topic.topicPartitions().stream())
+                .toList();
     }
 
     boolean compacts() {

@@ -73,10 +73,9 @@ final class TopicCopies {
             }
             var settings = new TopicSettings(topic, copy);
             changes.put(copy.name(), settings.whileCopying());
-            settings.notCopied()
-                    .forEach(what -> notCopied
-                            .computeIfAbsent(what, unused -> new ArrayList<>())
-                            .add(topic.name()));
+            settings.notCopied().forEach(what -> notCopied
+                    .computeIfAbsent(what, unused -> new ArrayList<>())
+                    .add(topic.name()));
         }
         here.configure(changes);
         return notCopied.entrySet().stream()

@@ -11,8 +11,9 @@ import java.util.regex.Pattern;
 /** Decides which settings a copy gets. It gets the effective values of its source, because the brokers of the two clusters have different defaults. */
 record TopicSettings(Topic source, Topic copy) {
     /** The settings that MirrorMaker must not copy: it knows neither the replicas nor what Sluice lacks. */
-    static final String HIDDEN_FROM_CONNECTOR = ".*\\.throttled\\.replicas,remote\\..*,local\\.retention\\..*,unclean\\..*,"
-            + "min\\.insync\\.replicas,message\\.timestamp\\..*,message\\.format\\.version,message\\.downconversion\\.enable";
+    static final String HIDDEN_FROM_CONNECTOR =
+            ".*\\.throttled\\.replicas,remote\\..*,local\\.retention\\..*,unclean\\..*,"
+                    + "min\\.insync\\.replicas,message\\.timestamp\\..*,message\\.format\\.version,message\\.downconversion\\.enable";
 
     private static final String MIN_ISR = "min.insync.replicas";
     private static final String BEFORE_MAX = "message.timestamp.before.max.ms";
@@ -96,7 +97,8 @@ record TopicSettings(Topic source, Topic copy) {
             wanted.putIfAbsent(AFTER_MAX, wanted.get(DIFFERENCE_MAX));
         }
         wanted.keySet().retainAll(copy.settings().keySet());
-        wanted.keySet().removeIf(key -> isThrottle(key) || UNSUPPORTED.matcher(key).matches());
+        wanted.keySet()
+                .removeIf(key -> isThrottle(key) || UNSUPPORTED.matcher(key).matches());
         wanted.computeIfPresent(MIN_ISR, (key, value) -> Integer.parseInt(value) <= copy.replicas() ? value : null);
         wanted.computeIfPresent(
                 "segment.bytes", (key, value) -> Long.toString(Math.max(SEGMENT_BYTES_MIN, Long.parseLong(value))));

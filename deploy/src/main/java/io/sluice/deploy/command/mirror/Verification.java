@@ -42,15 +42,15 @@ record Verification(RecordSearch search, int keysMax) {
     Result records() {
         Log source = search.source();
         Log copy = search.copy();
-        RecordSearch.Match first = search.first(source.start()).orElse(new RecordSearch.Match(source.end(), copy.end()));
+        RecordSearch.Match first =
+                search.first(source.start()).orElse(new RecordSearch.Match(source.end(), copy.end()));
         Checksum original = Checksum.of(source, first.source());
         Checksum copied = Checksum.of(copy, first.copy());
         long onlyInSource = source.count(source.start(), first.source());
         long onlyInCopy = copy.count(copy.start(), first.copy());
         // Retention has deleted at most as many records as the start offset says, and the side that is ahead has none.
-        boolean isRetention = onlyInSource <= copy.start()
-                && onlyInCopy <= source.start()
-                && (onlyInSource == 0 || onlyInCopy == 0);
+        boolean isRetention =
+                onlyInSource <= copy.start() && onlyInCopy <= source.start() && (onlyInSource == 0 || onlyInCopy == 0);
         if (isRetention && original.records == copied.records && original.value == copied.value) {
             return new Result(original.records, Optional.empty());
         }

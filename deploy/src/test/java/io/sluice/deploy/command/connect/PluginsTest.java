@@ -22,7 +22,8 @@ class PluginsTest {
     @Test
     void theNodesThatLackAPluginAreNamed() {
         assertThatThrownBy(() -> nodes("jdbc", "postgres", "jdbc").requireInstalled(POSTGRES))
-                .hasMessage("the plugin postgres is missing on nodes 1 and 3; run there: sluice connect install postgres");
+                .hasMessage(
+                        "the plugin postgres is missing on nodes 1 and 3; run there: sluice connect install postgres");
     }
 
     @Test

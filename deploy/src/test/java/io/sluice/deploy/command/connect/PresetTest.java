@@ -52,7 +52,8 @@ class PresetTest {
     void aSinkGetsItsAddressWithoutTheLoginAndADeadLetterTopic(String url, String address) {
         DatabaseUrl parsed = DatabaseUrl.parse("--to", url);
 
-        Map<String, String> settings = Preset.sink("copy", parsed, List.of("a", "b")).settings();
+        Map<String, String> settings =
+                Preset.sink("copy", parsed, List.of("a", "b")).settings();
 
         assertThat(parsed.password()).isEqualTo("hush");
         assertThat(settings)
@@ -96,10 +97,14 @@ class PresetTest {
     void differentNamesGetDifferentValidSlots() {
         Stream<String> names = Stream.of("a_b", "a-b", "a.b", "A_b", "x".repeat(99), "x".repeat(100));
 
-        List<String> slots = names.map(name -> source(name, "postgres://ann@db/shop").get("slot.name"))
+        List<String> slots = names.map(
+                        name -> source(name, "postgres://ann@db/shop").get("slot.name"))
                 .toList();
 
-        assertThat(slots).startsWith("sluice_a_b").doesNotHaveDuplicates().allMatch(slot -> slot.matches("[a-z0-9_]{1,63}"));
+        assertThat(slots)
+                .startsWith("sluice_a_b")
+                .doesNotHaveDuplicates()
+                .allMatch(slot -> slot.matches("[a-z0-9_]{1,63}"));
     }
 
     @Test

@@ -28,7 +28,8 @@ class OffsetTranslationTest {
             List<ListLog.Stored> unread = log.copy().records().stream()
                     .filter(record -> record.origin() >= committed && inSource.contains(record.origin()))
                     .toList();
-            long expired = inSource.stream().filter(origin -> origin >= committed).count() - unread.size();
+            long expired =
+                    inSource.stream().filter(origin -> origin >= committed).count() - unread.size();
             long next = unread.isEmpty() ? log.copy().end() : unread.get(0).offset();
             assertThat(result)
                     .as("offset %d of %s", committed, log)

@@ -60,7 +60,8 @@ class TopicSettingsTest {
                 .isEqualTo(Map.of("min.insync.replicas", "2"));
         assertThat(new TopicSettings(source, NEW_COPY).whileCopying()).isEmpty();
         assertThat(new TopicSettings(source, NEW_COPY).notCopied())
-                .containsExactly("3 replicas (the copy has 1)", "min.insync.replicas=2 (the copy has too few replicas)");
+                .containsExactly(
+                        "3 replicas (the copy has 1)", "min.insync.replicas=2 (the copy has too few replicas)");
     }
 
     @Test

@@ -26,7 +26,13 @@ public final class CountingSource extends SourceConnector {
     public ConfigDef config() {
         return TestSettings.common()
                 .define("topic", ConfigDef.Type.STRING, ConfigDef.NO_DEFAULT_VALUE, HIGH, "Where the numbers go.")
-                .define("count", ConfigDef.Type.LONG, 10L, ConfigDef.Range.atLeast(0), LOW, "How many each task writes.")
+                .define(
+                        "count",
+                        ConfigDef.Type.LONG,
+                        10L,
+                        ConfigDef.Range.atLeast(0),
+                        LOW,
+                        "How many each task writes.")
                 .define("interval.ms", ConfigDef.Type.LONG, 0L, LOW, "The time before each number.");
     }
 

@@ -64,8 +64,9 @@ public final class FileSink extends SinkConnector {
         @Override
         public void put(Collection<SinkRecord> records) {
             TestSettings.failOnDemand(settings);
-            List<String> lines =
-                    records.stream().map(record -> String.valueOf(record.value())).toList();
+            List<String> lines = records.stream()
+                    .map(record -> String.valueOf(record.value()))
+                    .toList();
             try {
                 Files.write(Path.of(settings.get("file")), lines, CREATE, APPEND);
             } catch (IOException e) {
