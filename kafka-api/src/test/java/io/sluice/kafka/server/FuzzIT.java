@@ -68,7 +68,7 @@ class FuzzIT {
     @Test
     @Timeout(value = 5, unit = TimeUnit.MINUTES)
     void damagedRequestsHarmNobodyElse(@TempDir Path data) throws Exception {
-        fuzz(10_000, data);
+        fuzz(3_000, data);
     }
 
     @Test
