@@ -413,7 +413,9 @@ final class Connection extends ChannelInboundHandlerAdapter
     void flushNow() {
         unflushed = false;
         channel.flush();
-        if (!closed && (!channel.isWritable() || unsentRegions > UNSENT_REGIONS_MAX) && (stopReasons & OUTBOUND) == 0) {
+        boolean full = !channel.isWritable() || unsentRegions > UNSENT_REGIONS_MAX;
+        // A closed socket is not writable either, but it has no reader to wait for.
+        if (full && !closed && channel.isOpen() && (stopReasons & OUTBOUND) == 0) {
             listener.metrics().slowReaderStops.increment();
             stop(OUTBOUND);
         }
@@ -577,7 +579,8 @@ final class Connection extends ChannelInboundHandlerAdapter
         }
         if (cause instanceof IOException || cause.getCause() instanceof SSLException) {
             // The peer is gone or has broken off TLS. A failed handshake is in the audit log.
-            closeQuietly();
+            // Only the socket is closed here, because requests that were read may still wait behind a worker.
+            ChannelFuture unused = channel.close();
         } else {
             close("failed: " + cause);
         }

@@ -255,13 +255,7 @@ class WorkersTest {
 
     @Test
     void recordsWithoutAcksAreWrittenAlthoughTheirClientLeavesWhileAWorkerIsBusy() throws IOException {
-        gate = new CompletableFuture<>();
-        ByteBuffer requests = ByteBuffer.allocate(1_000);
-        for (int i = 0; i < 3; i++) {
-            requests.put(RawClient.frame(metadata(1), VERSION, 1, "c"));
-            requests.put(RawClient.frame(produce(1, 10).setAcks((short) 0), VERSION, 2, "c"));
-        }
-        client.sendBytes(requests.flip());
+        sendThreeRecordsBehindBusyWorkers();
         client.socket().shutdownOutput();
         if (Epoll.isAvailable()) {
             // Only epoll notices the end of a connection that is not read.
@@ -271,6 +265,28 @@ class WorkersTest {
         gate.complete(null);
 
         await().until(() -> orders.view().logEndOffset() == 3);
+    }
+
+    @Test
+    void recordsWithoutAcksAreWrittenAlthoughTheirConnectionIsResetWhileAWorkerIsBusy() throws IOException {
+        sendThreeRecordsBehindBusyWorkers();
+        await().until(() -> pools.contains(WORKER));
+        client.socket().setSoLinger(true, 0);
+        client.close();
+
+        gate.complete(null);
+
+        await().until(() -> orders.view().logEndOffset() == 3);
+    }
+
+    private void sendThreeRecordsBehindBusyWorkers() throws IOException {
+        gate = new CompletableFuture<>();
+        ByteBuffer requests = ByteBuffer.allocate(1_000);
+        for (int i = 0; i < 3; i++) {
+            requests.put(RawClient.frame(metadata(1), VERSION, 1, "c"));
+            requests.put(RawClient.frame(produce(1, 10).setAcks((short) 0), VERSION, 2, "c"));
+        }
+        client.sendBytes(requests.flip());
     }
 
     @Test
