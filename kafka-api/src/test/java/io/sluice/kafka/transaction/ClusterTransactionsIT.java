@@ -64,8 +64,9 @@ class ClusterTransactionsIT {
 
     @BeforeAll
     static void start(@TempDir Path folder) throws Exception {
-        cluster =
-                new Cluster(folder, 3, id -> Map.of("offsets.topic.num.partitions", "1")).startWithoutInternalTopics(3);
+        // An open producer would create a topic again that a test has deleted.
+        var settings = Map.of("offsets.topic.num.partitions", "1", "auto.create.topics.enable", "false");
+        cluster = new Cluster(folder, 3, id -> settings).startWithoutInternalTopics(3);
         admin = cluster.admin();
         createWithALeaderOnEachNode(TransactionCoordinators.TOPIC);
     }
