@@ -22,11 +22,15 @@ public final class NodeSettings {
             "transaction.state.log.num.partitions", "2",
             "share.coordinator.state.topic.num.partitions", "2");
 
+    /** Many tests write fixed timestamps. Retention would delete those records as soon as a node joins or a setting changes. */
+    private static final Map<String, String> KEEP_RECORDS = Map.of("log.retention.hours", "-1");
+
     private NodeSettings() {}
 
     /** Of a single node; the test's own settings win. */
     public static Map<String, String> of(Map<String, String> own) {
         Map<String, String> all = new HashMap<>(QUICK);
+        all.putAll(KEEP_RECORDS);
         all.putAll(own);
         return all;
     }

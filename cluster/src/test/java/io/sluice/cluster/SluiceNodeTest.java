@@ -37,6 +37,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -416,8 +417,9 @@ class SluiceNodeTest {
         for (int i = 0; i < 200; i++) {
             CompletableFuture<AppendResult> answer = new CompletableFuture<>();
             answers.add(answer);
-            ByteBuffer batch =
-                    BatchBuilder.create().add(1_000, null, new byte[100]).build();
+            ByteBuffer batch = BatchBuilder.create()
+                    .add(InstantSource.system().millis(), null, new byte[100])
+                    .build();
             orders.append(batch, AppendOrigin.CLIENT, (short) -1, 10_000, answer::complete);
         }
         for (CompletableFuture<AppendResult> answer : answers) {
@@ -450,7 +452,7 @@ class SluiceNodeTest {
     static AppendResult append(PartitionHandle leader, String... values) throws Exception {
         BatchBuilder batch = BatchBuilder.create();
         for (String value : values) {
-            batch = batch.add(1_000, null, value.getBytes(StandardCharsets.UTF_8));
+            batch = batch.add(InstantSource.system().millis(), null, value.getBytes(StandardCharsets.UTF_8));
         }
         CompletableFuture<AppendResult> result = new CompletableFuture<>();
         leader.append(batch.build(), AppendOrigin.CLIENT, (short) -1, 10_000, result::complete);

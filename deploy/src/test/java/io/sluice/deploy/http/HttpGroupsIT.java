@@ -32,6 +32,7 @@ class HttpGroupsIT {
         broker = SluiceBroker.builder()
                 .dataDirectory(data)
                 .config("sluice.group.lag.interval.ms", "100")
+                .config("log.retention.hours", "-1")
                 .start();
     }
 

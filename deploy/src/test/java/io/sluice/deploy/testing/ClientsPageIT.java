@@ -154,7 +154,9 @@ class ClientsPageIT {
     void theTransactionExampleCopiesEachOrderOnceAlthoughOldInstancesKeepRunning() throws Exception {
         try (URLClassLoader example =
                         compile("transactions", "SluiceClient client, akka.actor.typed.ActorSystem<?> system");
-                SluiceBroker broker = SluiceBroker.start();
+                SluiceBroker broker = SluiceBroker.builder()
+                        .config("log.retention.hours", "-1")
+                        .start();
                 Admin admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrap()));
                 SluiceClient client =
                         SluiceClient.connect(broker.http().orElseThrow().toString())) {

@@ -262,6 +262,8 @@ class AclsIT {
 
         assertThat(partition(fetch(ALICE, next(session, 1))).errorCode()).isEqualTo((short) 29);
         append();
+        // The record must outlast a run of retention, which the start of node 2 can also cause at this moment.
+        first.succeed(ClusterCases.setConfig(scene(Account.ROOT), ClusterCases.CONFIGURED.get(0)), 1);
         create(first, reading());
         assertThat(((MemoryRecords) partition(fetch(ALICE, next(session, 2))).records()).records())
                 .hasSize(1);

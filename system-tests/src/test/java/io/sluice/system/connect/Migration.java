@@ -80,7 +80,10 @@ final class Migration implements AutoCloseable {
     }
 
     static SluiceProcess.Builder target(Path data) {
-        return ConnectNode.builder(data, secured(NEW_PASSWORD));
+        Map<String, String> settings = secured(NEW_PASSWORD);
+        // The usual default, which is shorter than the age of the records that are copied.
+        settings.put("log.retention.hours", "168");
+        return ConnectNode.builder(data, settings);
     }
 
     void run() throws Exception {
