@@ -115,6 +115,11 @@ class FuzzIT {
             for (Future<?> sender : senders) {
                 sender.get();
             }
+            // The senders may finish before the clean client has had its turns.
+            Awaitility.await().until(() -> {
+                cleanTurns.release();
+                return clean.get() > 10 || cleanClient.isDone();
+            });
             over.set(true);
             cleanTurns.release();
             cleanClient.get();
