@@ -2,6 +2,7 @@
 package io.sluice.connect.secret;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.sluice.cluster.config.ConfigKey;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -14,6 +15,9 @@ import java.util.regex.Pattern;
 
 /** Finds the settings of the type PASSWORD: those of the connector, and of its converters, transforms and predicates. */
 public final class DeclaredPasswords {
+    /** The setting in which users list more of them. */
+    public static final String LISTED = "sluice.secrets";
+
     /** A setting that names a plugin. Its one group that matches is the prefix of that plugin's settings. */
     private static final Pattern PLUGIN = Pattern.compile(
             "connector\\.class|((?:key|value|header)\\.converter)|((?:transforms|predicates)\\..+)\\.type");
@@ -23,7 +27,7 @@ public final class DeclaredPasswords {
     /** @param definitions asks the worker for a plugin's list of settings */
     public static CompletionStage<Set<String>> of(
             Map<String, String> settings, Function<String, CompletionStage<JsonNode>> definitions) {
-        Set<String> passwords = new HashSet<>();
+        Set<String> passwords = new HashSet<>(ConfigKey.elements(settings.get(LISTED)));
         CompletionStage<Void> done = CompletableFuture.completedFuture(null);
         for (Map.Entry<String, String> plugin : plugins(settings).entrySet()) {
             done = done.thenCompose(previous -> definitions.apply(plugin.getValue()))

@@ -3,6 +3,7 @@ package io.sluice.connect.secret;
 
 import io.sluice.engine.secret.SecretCipher;
 import io.sluice.engine.secret.SecretSyntax;
+import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -20,6 +21,9 @@ public final class SecretSettings {
     /** What a switch such as {@code use.token} has. */
     private static final Set<String> NO_SECRETS = Set.of("", "true", "false");
 
+    /** What stands between masked references, without the separator before it. */
+    private static final Pattern TEXT = Pattern.compile("[^\0:\\s][^\0]*+");
+
     private SecretSettings() {}
 
     /**
@@ -32,13 +36,14 @@ public final class SecretSettings {
         settings.forEach((name, value) -> {
             UnaryOperator<String> encryption =
                     secret -> SecretSyntax.reference(SecretSyntax.ENCRYPTED, cipher.encrypt(connector, name, secret));
+            boolean byName = passwords.contains(name)
+                    || SECRET_NAME.matcher(name.toLowerCase(Locale.ROOT)).find();
             if (value == null || NO_SECRETS.contains(value)) {
                 encrypted.put(name, value);
             } else if (hasReference(value)) {
-                encrypted.put(name, besideReferences(value, encryption));
+                encrypted.put(name, besideReferences(value, byName, encryption));
             } else {
-                boolean secret = passwords.contains(name) || isSecret(name, value);
-                encrypted.put(name, secret ? encryption.apply(value) : value);
+                encrypted.put(name, byName || isUrlWithPassword(value) ? encryption.apply(value) : value);
             }
         });
         return encrypted;
@@ -50,23 +55,30 @@ public final class SecretSettings {
     }
 
     /** A URL is encrypted as a whole, so a password with unusual characters leaves no rest. */
-    private static boolean isSecret(String name, String value) {
-        return SECRET_NAME.matcher(name.toLowerCase(Locale.ROOT)).find()
-                || ((value.contains("://") || value.contains("jdbc:"))
-                        && !SecretSyntax.passwords(value).isEmpty());
+    private static boolean isUrlWithPassword(String value) {
+        return (value.contains("://") || value.contains("jdbc:"))
+                && !SecretSyntax.passwords(value).isEmpty();
     }
 
     /** References must stay readable, but a password may be written next to one. */
-    private static String besideReferences(String value, UnaryOperator<String> encryption) {
+    private static String besideReferences(String value, boolean isSecret, UnaryOperator<String> encryption) {
         String masked = SecretSyntax.REFERENCE.matcher(value).replaceAll(reference -> "\0"
                 .repeat(reference.group().length()));
+        BitSet hidden = new BitSet();
+        SecretSyntax.passwords(masked).forEach(password -> hidden.set(password.start(), password.end()));
+        if (isSecret && hidden.isEmpty()) {
+            TEXT.matcher(masked).results().forEach(text -> hidden.set(text.start(), text.end()));
+        }
+        SecretSyntax.REFERENCE
+                .matcher(value)
+                .results()
+                .forEach(reference -> hidden.clear(reference.start(), reference.end()));
         StringBuilder result = new StringBuilder();
         int copied = 0;
-        for (SecretSyntax.Span password : SecretSyntax.passwords(masked)) {
-            if (password.of(masked).indexOf('\0') < 0) {
-                result.append(value, copied, password.start()).append(encryption.apply(password.of(value)));
-                copied = password.end();
-            }
+        for (int start = hidden.nextSetBit(0); start >= 0; start = hidden.nextSetBit(copied)) {
+            result.append(value, copied, start);
+            copied = hidden.nextClearBit(start);
+            result.append(encryption.apply(value.substring(start, copied)));
         }
         return result.append(value, copied, value.length()).toString();
     }

@@ -14,6 +14,7 @@ import java.util.regex.Matcher;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SecretSettingsTest {
     private final SecretCipher cipher = new SecretCipher(new byte[32]);
@@ -33,6 +34,17 @@ class SecretSettingsTest {
                 "url | jdbc:sqlserver://db;password={a;b} | <jdbc:sqlserver://db;password={a;b}>",
                 "url | jdbc:oracle:thin:me/x@db | <jdbc:oracle:thin:me/x@db>",
                 "url | pg://${env:USER}:x@db | pg://${env:USER}:<x>@db",
+                "url | pg://me:two words@db | <pg://me:two words@db>",
+                "url | jdbc:oracle:thin:me/two words@db | <jdbc:oracle:thin:me/two words@db>",
+                "url | pg://me://x@db | <pg://me://x@db>",
+                "url | pg://me:topsecret=1@${env:HOST} | pg://me:<topsecret=1@>${env:HOST}",
+                "url | pg://a,pg://me:x@b | <pg://a,pg://me:x@b>",
+                "url | pg://db:5432/a?user=${env:U}&password=p@ss | pg://db:5432/a?user=${env:U}&password=<p@ss>",
+                "url | pg://${env:HOST}:5432/a?password=p@ss | pg://${env:HOST}:5432/a?password=<p@ss>",
+                "url | pg://me:x${env:REST}@db | pg://me:<x>${env:REST}@db",
+                "basic.auth.user.info | ${env:USER}:x y | ${env:USER}:<x y>",
+                "basic.auth.user.info | ${env:USER}:${env:PASSWORD} |",
+                "sasl.jaas.config | M required username=me password=\"${env:P}\"; |",
                 "url | pg://me:${file:/a:b}@db |",
                 "url | http://a:9200,http://me@b:9200 |",
                 "database.password | ${env:DB} |",
@@ -56,8 +68,17 @@ class SecretSettingsTest {
 
     @Test
     void convertersAndTransformsDeclarePasswordsToo() {
-        Map<String, String> settings =
-                Map.of("connector.class", "A", "value.converter", "B", "transforms.mask.type", "C", "table.type", "D");
+        Map<String, String> settings = Map.of(
+                "connector.class",
+                "A",
+                "value.converter",
+                "B",
+                "transforms.mask.type",
+                "C",
+                "table.type",
+                "D",
+                "sluice.secrets",
+                "a, b");
 
         Set<String> passwords = DeclaredPasswords.of(
                         settings,
@@ -67,6 +88,22 @@ class SecretSettingsTest {
                 .toCompletableFuture()
                 .join();
 
-        assertThat(passwords).containsExactlyInAnyOrder("pinA", "value.converter.pinB", "transforms.mask.pinC");
+        assertThat(passwords)
+                .containsExactlyInAnyOrder("pinA", "value.converter.pinB", "transforms.mask.pinC", "a", "b");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "pg://me:%s@db",
+                "jdbc:oracle:thin:me/%s@db",
+                "jdbc:x://${env:H};password={a;%s}",
+                "${env:M} password='%s'"
+            })
+    void aPasswordMayHaveAnyLength(String format) {
+        Map<String, String> given = Map.of("url", format.formatted("long!".repeat(50_000)));
+
+        assertThat(SecretSettings.encrypt(cipher, "shop", given, Set.of()).get("url"))
+                .doesNotContain("long!");
     }
 }

@@ -189,6 +189,7 @@ class ConnectorsIT {
                 ./sluice connect offsets my-own --reset --yes
                 ./sluice consume my-own.public.a_ --follow --limit 2 | wc -l
                 ./sluice connect configure my-own --secret database.password poll.interval.ms=50
+                ./sluice connect describe my-own | grep secrets
                 ./sluice connect restart my-own
                 psql -At shop -c "SELECT tablename FROM pg_publication_tables WHERE pubname ~ 'my_own'"
                 """, false, """
@@ -201,6 +202,7 @@ class ConnectorsIT {
                 reset the offsets of my-own
                 2
                 changed my-own: 1 task running
+                  sluice.secrets = database.password
                 restarted my-own: 1 task running
                 a+
                 """));

@@ -22,6 +22,8 @@ class KnownSecretsTest {
                 "correct-horse-1 | xcorrect-horse-1x | x[hidden]x",
                 "postgres | org.postgresql: user postgres | org.postgresql: user [hidden]",
                 "abc | abc | abc",
+                "pg://me:two words@db?from=a@b | wrong: two words | wrong: [hidden]",
+                "jdbc:x://db:5432/a?password=p@ss1 | wrong: p@ss1 | wrong: [hidden]",
                 "pg://me:p%40ss+1@db/shop | cannot open pg://me:p%40ss+1@db/shop! | cannot open [hidden]!",
                 "pg://me:p%40ss+1@db/shop | p@ss+1 or p%40ss+1 at db | [hidden] or [hidden] at db",
                 "jdbc:x://db?user=me&password=100%&a=b | wrong: 100% | wrong: [hidden]",

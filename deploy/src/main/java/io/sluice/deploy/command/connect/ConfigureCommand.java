@@ -55,10 +55,11 @@ final class ConfigureCommand implements Callable<Integer> {
         }
         Connector connector = new Connector(options.client(), name);
         connector.require();
-        if (secret != null) {
-            changes.put(secret, Secret.ofSetting(secret));
-        }
         Map<String, String> settings = connector.settings();
+        settings.putAll(changes);
+        if (secret != null) {
+            changes.putAll(Secret.ofSetting(secret, settings));
+        }
         settings.putAll(changes);
         settings.values().removeIf(Objects::isNull);
         List<String> problems = Validation.problems(connector.client(), settings);

@@ -172,7 +172,7 @@ final class CreateCommand implements Callable<Integer> {
 
     private void addSecrets(Map<String, String> settings, DatabaseUrl url, Preset preset) throws IOException {
         if (secret != null) {
-            settings.put(secret, Secret.ofSetting(secret));
+            settings.putAll(Secret.ofSetting(secret, settings));
         }
         if (url == null || settings.containsKey(preset.passwordSetting())) {
             return;

@@ -1,11 +1,16 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.deploy.command.connect;
 
+import io.sluice.cluster.config.ConfigKey;
+import io.sluice.connect.secret.DeclaredPasswords;
 import io.sluice.deploy.command.CommandFailure;
 import io.sluice.deploy.command.FirstLine;
 import io.sluice.deploy.command.ProgressLine;
 import java.io.Console;
 import java.io.IOException;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** Gets a password without the command line, which other users of the machine can see. */
 final class Secret {
@@ -35,13 +40,15 @@ final class Secret {
         return new String(typed);
     }
 
-    /** The value for {@code --secret}. */
-    static String ofSetting(String key) throws IOException {
+    /** The changes for {@code --secret}: the value, and the list that makes the node encrypt it whatever its name is. */
+    static Map<String, String> ofSetting(String key, Map<String, String> settings) throws IOException {
         String value = read(key);
         if (value.isEmpty()) {
             throw CommandFailure.usage("--secret " + key
                     + ": the value is empty; type it, or pass it on standard input or in " + VARIABLE);
         }
-        return value;
+        Set<String> listed = new TreeSet<>(ConfigKey.elements(settings.get(DeclaredPasswords.LISTED)));
+        listed.add(key);
+        return Map.of(key, value, DeclaredPasswords.LISTED, String.join(",", listed));
     }
 }
