@@ -55,11 +55,14 @@ public final class ConnectClient {
                 HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_TIMEOUT);
         if (node.getScheme().equals("https")) {
             builder.sslContext(login.tls());
-        } else if (authorization.isPresent()
-                && !LOOPBACK.matcher(String.valueOf(node.getHost())).matches()) {
+        } else if (authorization.isPresent() && !isLoopback(node)) {
             throw CommandFailure.failed("the login would go to " + node + " unencrypted; the node needs HTTPS");
         }
         http = builder.build();
+    }
+
+    static boolean isLoopback(URI address) {
+        return LOOPBACK.matcher(String.valueOf(address.getHost())).matches();
     }
 
     /** The path of a connector, such as {@code /connect/connectors/shop}. */
@@ -124,8 +127,9 @@ public final class ConnectClient {
     }
 
     private HttpResponse<String> settled(String method, String path, Object body) {
-        long deadline = System.nanoTime() + timeout.toNanos();
         HttpResponse<String> response = send(method, path, body);
+        // From here, because a slow start of the worker can use up the whole time in the first request.
+        long deadline = System.nanoTime() + timeout.toNanos();
         while (isRetriable(response) && System.nanoTime() - deadline < 0) {
             LockSupport.parkNanos(PAUSE.toNanos());
             response = send(method, path, body);

@@ -4,6 +4,9 @@ package io.sluice.deploy.command.connect;
 import io.sluice.deploy.command.ClusterNodes;
 import io.sluice.deploy.command.CommandFailure;
 import io.sluice.deploy.command.Connection;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,9 +83,21 @@ public final class ConnectOptions {
         if (!Boolean.parseBoolean(enabled)) {
             throw CommandFailure.failed("it has sluice.connect.enable=false");
         }
-        return value(config, "sluice.http.url")
+        URI http = value(config, "sluice.http.url")
                 .map(URI::create)
                 .orElseThrow(() -> CommandFailure.failed("it serves no HTTP (--http none)"));
+        requireSameMachine(http, node.host());
+        return http;
+    }
+
+    /** The login would otherwise go to whoever has that port on this machine. */
+    static void requireSameMachine(URI http, String kafkaHost) throws IOException {
+        if (ConnectClient.isLoopback(http)) {
+            InetAddress node = InetAddress.getByName(kafkaHost);
+            if (!node.isLoopbackAddress() && NetworkInterface.getByInetAddress(node) == null) {
+                throw CommandFailure.failed("it serves HTTP only on its own machine; " + OTHER_ADDRESS);
+            }
+        }
     }
 
     private static Optional<String> value(Config config, String key) {

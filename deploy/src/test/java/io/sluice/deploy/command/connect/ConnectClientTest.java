@@ -104,4 +104,10 @@ class ConnectClientTest {
                         new ConnectClient(URI.create("http://node.invalid"), new HttpLogin(SCRAM), Patience.WITHIN))
                 .hasMessageContaining("unencrypted");
     }
+
+    @Test
+    void theLoopbackAddressOfAnotherMachineIsNotUsed() {
+        assertThatThrownBy(() -> ConnectOptions.requireSameMachine(URI.create("http://127.0.0.1:8080"), "203.0.113.7"))
+                .hasMessageContaining("only on its own machine");
+    }
 }
