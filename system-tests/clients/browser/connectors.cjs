@@ -153,14 +153,14 @@ const STEPS = {
     await altering('v1/connectors', (json) => {
       time += 1_000;
       const part = (/** @type {string} */ name, /** @type {string} */ plugin, /** @type {number} */ node) => ({
-        name, class: plugin, direction: 'source', mirror: 'east', state: 'RUNNING', node, records: time, lag: null, restarts: 1, error: null, tasks: [{ id: 0, state: 'RUNNING', node, records: time / 4, error: null }],
+        name, class: plugin, direction: 'source', mirror: 'east', state: 'RUNNING', node, records: time, lag: null, ageMs: name === 'east.records' ? 120_000 : null, restarts: 1, error: null, tasks: [{ id: 0, state: 'RUNNING', node, records: time / 4, error: null }],
       });
       json.connectors.push(part('east.offsets', 'MirrorCheckpointConnector', 2), part('east.records', 'MirrorSourceConnector', 3));
       Object.assign(json, { time, warnings: ['Node 4 has not answered.'] });
     });
     await follow('Connectors');
     await shows(page.locator('.named a'), [NAME, 'east']);
-    await shows(page.locator('tr', { hasText: 'mirror' }).locator('td:not(.plotted)'), ['east', 'mirror', 'running', '2 of 2', '2, 3', '2', '–', '250/s']);
+    await shows(page.locator('tr', { hasText: 'mirror' }).locator('td:not(.plotted)'), ['east', 'mirror', 'running', '2 of 2', '2, 3', '2', '2 minutes', '250/s']);
     await shows(page.locator('.warnings'), ['Node 4 has not answered.']);
     await pictures('connectors');
     await follow('east');

@@ -6,6 +6,7 @@ import io.sluice.cluster.metadata.InternalTopic;
 import io.sluice.cluster.security.EngineResources;
 import io.sluice.cluster.service.Service;
 import io.sluice.cluster.service.ServiceContext;
+import io.sluice.connect.service.MirrorAges;
 import io.sluice.connect.service.PluginFolder;
 import io.sluice.connect.service.StoredConnectors;
 import io.sluice.connect.service.TaskRestarter;
@@ -48,6 +49,7 @@ public final class ConnectService implements Service.Instance {
     private final EngineProxy proxy;
     private final StoredConnectors stored;
     private final TaskRestarter restarter;
+    private final MirrorAges mirrorAges;
     private final AtomicBoolean following = new AtomicBoolean();
 
     private ConnectService(Node node, ServiceContext context) {
@@ -61,6 +63,7 @@ public final class ConnectService implements Service.Instance {
         this.proxy = new EngineProxy(engine, context.system());
         this.stored = new StoredConnectors(node, context.system());
         this.restarter = new TaskRestarter(node, proxy, context);
+        this.mirrorAges = new MirrorAges(proxy, context);
     }
 
     /** This node's worker. */
@@ -85,6 +88,10 @@ public final class ConnectService implements Service.Instance {
     /** How often this node has restarted each connector or its tasks, since the node started. */
     public Map<String, Long> restarts() {
         return restarter.counts();
+    }
+
+    public MirrorAges mirrorAges() {
+        return mirrorAges;
     }
 
     /** The node behind a {@code worker_id} in Connect's answers. Empty if no node is known to have that address. */
@@ -117,5 +124,6 @@ public final class ConnectService implements Service.Instance {
     private void check() {
         engine.setNeeded(node.httpAddress().isPresent() && !stored.known().isEmpty());
         restarter.check(stored.known().keySet());
+        mirrorAges.check(engine.obstacle().isEmpty() ? stored.known() : Map.of());
     }
 }

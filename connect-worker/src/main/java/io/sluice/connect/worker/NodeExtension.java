@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.connect.worker;
 
+import io.sluice.connect.worker.mirror.MirrorAge;
 import io.sluice.connect.worker.secret.WorkerSecrets;
 import io.sluice.engine.child.Child;
 import jakarta.ws.rs.Priorities;
@@ -14,7 +15,7 @@ import java.util.Map;
 import org.apache.kafka.connect.rest.ConnectRestExtension;
 import org.apache.kafka.connect.rest.ConnectRestExtensionContext;
 
-/** Closes the worker's port to everybody but its node, keeps secrets out of responses, and adds the route {@link TaskTotals}. */
+/** Closes the worker's port to everybody but its node, keeps secrets out of responses, and adds Sluice's routes. */
 public final class NodeExtension implements ConnectRestExtension {
     /** The REST server's setting whose value is the {@link Child}. */
     static final String CHILD = "sluice.child";
@@ -36,6 +37,7 @@ public final class NodeExtension implements ConnectRestExtension {
         context.configurable().register(new TokenFilter(child), Priorities.AUTHENTICATION);
         context.configurable().register(secrets.responseFilter());
         context.configurable().register(TaskTotals.class);
+        context.configurable().register(MirrorAge.class);
     }
 
     @Override

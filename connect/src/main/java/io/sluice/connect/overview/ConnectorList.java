@@ -22,6 +22,7 @@ final class ConnectorList {
 
     private final Map<Task, Long> totals = new HashMap<>();
     private final Map<String, Long> restarts = new HashMap<>();
+    private final Map<String, Long> ages = new HashMap<>();
     private final Function<String, Optional<Integer>> nodeOfWorker;
     private final boolean showsErrors;
     private JsonNode statuses = MissingNode.getInstance();
@@ -37,6 +38,9 @@ final class ConnectorList {
                     .properties()
                     .forEach(count ->
                             restarts.merge(count.getKey(), count.getValue().asLong(), Long::sum));
+            report.path("ages")
+                    .properties()
+                    .forEach(age -> ages.merge(age.getKey(), age.getValue().asLong(), Math::max));
             for (JsonNode total : report.path("totals")) {
                 Task task = new Task(
                         node,
@@ -60,6 +64,7 @@ final class ConnectorList {
                 .put("node", node(status.path("connector")))
                 .putNull("records")
                 .putNull("lag")
+                .put("ageMs", ages.get(connector.name()))
                 .put("restarts", restarts.getOrDefault(connector.name(), 0L))
                 .put("error", error(status.path("connector")));
         ArrayNode tasks = entry.putArray("tasks");

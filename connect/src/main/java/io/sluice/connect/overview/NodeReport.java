@@ -13,6 +13,7 @@ import java.util.Map;
  * <pre>
  *   {"restarts": {CONNECTOR: 2},
  *    "totals": [{"connector": CONNECTOR, "task": 0, "records": 1200}],
+ *    "ages": {CONNECTOR of a mirror: milliseconds},
  *    "statuses": {CONNECTOR: Connect's status, with only the root cause in each trace},
  *    "warning": why the worker could not be asked}
  * </pre>
@@ -28,8 +29,9 @@ final class NodeReport {
     }
 
     /** @param expanded the answer to {@code /connectors?expand=status} */
-    static ObjectNode of(Map<String, Long> restarts, JsonNode expanded, JsonNode totals) {
+    static ObjectNode of(Map<String, Long> restarts, JsonNode expanded, JsonNode totals, Map<String, Long> ages) {
         ObjectNode report = of(restarts);
+        ages.forEach(report.putObject("ages")::put);
         report.set("totals", totals instanceof ArrayNode ? totals : report.arrayNode());
         ObjectNode statuses = report.putObject("statuses");
         expanded.properties().forEach(connector -> {

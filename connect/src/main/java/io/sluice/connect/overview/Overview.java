@@ -120,7 +120,9 @@ public final class Overview {
         }
         return ofWorker("/connectors?expand=status")
                 .<JsonNode, JsonNode>thenCombine(
-                        ofWorker("/sluice/tasks"), (statuses, totals) -> NodeReport.of(restarts, statuses, totals))
+                        ofWorker("/sluice/tasks"),
+                        (statuses, totals) -> NodeReport.of(
+                                restarts, statuses, totals, connect.mirrorAges().known()))
                 .exceptionally(failure -> NodeReport.of(restarts).put("warning", reason(failure)));
     }
 

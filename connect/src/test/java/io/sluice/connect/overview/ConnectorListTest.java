@@ -33,13 +33,18 @@ class ConnectorListTest {
         JsonNode moved =
                 json("[{'connector':'shop','task':0,'records':99}, {'connector':'shop','task':1,'records':7}]");
         Map<Integer, JsonNode> reports = Map.of(
-                1, NodeReport.of(Map.of("shop", 1L), statuses, json("[{'connector':'shop','task':0,'records':5}]")),
-                2, NodeReport.of(Map.of("shop", 2L), statuses, moved),
+                1,
+                        NodeReport.of(
+                                Map.of("shop", 1L),
+                                statuses,
+                                json("[{'connector':'shop','task':0,'records':5}]"),
+                                Map.of()),
+                2, NodeReport.of(Map.of("shop", 2L), statuses, moved, Map.of("shop", 40L)),
                 3, json("{'warning': 'down'}"));
 
         assertThat(entry(reports, true)).isEqualTo(json("""
                 {'name': 'shop', 'class': 'Sink', 'direction': 'sink', 'mirror': null, 'state': 'FAILED', 'node': 2,
-                 'records': 12, 'lag': null, 'restarts': 3, 'error': 'B: no', 'tasks': [
+                 'records': 12, 'lag': null, 'ageMs': 40, 'restarts': 3, 'error': 'B: no', 'tasks': [
                   {'id': 0, 'state': 'RUNNING', 'node': 1, 'records': 5, 'error': null},
                   {'id': 1, 'state': 'FAILED', 'node': 2, 'records': 7, 'error': 'B: no'},
                   {'id': 2, 'state': 'UNASSIGNED', 'node': null, 'records': null, 'error': null}]}"""));
@@ -50,7 +55,7 @@ class ConnectorListTest {
     void withoutAWorkerTheStoredSettingsTellWhatTheyCan() throws Exception {
         assertThat(entry(Map.of(), true)).isEqualTo(json("""
                 {'name': 'shop', 'class': 'Sink', 'direction': 'sink', 'mirror': null, 'state': 'PAUSED', 'node': null,
-                 'records': null, 'lag': null, 'restarts': 0, 'error': null, 'tasks': []}"""));
+                 'records': null, 'lag': null, 'ageMs': null, 'restarts': 0, 'error': null, 'tasks': []}"""));
     }
 
     @Test

@@ -32,7 +32,7 @@ class MetricsDocIT {
 
     /** Metrics of HTTP and of Connect, and those that appear with their first use. */
     private static final Pattern NOT_ON_A_PLAIN_NODE = Pattern.compile(
-            "sluice\\.((http|websocket|engine|connect|tls|audit|authentication|authorization)\\..*|share\\.lag)");
+            "sluice\\.((http|websocket|engine|connect|mirror|tls|audit|authentication|authorization)\\..*|share\\.lag)");
 
     /** For what is counted by group and partition: of the one topic that there is, the groups' own. */
     private static void commitAnOffset(SluiceNode node) {

@@ -114,6 +114,11 @@ final class Migration implements AutoCloseable {
         awaitCopy();
         List<String> status =
                 type(guide.command("mirror status").with("--quiet-for", "0")).run("");
+        await("no lag, although aborted records follow the last copy")
+                .until(() -> type(ConnectNode.command("connect", "list", "--json"))
+                        .run("")
+                        .toString()
+                        .matches(".*\"ageMs\" ?: ?0\\b.*"));
         List<String> finish =
                 type(guide.command("mirror finish").with("--quiet-for", "0")).run("");
 

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.function.DoublePredicate;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
@@ -146,6 +147,7 @@ class TwoDataCentresIT {
         assertThat(guide.command("mirror status").run("")).anyMatch(line -> line.matches("east.orders +1 +none"));
         assertThat(guide.command("mirror list").run(""))
                 .anyMatch(line -> line.matches("east +" + eastNode.bootstrap() + " +prefix +running +-"));
+        awaitAgeInSeconds(age -> age == 0);
         stop("east.records");
         write(
                 east,
@@ -157,6 +159,14 @@ class TwoDataCentresIT {
 
         assertThat(status.exitCode()).as("%s", status).isEqualTo(1);
         assertThat(status.lines()).anyMatch(line -> line.matches("east.orders +1 +5 h"));
+        awaitAgeInSeconds(age -> Duration.ofSeconds((long) age).toHours() == 5);
+        assertThat(westNode.get("/v1/connectors").ok().findValues("ageMs"))
+                .anyMatch(age -> Duration.ofMillis(age.asLong()).toHours() == 5);
+    }
+
+    private void awaitAgeInSeconds(DoublePredicate expected) {
+        await().untilAsserted(() -> assertThat(westNode.metric("sluice_mirror_age_seconds{mirror=\"east\""))
+                .matches(expected::test));
     }
 
     private void assertForceKeepsTheLastOffsets() throws Exception {
@@ -166,6 +176,7 @@ class TwoDataCentresIT {
         assertThat(guide.command("mirror status").tryRun("").errors())
                 .hasLineCount(1)
                 .startsWith("sluice: the source: cannot reach");
+        awaitAgeInSeconds(Double::isNaN);
 
         guide.command("mirror finish east").run("");
 

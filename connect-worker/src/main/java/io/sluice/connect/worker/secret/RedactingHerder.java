@@ -2,11 +2,13 @@
 package io.sluice.connect.worker.secret;
 
 import io.sluice.connect.worker.check.DatabaseCheck;
+import io.sluice.connect.worker.mirror.LocalConnectors;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigValue;
 import org.apache.kafka.common.utils.Time;
@@ -18,21 +20,27 @@ import org.apache.kafka.connect.runtime.rest.RestClient;
 import org.apache.kafka.connect.runtime.rest.entities.ConfigInfos;
 import org.apache.kafka.connect.source.SourceConnector;
 import org.apache.kafka.connect.storage.ConfigBackingStore;
+import org.apache.kafka.connect.storage.Converter;
+import org.apache.kafka.connect.storage.OffsetBackingStore;
+import org.apache.kafka.connect.storage.OffsetStorageReader;
+import org.apache.kafka.connect.storage.OffsetStorageReaderImpl;
 import org.apache.kafka.connect.storage.StatusBackingStore;
 import org.apache.kafka.connect.util.Callback;
 import org.apache.kafka.connect.util.ConnectorTaskId;
 
 /** Resolves secrets before a validation, and removes them from a trace before it is written to the status topic. */
-final class RedactingHerder extends DistributedHerder {
+final class RedactingHerder extends DistributedHerder implements LocalConnectors {
     /** @param closeable is closed with the herder */
     record Parts(
             Worker worker,
             StatusBackingStore statuses,
             ConfigBackingStore configs,
+            OffsetBackingStore offsets,
             SecretTransformer transformer,
             AutoCloseable closeable) {}
 
     private final SecretTransformer transformer;
+    private final OffsetBackingStore offsets;
     private final KnownSecrets known;
 
     RedactingHerder(
@@ -55,7 +63,22 @@ final class RedactingHerder extends DistributedHerder {
                 List.of(),
                 parts.closeable());
         this.transformer = parts.transformer();
+        this.offsets = parts.offsets();
         this.known = known;
+    }
+
+    @Override
+    public Optional<Map<String, String>> settingsOf(String connector) {
+        return Optional.of(connector)
+                .filter(worker.connectorNames()::contains)
+                .map(configBackingStore.snapshot()::rawConnectorConfig)
+                .map(transformer::forValidation);
+    }
+
+    @Override
+    public OffsetStorageReader offsetsOf(String connector) {
+        Converter json = worker.getInternalValueConverter();
+        return new OffsetStorageReaderImpl(offsets, connector, json, json);
     }
 
     /** A secret that can't be read is thrown. Through the callback, the route for validation would answer 500. */

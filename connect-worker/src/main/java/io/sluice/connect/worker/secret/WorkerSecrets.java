@@ -109,7 +109,7 @@ public final class WorkerSecrets {
         ConfigBackingStore configs = new TaskSecrets(stored, transformer, references.cipher()).asStore();
         return new RedactingHerder(
                 config,
-                new RedactingHerder.Parts(worker, statuses, configs, transformer, admin),
+                new RedactingHerder.Parts(worker, statuses, configs, offsets, transformer, admin),
                 url,
                 client,
                 policy,

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /** All connectors and mirrors. */
 import { RATE } from './axis.js';
-import { allowed, badge, causeOf, overview, runningTasks, seriesOf, warningLines } from './connector-state.js';
+import { allowed, badge, causeOf, lagOf, overview, runningTasks, seriesOf, warningLines } from './connector-state.js';
 import { h, link, say, Table } from './dom.js';
 import { count, rate } from './format.js';
 import { failureLine } from './forms.js';
@@ -18,7 +18,7 @@ const COLUMNS = [
   { title: 'Tasks', hint: 'How many of its tasks run', kind: 'number wide', sort: (item) => item.tasks.length, cell: runningTasks },
   { title: 'Nodes', hint: 'Where its tasks are', kind: 'wide', cell: (item) => item.nodes.join(', ') || '–' },
   { title: 'Restarts', hint: 'Automatic restarts after a failure', kind: 'number wide', sort: (item) => item.restarts, cell: (item) => count(item.restarts) },
-  { title: 'Lag', hint: 'Records that a sink has not committed yet', kind: 'number', sort: (item) => item.lag, cell: (item) => count(item.lag) },
+  { title: 'Lag', hint: 'Records that a sink has not committed yet, or the age of the oldest record that a mirror has not copied', kind: 'number', sort: (item) => item.lag ?? item.ageMs, cell: lagOf },
   { title: 'Rate', hint: 'Records per second', kind: 'number', sort: (item) => item.rate, cell: (item) => rate(item.rate) },
   { title: 'Rate over time', kind: 'wide plotted', cell: (item, before) => spark(before, seriesOf('rate', item.page), RATE, `Records per second over time, now ${rate(item.rate)}`) },
 ];

@@ -3,13 +3,14 @@
 import { get } from './api.js';
 import { h, mark, renew, say } from './dom.js';
 import { count } from './format.js';
+import { duration } from './readable.js';
 import { may } from './rights.js';
 import { samples } from './samples.js';
 
 /** @typedef {{ id: number, state: string, node: number | null, records: number | null, error: string | null }} Task */
 /**
  * A connector as the node describes it.
- * @typedef {{ name: string, class: string, direction: string, mirror: string | null, state: string, node: number | null, lag: number | null, restarts: number, error: string | null, tasks: Task[] }} Connector
+ * @typedef {{ name: string, class: string, direction: string, mirror: string | null, state: string, node: number | null, lag: number | null, ageMs: number | null, restarts: number, error: string | null, tasks: Task[] }} Connector
  */
 /**
  * A connector or a mirror.
@@ -23,6 +24,7 @@ import { samples } from './samples.js';
  * @property {number[]} nodes
  * @property {number | null} rate
  * @property {number | null} lag
+ * @property {number | null} ageMs of the oldest record that a mirror has not copied
  * @property {number} restarts
  * @property {string | null} error
  */
@@ -105,6 +107,7 @@ function itemOf(name, connectors, isMirror) {
     // checkpoints are no copied records
     rate: sum(connectors.filter((each) => !isMirror || !each.class.includes('Checkpoint')).map((each) => rates.get(each.name))),
     lag: sum(connectors.map((each) => each.lag)),
+    ageMs: connectors.find((each) => Number.isFinite(each.ageMs))?.ageMs ?? null,
     restarts: sum(connectors.map((each) => each.restarts)),
     error: connectors.find((each) => each.error)?.error ?? null,
   };
@@ -112,6 +115,9 @@ function itemOf(name, connectors, isMirror) {
 
 /** @param {Item} item */
 export const runningTasks = ({ tasks }) => `${count(tasks.filter((task) => task.state === 'RUNNING').length)} of ${count(tasks.length)}`;
+
+/** Records for a sink, and a time for a mirror. @param {Item} item */
+export const lagOf = ({ direction, lag, ageMs }) => (direction !== 'mirror' ? count(lag) : ageMs === null ? 'unknown' : duration(ageMs));
 
 /** Why it has failed; empty if it has not. @param {{ state: string, error: string | null }} failing */
 export const causeOf = ({ state, error }) => error ?? (state === 'FAILED' && !allowed('DESCRIBE_CONFIGS') ? needs('DESCRIBE_CONFIGS', 'see the cause') : '');

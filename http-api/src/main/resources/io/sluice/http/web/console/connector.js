@@ -4,7 +4,7 @@ import { RATE, RECORDS } from './axis.js';
 import { connect, connectorPath, pluginName } from './connect-api.js';
 import { deleteConnector } from './connector-delete.js';
 import { connectorSettings } from './connector-forms.js';
-import { allowed, badge, causeOf, needs, overview, pageOf, runningTasks, seriesOf, warningLines } from './connector-state.js';
+import { allowed, badge, causeOf, lagOf, needs, overview, pageOf, runningTasks, seriesOf, warningLines } from './connector-state.js';
 import { announce, h, link, renew, say, Table } from './dom.js';
 import { count } from './format.js';
 import { failureLine, problemLine } from './forms.js';
@@ -118,7 +118,7 @@ function factsOf(item) {
   const [first] = item.connectors;
   return [
     ['Direction', item.direction],
-    item.direction !== 'mirror' && ['Plugin', pluginName(first.class)],
+    item.direction === 'mirror' ? ['Lag', lagOf(item)] : ['Plugin', pluginName(first.class)],
     ['Tasks running', runningTasks(item)],
     ['Nodes', item.nodes.join(', ') || '–'],
     ['Restarts', count(item.restarts), item.restarts > 0 && 'warn'],
