@@ -38,6 +38,7 @@ public final class NodeExtension implements ConnectRestExtension {
         context.configurable().register(secrets.responseFilter());
         context.configurable().register(TaskTotals.class);
         context.configurable().register(MirrorAge.class);
+        context.configurable().register(RebalanceConflict.class);
     }
 
     @Override
