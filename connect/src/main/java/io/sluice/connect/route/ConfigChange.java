@@ -30,11 +30,7 @@ record ConfigChange(Security security, WorkerCalls worker, String connector) {
     /** For settings that replace all others. A connector that exists keeps its user, unless they name one. */
     CompletionStage<Map<String, String>> replace(Map<String, String> given) {
         LoginSettings.requireAllowed(given);
-        return stored(ATTEMPTS).thenCompose(stored -> {
-            Map<String, String> all = new LinkedHashMap<>(given);
-            all.putIfAbsent(ConnectorUser.SETTING, stored.get(ConnectorUser.SETTING));
-            return prepare(all, all);
-        });
+        return stored(ATTEMPTS).thenCompose(stored -> prepare(given, given, stored));
     }
 
     /** For settings that change the stored ones, where null removes one. */
@@ -52,12 +48,18 @@ record ConfigChange(Security security, WorkerCalls worker, String connector) {
             });
             all.putAll(given);
             patch.putAll(given);
-            return prepare(patch, all);
+            // The leader may have a plugin that this node lacks, and would store its passwords as text.
+            return definition(
+                            Objects.requireNonNullElse(all.get("connector.class"), "")
+                                    .strip(),
+                            Set.of())
+                    .thenCompose(known -> prepare(patch, all, stored));
         });
     }
 
     /** @param all what the connector's settings will be, without its login */
-    private CompletionStage<Map<String, String>> prepare(Map<String, String> sent, Map<String, String> all) {
+    private CompletionStage<Map<String, String>> prepare(
+            Map<String, String> sent, Map<String, String> all, Map<String, String> stored) {
         DerivedLogins logins = security.derivedLogins();
         if (!logins.isAvailable()) {
             throw Problem.of(ProblemKind.NO_ENGINE, MetadataLevels.required("Connectors", MetadataLevels.ENGINES))
@@ -70,16 +72,28 @@ record ConfigChange(Security security, WorkerCalls worker, String connector) {
         Caller caller = worker.exchange().caller();
         String named =
                 Objects.requireNonNullElse(all.get(ConnectorUser.SETTING), "").strip();
-        String name = named.isEmpty() ? caller.identity().principal().name() : named;
+        String name = named.isEmpty()
+                ? stored.getOrDefault(
+                        ConnectorUser.SETTING, caller.identity().principal().name())
+                : named;
         Principal user = ConnectorUser.require(name, caller, security);
-        String jaas = logins.credentials(logins.ofConnector(user, connector)).get("sasl.jaas.config");
         SecretCipher cipher = new SecretCipher(CipherKey.of(security));
-        return DeclaredPasswords.of(all, this::definition).thenApply(passwords -> {
-            Map<String, String> prepared = SecretSettings.encrypt(cipher, connector, sent, passwords);
-            prepared.put(ConnectorUser.SETTING, name);
-            prepared.putAll(LoginSettings.of(cipher, connector, jaas, all));
-            return prepared;
-        });
+        // A new login would take a deleted user for one with a token or a certificate, and work again.
+        String jaas = LoginSettings.storedLogin(cipher, connector, stored)
+                .filter(login -> user.equals(ConnectorUser.parse(stored.get(ConnectorUser.SETTING))))
+                .orElseGet(() ->
+                        logins.credentials(logins.ofConnector(user, connector)).get("sasl.jaas.config"));
+        return DeclaredPasswords.of(all, plugin -> definition(plugin, Set.of(400, 404)))
+                .thenApply(passwords -> {
+                    // A patch can make a stored value secret.
+                    Map<String, String> changed = new LinkedHashMap<>(sent);
+                    passwords.stream().filter(all::containsKey).forEach(key -> changed.put(key, all.get(key)));
+                    Map<String, String> prepared = SecretSettings.encrypt(cipher, connector, changed, passwords);
+                    prepared.put(ConnectorUser.SETTING, name);
+                    prepared.putAll(LoginSettings.of(cipher, connector, jaas, all));
+                    prepared.putAll(LoginSettings.clusterId(all, stored));
+                    return prepared;
+                });
     }
 
     /** The worker is asked, because the node's own copy may be a moment behind. Empty for a new connector. */
@@ -98,10 +112,9 @@ record ConfigChange(Security security, WorkerCalls worker, String connector) {
     }
 
     /** Connect refuses an unknown plugin with its own message. After any other error, a password could stay as text. */
-    private CompletionStage<JsonNode> definition(String plugin) {
+    private CompletionStage<JsonNode> definition(String plugin, Set<Integer> tolerated) {
         return WorkerCalls.fitsPath(plugin)
-                ? worker.get("connector-plugins", plugin, "config")
-                        .thenApply(answer -> bodyUnless(Set.of(400, 404), answer))
+                ? worker.get("connector-plugins", plugin, "config").thenApply(answer -> bodyUnless(tolerated, answer))
                 : CompletableFuture.completedFuture(MissingNode.getInstance());
     }
 

@@ -18,8 +18,12 @@ final class ConnectorUser {
     private ConnectorUser() {}
 
     /** @param name with or without {@code User:} */
+    static Principal parse(String name) {
+        return Principal.user(name.startsWith(TYPE) ? name.substring(TYPE.length()) : name);
+    }
+
     static Principal require(String name, Caller caller, Security security) {
-        Principal user = Principal.user(name.startsWith(TYPE) ? name.substring(TYPE.length()) : name);
+        Principal user = parse(name);
         if (security.settings().superUsers().contains(user) && !caller.access().isUnrestricted()) {
             String reason = "Only a super user may let a connector run as the super user " + Problem.quoted(user.name())
                     + ": set " + SETTING + " to another user.";

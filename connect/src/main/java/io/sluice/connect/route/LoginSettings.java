@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.connect.route;
 
+import io.sluice.cluster.config.ConfigKey;
+import io.sluice.cluster.security.EngineResources;
 import io.sluice.engine.secret.SecretCipher;
 import io.sluice.engine.secret.SecretSyntax;
 import io.sluice.http.route.Problem;
@@ -8,7 +10,9 @@ import io.sluice.http.route.ProblemKind;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -18,11 +22,15 @@ import java.util.regex.Pattern;
 final class LoginSettings {
     private static final String JAAS = "sasl.jaas.config";
     private static final String SERVERS = "bootstrap.servers";
+    private static final String CLUSTER_ID = "sluice.cluster.id";
     private static final String HISTORY = "schema.history.internal.";
 
     /** Connect gives these clients the worker's connection, so only the login differs. */
     private static final List<String> OVERRIDES =
             List.of("producer.override.", "consumer.override.", "admin.override.");
+
+    /** MirrorMaker lays each of these over {@code target.cluster.}. */
+    private static final List<String> MIRROR_CLIENTS = List.of("target.", "producer.", "consumer.", "admin.");
 
     /** All that a node's connection can have, besides the servers. The worker leaves out what its own lacks. */
     private static final List<String> CONNECTION = List.of(
@@ -59,8 +67,24 @@ final class LoginSettings {
                 refuse(name, "${file:PATH:KEY} and ${env:NAME} work without it");
             } else if (isInternal(value)) {
                 refuse(name, "only the node may use this kind of reference");
+            } else if (namesOffsetsTopic(name, value)) {
+                refuse(name, "this topic holds the positions of all sources");
             }
         });
+    }
+
+    /** Every connector's login may use this topic, but only for its offsets. */
+    private static boolean namesOffsetsTopic(String name, String value) {
+        return !name.equals("offsets.storage.topic")
+                && !name.endsWith(".exclude")
+                && ConfigKey.elements(value).contains(EngineResources.CONNECT_OFFSETS.topic());
+    }
+
+    /** The JAAS configuration that {@link #of} has put into these settings. */
+    static Optional<String> storedLogin(SecretCipher cipher, String connector, Map<String, String> stored) {
+        String name = OVERRIDES.get(0) + JAAS;
+        Matcher reference = SecretSyntax.INTERNAL_REFERENCE.matcher(stored.getOrDefault(name, ""));
+        return reference.matches() ? cipher.decrypt(connector, name, reference.group(2)) : Optional.empty();
     }
 
     private static void refuse(String name, String reason) {
@@ -79,7 +103,7 @@ final class LoginSettings {
             connect(login, HISTORY + "consumer.", jaas);
         }
         if (type.matches("(.*\\.)?Mirror(Source|Checkpoint|Heartbeat)(Connector)?")
-                && !namesServers(settings, "target.")) {
+                && MIRROR_CLIENTS.stream().noneMatch(prefix -> namesServers(settings, prefix))) {
             login.put("target.cluster." + SERVERS, ofNode(SERVERS));
             connect(login, "target.cluster.", jaas);
         }
@@ -91,6 +115,14 @@ final class LoginSettings {
                 ? SecretSyntax.reference(SecretSyntax.LOGIN, cipher.encrypt(connector, name, value))
                 : value);
         return login;
+    }
+
+    /** The JDBC sink stores its offsets under the cluster's id. One that was created without the id keeps its rows. */
+    static Map<String, String> clusterId(Map<String, String> settings, Map<String, String> stored) {
+        boolean isJdbc = settings.get("connector.class").strip().matches("(.*\\.)?JdbcSink(Connector)?");
+        return isJdbc && (stored.isEmpty() || stored.containsKey(CLUSTER_ID))
+                ? Map.of(CLUSTER_ID, ofNode(CLUSTER_ID))
+                : Map.of();
     }
 
     /** Such clients go to another cluster, which must not get a login of this one. */

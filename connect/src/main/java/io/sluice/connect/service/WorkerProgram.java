@@ -123,6 +123,7 @@ public final class WorkerProgram implements EngineProgram {
         Optional<String> httpsTrust = logins().httpsTrust();
         Map<String, String> all = settings.with(client, http, httpsTrust.isPresent());
         all.put("sluice.node.authorization", logins().authorization(login));
+        all.put("sluice.cluster.id", node.metadata().clusterId());
         all.put("sluice.secret.key", Base64.getEncoder().encodeToString(CipherKey.of(node.security())));
         all.put("sluice.secret.folders", node.settings().string("sluice.connect.secret.folders"));
         all.put("sluice.secret.variables", node.settings().string("sluice.connect.secret.variables"));

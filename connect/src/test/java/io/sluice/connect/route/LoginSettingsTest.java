@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.sluice.engine.secret.SecretCipher;
 import java.util.HashMap;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -14,6 +15,7 @@ class LoginSettingsTest {
     @ParameterizedTest
     @CsvSource({
         "org.apache.kafka.connect.mirror.MirrorSourceConnector, source.cluster.bootstrap.servers, target.cluster.",
+        "MirrorSourceConnector, admin.bootstrap.servers,",
         "MirrorCheckpoint, x, target.cluster.",
         "MirrorSourceConnector, target.admin.bootstrap.servers,",
         "io.debezium.MySqlConnector, schema.history.internal.kafka.topic, schema.history.internal.kafka.",
@@ -41,6 +43,7 @@ class LoginSettingsTest {
         "consumer.override.bootstrap.servers, x",
         "admin.override.ssl.truststore.location, x",
         "admin.override.security.protocol, x",
+        "topics, 'orders, __connect_offsets'",
         "config.providers, x",
         "source.cluster.config.providers, x",
         "topic, ${node:ssl.key.password}"
@@ -48,5 +51,16 @@ class LoginSettingsTest {
     void aSettingThatLeavesTheUsersRightsIsRefusedByName(String name, String value) {
         assertThatThrownBy(() -> LoginSettings.requireAllowed(Map.of(name, value, "producer.override.linger.ms", "5")))
                 .hasMessageStartingWith("Remove the setting \"" + name + "\"");
+    }
+
+    @Test
+    void aJdbcSinkKeepsTheNameOfItsStoredOffsets() {
+        Map<String, String> sink = Map.of("connector.class", "io.sluice.connectors.jdbc.JdbcSinkConnector");
+
+        Map<String, String> ofNew = LoginSettings.clusterId(sink, Map.of());
+
+        assertThat(ofNew).containsOnlyKeys("sluice.cluster.id");
+        assertThat(LoginSettings.clusterId(sink, ofNew)).isEqualTo(ofNew);
+        assertThat(LoginSettings.clusterId(sink, sink)).isEmpty();
     }
 }

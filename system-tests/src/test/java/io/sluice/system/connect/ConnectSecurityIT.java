@@ -23,6 +23,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipOutputStream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ScramCredentialInfo;
+import org.apache.kafka.clients.admin.ScramMechanism;
+import org.apache.kafka.clients.admin.UserScramCredentialDeletion;
+import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
@@ -86,20 +90,13 @@ class ConnectSecurityIT {
                 "super.users", "User:root",
                 "sluice.connect.restart.delay.ms", "0",
                 "sluice.connect.worker.offset.flush.interval.ms", "200",
+                "sluice.connect.worker.value.converter.basic.auth.user.info", MARK + "-worker",
                 "sluice.connect.secret.folders", secrets.toString());
         node = ConnectNode.start(folder.resolve("data"), settings).installTestPlugin();
         installCarelessSink();
         Stream<AclBinding> ofCluster = RIGHTS.stream()
                 .map(right -> acl(right, AclOperation.valueOf(right), ResourceType.CLUSTER, "kafka-cluster"));
-        try (Admin admin = Admin.create(Map.of(
-                "bootstrap.servers",
-                node.bootstrap(),
-                "security.protocol",
-                "SASL_PLAINTEXT",
-                "sasl.mechanism",
-                "PLAIN",
-                "sasl.jaas.config",
-                PLAIN + "username=\"root\" password=\"pw\";"))) {
+        try (Admin admin = admin()) {
             admin.createAcls(Stream.concat(
                                     ofCluster, Stream.of(acl("app", AclOperation.ALL, ResourceType.TOPIC, "numbers")))
                             .toList())
@@ -249,6 +246,7 @@ class ConnectSecurityIT {
 
         assertThat(result.toString()).contains("refused [hidden]").doesNotContain("sasl.jaas.config");
         assertError(put("root", "x", careless("validation")), 400, "refused [hidden]");
+        assertError(put("root", "x", TestPlugin.source("t", "tasks.max", MARK + "-worker")), 400, "[hidden]");
         assertError(put("root", "x", careless("exception")), 500, "cannot validate");
         assertError(put("root", "x", Map.of("password", MARK + "-classless")), 400, "connector.class is missing");
         assertError(put("root", "x", "{\"pin\": " + MARK + "}"), 400, "not valid JSON (line 1");
@@ -262,6 +260,61 @@ class ConnectSecurityIT {
 
     @Test
     @Order(7)
+    void aPatchCanMakeAValueSecretAndKeepsTheUser() {
+        String settings = CONNECTORS + "/sink/config";
+        send("root", "PATCH", settings, Map.of("note", "text at first")).ok();
+
+        JsonNode patched = send("root", "PATCH", settings, Map.of("sluice.secrets", "note", "sluice.user", ""))
+                .ok();
+
+        assertThat(patched.at("/config/note").asText()).startsWith("${sluice:");
+        assertThat(patched.at("/config/sluice.user").asText()).isEqualTo("User:app");
+        assertError(send("root", "PATCH", settings, Map.of("connector.class", "Elsewhere")), 404, "Unknown plugin");
+    }
+
+    @Test
+    @Order(8)
+    void aChangeDoesNotReviveTheConnectorOfADeletedUser() throws Exception {
+        // Given a stored user whose name also has another way to log in
+        Map<String, String> sink = new HashMap<>(TestPlugin.sink("numbers", folder.resolve("orphan")));
+        sink.put("sluice.user", "nobody");
+        try (Admin admin = admin()) {
+            var scram = new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_256, 4096);
+            admin.alterUserScramCredentials(List.of(new UserScramCredentialUpsertion("nobody", scram, "pw")))
+                    .all()
+                    .get();
+            send("root", "POST", CONNECTORS, Map.of("name", "orphan", "config", sink, "initial_state", "STOPPED"))
+                    .ok();
+            admin.alterUserScramCredentials(List.of(new UserScramCredentialDeletion("nobody", scram.mechanism())))
+                    .all()
+                    .get();
+        }
+
+        // When
+        sink.put("sluice.user", "User:nobody");
+        put("root", "orphan", sink).ok();
+        send("root", "PUT", CONNECTORS + "/orphan/resume", null).ok();
+
+        // Then
+        assertThat(overview("orphan", entry -> entry.hasNonNull("error"))
+                        .get("error")
+                        .asText())
+                .contains("has been deleted");
+    }
+
+    @Test
+    @Order(9)
+    void aChangeThatMeetsTheRebalanceOfTheOneBeforeCanBeRepeated() {
+        for (int change = 0; change < 10; change++) {
+            send("root", "PATCH", CONNECTORS + "/sink/config", Map.of("change", change))
+                    .ok();
+        }
+
+        assertThat(get(CONNECTORS + "/sink/config").get("change").asInt()).isEqualTo(9);
+    }
+
+    @Test
+    @Order(10)
     void noAnswerLogOrDataFileHasASecret() throws IOException {
         assertThat(node.workerLog()).contains("careless connector: ", "cannot open [hidden]");
         assertThat(node.process().output()).contains("created connector sink: user ALTER", "deleted connector failing");
@@ -336,6 +389,18 @@ class ConnectSecurityIT {
                 .containsExactly("error_code", "message");
         assertThat(response.json().get("message").asText()).contains(message);
         assertThat(response.status()).isEqualTo(status);
+    }
+
+    private static Admin admin() {
+        return Admin.create(Map.of(
+                "bootstrap.servers",
+                node.bootstrap(),
+                "security.protocol",
+                "SASL_PLAINTEXT",
+                "sasl.mechanism",
+                "PLAIN",
+                "sasl.jaas.config",
+                PLAIN + "username=\"root\" password=\"pw\";"));
     }
 
     private static String login(String user) {

@@ -33,9 +33,9 @@ import org.apache.kafka.connect.util.SharedTopicAdmin;
 /** The secrets of one worker, and the parts of Connect that must know about them. */
 public final class WorkerSecrets {
     private static final Pattern CONNECTION =
-            Pattern.compile("bootstrap\\.servers|security\\.protocol|sasl\\.mechanism|ssl\\..*");
-    private static final Pattern OWN_SECRET =
-            Pattern.compile("sasl\\.jaas\\.config|ssl\\.(.*password|keystore\\.key)|sluice\\.node\\.authorization");
+            Pattern.compile("bootstrap\\.servers|security\\.protocol|sasl\\.mechanism|ssl\\..*|sluice\\.cluster\\.id");
+    private static final Pattern OWN_SECRET = Pattern.compile(
+            "(?i).*(password|secret|token|authorization|user\\.info|jaas\\.config|(secret|api|access|keystore)[._-]?key)");
 
     private final KnownSecrets known = new KnownSecrets(InstantSource.system());
     private final References references;
@@ -53,7 +53,7 @@ public final class WorkerSecrets {
         connection.keySet().removeIf(CONNECTION.asMatchPredicate().negate());
         this.references = new References(cipher, external, connection);
         settings.forEach((name, value) -> {
-            if (OWN_SECRET.matcher(name).matches()) {
+            if (OWN_SECRET.matcher(name).matches() && !value.matches("true|false")) {
                 known.add(value);
             }
         });
