@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.connectors;
 
-import java.time.DateTimeException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +27,7 @@ public record Change(
         try {
             key = Values.decode(record.keySchema(), record.key());
             value = Values.decode(record.valueSchema(), record.value());
-        } catch (ClassCastException | DateTimeException | NumberFormatException e) {
+        } catch (RuntimeException e) { // decoding depends only on the record, so every restart would fail again
             throw new Refusal("a value does not fit the name of its schema: " + e.getMessage());
         }
         if (value == null) {

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.List;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
@@ -99,5 +100,18 @@ class ChangeTest {
 
         assertThat(change.id()).isEqualTo("0a");
         assertThat(Json.write(change.row())).isEqualTo("{\"at\":\"1969-12-31T23:59:59Z\",\"sums\":[\"1.50\"]}");
+    }
+
+    @Test
+    void aDecimalThatLacksAPartIsRefused() {
+        for (String field : List.of("value", "other")) {
+            Schema schema = SchemaBuilder.struct()
+                    .name("io.debezium.data.VariableScaleDecimal")
+                    .field(field, Schema.OPTIONAL_BYTES_SCHEMA)
+                    .build();
+
+            assertThatThrownBy(() -> Change.of(new SinkRecord("t", 0, null, null, schema, new Struct(schema), 0)))
+                    .isInstanceOf(Refusal.class);
+        }
     }
 }

@@ -9,8 +9,17 @@ import java.util.regex.Pattern;
  * A column of the target.
  *
  * @param precision the first number in its type: the digits of a second, or the length of a bit string; else -1
+ * @param identity whether only an insert may set it
  */
-record Column(String name, Kind kind, int precision, boolean array, boolean unsigned, boolean key, boolean generated) {
+record Column(
+        String name,
+        Kind kind,
+        int precision,
+        boolean array,
+        boolean unsigned,
+        boolean key,
+        boolean generated,
+        boolean identity) {
     private static final Pattern TYPE = Pattern.compile("(\\w*)(?:\\((\\d{1,9}))?");
 
     /** The types that need a conversion of their own. All others are given text. */
@@ -37,7 +46,15 @@ record Column(String name, Kind kind, int precision, boolean array, boolean unsi
         int implied = type.contains("time zone") ? 6 : -1;
         int precision =
                 parts.group(2) == null || type.startsWith("bit varying") ? implied : Integer.parseInt(parts.group(2));
-        return new Column(name, kind, precision, type.endsWith("[]"), type.contains(" unsigned"), key, generated);
+        return new Column(
+                name,
+                kind,
+                precision,
+                type.endsWith("[]"),
+                type.contains(" unsigned"),
+                key,
+                generated,
+                type.endsWith(" always as identity"));
     }
 
     private static Kind kind(String type) {

@@ -51,7 +51,7 @@ public final class JdbcSinkConnector extends BatchSinkConnector {
     public boolean alterOffsets(Map<String, String> values, Map<TopicPartition, Long> offsets) {
         var settings = new Settings(definition(), values);
         try (Database database = Database.connect(settings)) {
-            new Offsets(settings.connectorName()).alter(database, offsets);
+            new Offsets(settings).alter(database, offsets);
             return true;
         } catch (SQLException e) {
             throw SqlErrors.failure(e);

@@ -26,7 +26,7 @@ public final class JdbcSinkTask extends BatchSinkTask {
     @Override
     protected void start(Settings settings) {
         this.settings = settings;
-        offsets = new Offsets(settings.connectorName());
+        offsets = new Offsets(settings);
     }
 
     @Override

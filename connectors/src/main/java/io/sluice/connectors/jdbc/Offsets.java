@@ -2,6 +2,7 @@
 package io.sluice.connectors.jdbc;
 
 import io.sluice.connectors.Change;
+import io.sluice.connectors.Settings;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -34,14 +35,16 @@ final class Offsets {
 
     private final String connector;
 
-    /** Where the consumer was told to begin. */
+    /** The lowest offset that the consumer may deliver next. */
     private final Map<TopicPartition, Long> first = new HashMap<>();
 
     /** What this task believes the table holds. */
     private final Map<TopicPartition, Long> next = new HashMap<>();
 
-    Offsets(String connector) {
-        this.connector = connector;
+    /** Offsets are valid in one cluster only, and connectors of the same name in two clusters may share a database. */
+    Offsets(Settings settings) {
+        Object cluster = settings.originals().get("sluice.cluster.id");
+        this.connector = settings.connectorName() + (cluster == null ? "" : "@" + cluster);
     }
 
     /** Returns the offsets from which to read. A partition of which nothing was written begins where its group is. */
@@ -82,7 +85,9 @@ final class Offsets {
     }
 
     void committed(List<SinkRecord> records) {
-        next.putAll(ends(records));
+        Map<TopicPartition, Long> ends = ends(records);
+        first.putAll(ends);
+        next.putAll(ends);
     }
 
     void reload(Database database, Collection<SinkRecord> records) throws SQLException {

@@ -54,7 +54,8 @@ final class PostgresDialect implements Dialect {
         return """
                 SELECT a.attname,
                        CASE t.typtype WHEN 'd' THEN format_type(t.typbasetype, t.typtypmod)
-                                      ELSE format_type(a.atttypid, a.atttypmod) END,
+                                      ELSE format_type(a.atttypid, a.atttypmod) END
+                           || CASE a.attidentity WHEN 'a' THEN ' always as identity' ELSE '' END,
                        coalesce(a.attnum = ANY (k.conkey), false),
                        a.attgenerated <> ''
                 FROM pg_attribute a

@@ -17,6 +17,9 @@ final class SqlErrors {
     /** Cardinality, data, constraints, check option, SIGNAL, a limit such as an index row's size, and RAISE. */
     private static final List<String> REFUSED_STATES = List.of("21", "22", "23", "44", "45", "54000", "P0001");
 
+    /** The syntax of a value such as a tsvector, and a value that is nested too deeply. A broken trigger has them too. */
+    private static final List<String> PARSER_STATES = List.of("42601", "54001");
+
     /** MySQL has no such state for: row size, truncation, no default, bad value, no partition, depth, CHECK. */
     private static final Set<Integer> REFUSED_CODES = Set.of(1118, 1265, 1364, 1366, 1526, 3157, 3819);
 
@@ -30,7 +33,11 @@ final class SqlErrors {
 
     static boolean isRefusal(SQLException e) {
         SQLException error = unwrap(e);
-        return hasState(error, REFUSED_STATES) || REFUSED_CODES.contains(error.getErrorCode());
+        // This name is in the context of a trigger's error, in every language.
+        boolean isOfTrigger = String.valueOf(error.getMessage()).contains("PL/pgSQL");
+        return (hasState(error, PARSER_STATES) && !isOfTrigger)
+                || hasState(error, REFUSED_STATES)
+                || REFUSED_CODES.contains(error.getErrorCode());
     }
 
     static String reason(SQLException e) {

@@ -59,7 +59,8 @@ final class Table {
         var values = new ArrayList<Object>(columns.size());
         for (int i = 0; i < columns.size(); i++) {
             Column column = columns.get(i);
-            if (!ABSENT.equals(fields.get(i)) && (!column.generated() || column.key())) {
+            boolean isFixed = column.generated() || (column.identity() && action == Action.UPDATE);
+            if (!ABSENT.equals(fields.get(i)) && (!isFixed || column.key())) {
                 used.add(column);
                 values.add(conversion.convert(column, fields.get(i)));
             }
@@ -76,7 +77,10 @@ final class Table {
         List<String> all = shape.columns().stream().map(this::quoted).toList();
         List<String> keys =
                 shape.columns().stream().filter(Column::key).map(this::quoted).toList();
-        List<String> others = all.subList(0, all.size() - keys.size());
+        List<String> others = shape.columns().stream()
+                .filter(column -> !column.key() && !column.identity())
+                .map(this::quoted)
+                .toList();
         String table = name.quoted(dialect);
         String insert = "INSERT INTO " + table + " (" + String.join(", ", all) + ")" + dialect.insertOption()
                 + " VALUES (" + String.join(", ", Collections.nCopies(all.size(), "?")) + ")";

@@ -8,6 +8,8 @@ import com.mongodb.client.FindIterable;
 import com.mongodb.client.MongoChangeStreamCursor;
 import com.mongodb.client.MongoCollection;
 import com.mongodb.client.MongoCursor;
+import com.mongodb.client.model.Aggregates;
+import com.mongodb.client.model.Projections;
 import com.mongodb.client.model.changestream.ChangeStreamDocument;
 import com.mongodb.client.model.changestream.FullDocument;
 import java.util.ArrayList;
@@ -136,7 +138,8 @@ final class CollectionReader implements AutoCloseable {
     private List<Event> readStream() {
         if (stream == null) {
             stream = collection
-                    .watch()
+                    // With the changed fields beside the document, an event could exceed the limit of 16 MB.
+                    .watch(List.of(Aggregates.project(Projections.exclude("updateDescription"))))
                     .resumeAfter(position.token())
                     .fullDocument(FullDocument.UPDATE_LOOKUP)
                     .batchSize(MAX_EVENTS)

@@ -61,7 +61,7 @@ abstract class JdbcSinkCases {
 
         sluice.create(withSchemas("created", "--to", url("copy"), "--topics", topic, "table=created"));
 
-        String written = "SELECT count(*) FROM sluice_offsets WHERE connector = 'created' AND next_offset > 0";
+        String written = "SELECT count(*) FROM sluice_offsets WHERE connector LIKE 'created@%' AND next_offset > 0";
         awaitRows(written, "1");
         awaitEqual(comparableRows("types"), comparableRows("created"));
     }

@@ -119,6 +119,25 @@ class MongoConnectorsIT {
         assertThat(result.errors()).hasLineCount(1).contains("connection.password", "refuses the login of me");
     }
 
+    @Test
+    void anUpdateOfMoreThanHalfTheLargestDocumentArrives() {
+        MongoCollection<BsonDocument> large = collection("shop", "large");
+        large.insertOne(bson("{_id:1}"));
+        sluice.create(
+                "large",
+                "--from",
+                url("shop"),
+                "--collection=large",
+                "topic=large",
+                "producer.override.max.request.size=20000000",
+                "producer.override.compression.type=lz4");
+        sluice.read("large", 1);
+
+        large.updateOne(bson("{_id:1}"), bson("{$set:{text:'" + "x".repeat(9_000_000) + "'}}"));
+
+        assertThat(sluice.read("large", 2).get(1).value().length()).isGreaterThan(9_000_000);
+    }
+
     private static void awaitDocuments(String collection, List<BsonDocument> expected) {
         sluice.awaiting().untilAsserted(() -> assertThat(documents(collection("copy", collection)))
                 .isEqualTo(expected));

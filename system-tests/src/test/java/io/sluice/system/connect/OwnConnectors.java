@@ -38,7 +38,15 @@ final class OwnConnectors implements AutoCloseable {
         }
         node = ConnectNode.start(data);
         producer = new KafkaProducer<>(
-                Map.of("bootstrap.servers", node.bootstrap(), "batch.size", 1 << 18),
+                Map.of(
+                        "bootstrap.servers",
+                        node.bootstrap(),
+                        "batch.size",
+                        1 << 18,
+                        "compression.type",
+                        "lz4",
+                        "max.request.size",
+                        4 << 20),
                 new StringSerializer(),
                 new StringSerializer());
     }

@@ -57,6 +57,76 @@ class PostgresSinkIT extends JdbcSinkCases {
     }
 
     @Test
+    void neitherAnIdentityNorAnUnreadableOrLargeValueStopsTheSink() {
+        sql("copy", "CREATE TABLE odd (id int PRIMARY KEY, n int GENERATED ALWAYS AS IDENTITY, words tsvector)");
+        sluice.createTopics("odd");
+        sluice.create("odd", "--to", url("copy"), "--topics", "odd");
+
+        sluice.send("odd", new String[] {
+            "1", "{'n':7,'words':'a'}",
+            "2", "{'n':8,'words':'a:'}",
+            "3", "{'unknown':'" + "x".repeat(2_000_000) + "'}",
+            "1", "{'n':7,'words':'b'}"
+        });
+
+        awaitRows("SELECT * FROM odd", "1|7|'b'");
+        assertThat(sluice.deadLetters("odd", 2)).hasSize(2);
+    }
+
+    @Test
+    @Tag("soak")
+    void sinksOfTheSameNameInTwoClustersBothWriteTheirRecords(@TempDir Path data) throws IOException {
+        sql("copy", "CREATE TABLE shared (n int)");
+        try (var other = new OwnConnectors(data, "jdbc")) {
+            for (OwnConnectors cluster : List.of(sluice, other)) {
+                cluster.createTopics("shared");
+                cluster.send("shared", null, "{'n':1}");
+                cluster.create("shared", "--to", url("copy"), "--topics", "shared");
+            }
+
+            awaitRows("SELECT n FROM shared", "1", "1");
+        }
+    }
+
+    @Test
+    @Tag("soak")
+    void aTopicThatWasCreatedAgainFailsTheSinkInsteadOfLosingRecords(@TempDir Path data) throws IOException {
+        sql("copy", "CREATE TABLE renewed (n int)");
+        try (var own = new OwnConnectors(data, "jdbc")) {
+            own.createTopics("renewed");
+            own.send("renewed", null, "{'n':1}", null, "{'n':2}");
+            own.create("renewed", "--to", url("copy"), "--topics", "renewed");
+            awaitRows("SELECT n FROM renewed", "1", "2");
+
+            // A worker that saw the topic missing would rebalance, and read its offsets again.
+            String worker = Long.toString(own.node.worker().orElseThrow().pid());
+            Command.of("kill", "-STOP", worker).run("");
+            own.node.send("DELETE", "/v1/topics/renewed", null).ok();
+            own.send("renewed", null, "{'n':3}");
+            Command.of("kill", "-CONT", worker).run("");
+
+            assertThat(own.node.awaitTasks("renewed", "FAILED").toString()).contains("If the topic was created again");
+        }
+    }
+
+    @Test
+    @Tag("soak")
+    void aBrokenTriggerFailsTheSinkInsteadOfRefusingEveryRecord(@TempDir Path data) throws IOException {
+        sql("copy", """
+                CREATE TABLE broken (n int);
+                CREATE FUNCTION typo() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN EXECUTE 'SELEKT'; END $$;
+                CREATE TRIGGER typo BEFORE INSERT ON broken FOR EACH ROW EXECUTE FUNCTION typo();""");
+        try (var own = new OwnConnectors(data, "jdbc")) {
+            own.createTopics("broken");
+            own.create("broken", "--to", url("copy"), "--topics", "broken");
+
+            own.send("broken", null, "{'n':1}");
+
+            assertThat(own.node.awaitTasks("broken", "FAILED").toString()).contains("SELEKT");
+        }
+    }
+
+    @Test
     @Tag("soak")
     void aResetOfTheOffsetsWritesTheRecordsAgain() {
         sql("copy", "CREATE TABLE again (n int)");
@@ -83,7 +153,7 @@ class PostgresSinkIT extends JdbcSinkCases {
         }
         sluice.send("many", records);
         sluice.create("many", "--to", url("copy"), "--topics", "many", "consumer.override.session.timeout.ms=6000");
-        String offset = "SELECT next_offset %s FROM sluice_offsets WHERE connector = 'many'";
+        String offset = "SELECT next_offset %s FROM sluice_offsets WHERE topic = 'many'";
         awaitRows(offset.formatted("> 0"), "t");
 
         sluice.node.worker().orElseThrow().destroyForcibly();

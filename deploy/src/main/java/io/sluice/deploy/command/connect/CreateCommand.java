@@ -111,13 +111,19 @@ final class CreateCommand implements Callable<Integer> {
             return CommandFailure.FAILED;
         }
         warnOfMissingTopics(client);
+        String deadLetters = settings.get("errors.deadletterqueue.topic.name");
+        if (to != null && !overrides("errors\\.deadletterqueue\\..*")) {
+            // If this is refused, the worker creates the topic with the broker's limit.
+            Map<String, String> limit = Map.of("max.message.bytes", Preset.DEAD_LETTER_BYTES_MAX);
+            client.status("POST", "/v1/topics", Map.of("name", deadLetters, "partitions", 1, "configs", limit));
+        }
         int tasks;
         try (ProgressLine progress = ProgressLine.onTerminal()) {
             progress.show("starting " + name);
             client.call("POST", ConnectClient.CONNECTORS, Map.of("name", name, "config", settings));
             tasks = connector.awaitRunning("was created");
         }
-        report(tasks, createTopics(client, preset), settings.get("errors.deadletterqueue.topic.name"));
+        report(tasks, createTopics(client, preset), deadLetters);
         return 0;
     }
 

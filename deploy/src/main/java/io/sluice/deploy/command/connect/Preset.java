@@ -23,6 +23,9 @@ record Preset(Map<String, String> settings, String passwordSetting, List<String>
     /** Begins the names of slots and publications, so that Debezium never changes a publication of somebody else. */
     static final String SLOT_PREFIX = "sluice_";
 
+    /** A refused record that does not fit into the dead letters stops its sink. This is the size of a producer's buffer. */
+    static final String DEAD_LETTER_BYTES_MAX = Integer.toString(32 << 20);
+
     private static final int SLOT_LENGTH_MAX = 63;
     private static final Pattern SPECIAL = Pattern.compile("[\\p{ASCII}&&\\W]");
 
@@ -60,6 +63,7 @@ record Preset(Map<String, String> settings, String passwordSetting, List<String>
         preset.settings.put("errors.deadletterqueue.topic.name", name + ".dead-letters");
         preset.settings.put("errors.deadletterqueue.topic.replication.factor", "-1");
         preset.settings.put("errors.deadletterqueue.context.headers.enable", "true");
+        preset.settings.put("producer.override.max.request.size", DEAD_LETTER_BYTES_MAX);
         return preset;
     }
 
