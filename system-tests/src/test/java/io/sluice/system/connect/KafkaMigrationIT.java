@@ -15,6 +15,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -43,7 +47,7 @@ class KafkaMigrationIT {
     void everyCommittedRecordMovesOnceAndEachGroupContinuesWhereItStopped() throws Exception {
         Path data = folder.resolve("sluice");
         try (ConnectNode node = new ConnectNode(data, Migration.target(data).launch())) {
-            String source = startKafka();
+            String source = startKafka(Migration.settingsOfSource());
             node.process().awaitReady();
             try (Migration migration = new Migration(folder, source, node)) {
                 migration.run();
@@ -58,6 +62,41 @@ class KafkaMigrationIT {
         }
     }
 
+    @Test
+    void aStandbyFollowsTheSettingsOfItsSourceAndSurvivesTheLossOfItsWorker() throws Exception {
+        String source = startKafka(Map.of("log.retention.hours", "720"));
+        try (var node = ConnectNode.start(folder.resolve("sluice"));
+                var old = new MirrorPeer(source, Map.of());
+                var copy = new MirrorPeer(node.bootstrap(), Map.of());
+                var producer = old.producer(Map.of())) {
+            // Given
+            old.create("orders", 1, Map.of());
+            Command create = ConnectNode.command(
+                    "mirror", "create", "--keep-names", "--from", source, "--bootstrap", node.bootstrap());
+            create.with("standby", "sync.topic.configs.interval.seconds=1").run("");
+            assertThat(create.with("second").tryRun("").errors()).contains("standby already copies orders");
+
+            // When
+            var change = new AlterConfigOp(new ConfigEntry("delete.retention.ms", "1234"), AlterConfigOp.OpType.SET);
+            old.admin()
+                    .incrementalAlterConfigs(
+                            Map.of(new ConfigResource(ConfigResource.Type.TOPIC, "orders"), List.of(change)))
+                    .all()
+                    .get();
+            for (int n = 0; n < 4_000; n++) {
+                producer.send(new ProducerRecord<>("orders", "order " + n)).get();
+                if (n == 2_000) {
+                    node.worker().orElseThrow().destroyForcibly();
+                }
+            }
+
+            // Then
+            await().untilAsserted(() -> assertThat(copy.read("orders")).isEqualTo(old.read("orders")));
+            await().until(() -> copy.setting("orders", "delete.retention.ms").equals("1234"));
+            assertThat(copy.setting("orders", "retention.ms")).isEqualTo("2592000000");
+        }
+    }
+
     private static void assertRefused(Migration migration, String source, String login, String reason) {
         Command.Result result = migration
                 .type(ConnectNode.command("mirror", "create", "again", "--migrate", "--from", source))
@@ -68,11 +107,11 @@ class KafkaMigrationIT {
         assertThat(result.errors()).hasLineCount(1).startsWith("sluice: " + reason);
     }
 
-    private String startKafka() {
+    private String startKafka(Map<String, String> own) {
         assertThat(LIBS).as("Kafka's jars; run bench/setup.sh").isDirectory();
         int port = ReservedPorts.next();
         int controllerPort = ReservedPorts.next();
-        Map<String, String> settings = NodeSettings.of(Migration.settingsOfSource());
+        Map<String, String> settings = NodeSettings.of(own);
         settings.put("listeners", "PLAINTEXT://127.0.0.1:" + port + ",CONTROLLER://127.0.0.1:" + controllerPort);
         settings.put("advertised.listeners", settings.get("listeners"));
         settings.put("controller.quorum.voters", "1@127.0.0.1:" + controllerPort);

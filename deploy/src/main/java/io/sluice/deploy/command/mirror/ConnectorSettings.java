@@ -83,6 +83,7 @@ final class ConnectorSettings {
         settings.put("sync.topic.configs.enabled", Boolean.toString(mirror.kind() != Mirror.Kind.MIGRATE));
         settings.put("sync.topic.configs.interval.seconds", "30");
         settings.put("config.properties.exclude", TopicSettings.HIDDEN_FROM_CONNECTOR);
+        settings.put("config.property.filter.class", PLUG_INS + "SourceRetention");
         if (mirror.kind() == Mirror.Kind.PREFIX) {
             settings.put("topic.filter.class", PLUG_INS + "OriginalTopics");
         }

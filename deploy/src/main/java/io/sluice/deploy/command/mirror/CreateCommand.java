@@ -8,6 +8,7 @@ import io.sluice.deploy.command.CommandFailure;
 import io.sluice.deploy.command.Confirmation;
 import io.sluice.deploy.command.Output;
 import io.sluice.deploy.command.TypingError;
+import io.sluice.deploy.command.connect.ConnectClient;
 import io.sluice.deploy.command.connect.ConnectOptions;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -107,6 +108,7 @@ final class CreateCommand implements Callable<Integer> {
         AccessCopy access = AccessCopy.plan(mirror, source, here);
         MirrorConnectors connectors = new MirrorConnectors(options.client(), name);
         boolean exists = exists(mirror, connectors);
+        requireNoOverlap(mirror, all, connectors.client());
         TopicCopies copies = new TopicCopies(mirror, here, topics);
         copies.requireUnused(exists ? connectors::lastCopied : Map::of);
         access.confirm(confirmation, output);
@@ -156,6 +158,20 @@ final class CreateCommand implements Callable<Integer> {
                     + "; allow it READ, or select other topics with --topics");
         }
         return selected;
+    }
+
+    /** Two mirrors would write each record twice. While a topic is empty, nothing else shows that. */
+    private void requireNoOverlap(Mirror mirror, Set<String> all, ConnectClient client) {
+        MirrorConnectors.states(client).keySet().stream()
+                .filter(other -> !other.equals(name))
+                .flatMap(other -> new MirrorConnectors(client, other).find().stream())
+                .forEach(other -> {
+                    List<String> shared = mirror.sharedCopies(other, all);
+                    if (!shared.isEmpty()) {
+                        throw CommandFailure.failed("the mirror " + other.name() + " already copies "
+                                + Conditions.some(shared) + "; select other topics with --topics");
+                    }
+                });
     }
 
     private boolean exists(Mirror mirror, MirrorConnectors connectors) {

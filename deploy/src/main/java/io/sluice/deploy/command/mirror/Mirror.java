@@ -2,6 +2,7 @@
 package io.sluice.deploy.command.mirror;
 
 import io.sluice.deploy.command.CommandFailure;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.SortedSet;
@@ -62,6 +63,15 @@ record Mirror(
                 .filter(topic -> !isInternal(topic))
                 .filter(topic -> kind != Kind.PREFIX || !isCopy(topic, all))
                 .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** The topics of the source that both mirrors write into the same copy. */
+    List<String> sharedCopies(Mirror other, Set<String> all) {
+        return select(all).stream()
+                .filter(other.select(all)::contains)
+                .filter(topic ->
+                        sourceId.equals(other.sourceId) && copyOf(topic).equals(other.copyOf(topic)))
+                .toList();
     }
 
     static boolean isInternal(String topic) {
