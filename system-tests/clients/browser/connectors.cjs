@@ -228,7 +228,18 @@ const STEPS = {
     await shows(page.locator('.setting:has([aria-required]) label'), ['name', 'database.hostname']);
     await input('publication.name').fill('mine');
     await input('name').fill('Web-shop');
-    assert.deepStrictEqual([await input('slot.name').inputValue(), await input('publication.name').inputValue()], ['sluice_web_shop', 'mine']);
+    assert.match(await input('slot.name').inputValue(), /^sluice_web_shop_[0-9a-f]+$/);
+    assert.strictEqual(await input('publication.name').inputValue(), 'mine');
+  },
+
+  async 'the database of a new source is checked'() {
+    await page.route('**/validate', (/** @type {any} */ route) => {
+      const sent = route.request().postDataJSON();
+      const errors = sent['sluice.check'] === 'true' && sent['sluice.check.tables'] === '' ? ['public.stock has no primary key'] : [];
+      return route.fulfill({ json: { configs: [{ definition: null, value: { name: 'sluice.check', errors } }] } });
+    });
+    await press('Create connector');
+    await page.getByText('public.stock has no primary key.').waitFor();
   },
 
   // the proxy has nothing outside the prefix, so the browser would report such a request

@@ -3,7 +3,7 @@
 import { get } from './api.js';
 import { connect, connectorPath, pluginName, Worker } from './connect-api.js';
 import { Fields } from './connector-fields.js';
-import { presets } from './connector-presets.js';
+import { databaseCheck, presets } from './connector-presets.js';
 import { allowed, needs, pageOf, warningLines } from './connector-state.js';
 import { announce, field, h, say } from './dom.js';
 import { problemLine } from './forms.js';
@@ -20,8 +20,9 @@ const MIRROR_MAKER = 'org.apache.kafka.connect.mirror.';
  * @param {Fields} fields
  * @param {string} action what the button says
  * @param {(config: Config) => Promise<void>} save
+ * @param {(config: Config) => Config} [checks] settings that only the validation gets
  */
-function checkedForm(worker, fields, action, save) {
+function checkedForm(worker, fields, action, save, checks) {
   const problem = problemLine();
   const form = h('form', { class: 'parts', onsubmit: (/** @type {Event} */ event) => submit(event, save) }, fields.element,
     h('div', { class: 'footer' }, worker.element, problem.element, h('div', { class: 'tools' }, h('button', { class: 'main' }, action),
@@ -36,12 +37,17 @@ function checkedForm(worker, fields, action, save) {
     problem.tell(null);
     try {
       const { config } = fields;
-      const validation = await worker.validate(config);
+      const validation = await worker.validate({ ...config, ...checks?.(config) });
+      // the database's problems belong to no field
+      const ofDatabase = validation.configs.find(({ value }) => value?.name === 'sluice.check');
+      validation.configs = validation.configs.filter((each) => each !== ofDatabase);
       fields.describe(validation, config);
       const refused = validation.configs.filter(({ value }) => value?.errors.length > 0).map(({ value }) => value.name);
       if (refused.length) {
         problem.tell(`See the ${refused.length > 1 ? 'errors' : 'error'} at ${refused.join(', ')}.`);
         fields.showError();
+      } else if (ofDatabase?.value.errors.length) {
+        problem.tell(`${ofDatabase.value.errors.join('. ')}.`);
       } else {
         await then(config);
       }
@@ -92,7 +98,7 @@ export function newConnector() {
     fields.describe(validation);
     suggest();
     fields.element.addEventListener('input', (/** @type {any} */ event) => event.target.name === 'name' && suggest());
-    place.replaceChildren(checkedForm(worker, fields, 'Create connector', create));
+    place.replaceChildren(checkedForm(worker, fields, 'Create connector', create, databaseCheck));
   }
 
   /** @param {Config} config */

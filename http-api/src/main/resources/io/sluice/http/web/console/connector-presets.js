@@ -7,18 +7,44 @@
 const POSTGRES = /^(io\.debezium\.connector\.postgresql\.)?Postgres(Connector)?$/;
 const MYSQL = 'io.debezium.connector.mysql.MySqlConnector';
 const MONGODB = 'io.sluice.connectors.mongodb.MongoSourceConnector';
+const OWN_SINK = /^io\.sluice\.connectors\..*SinkConnector$/;
 const SLOT_LENGTH_MAX = 63;
+
+/** @param {string} name */
+const hash = (name) => [...name].reduce((sum, character) => (Math.imul(sum, 31) + character.charCodeAt(0)) >>> 0, 0);
+
+/** A slot has only small letters, digits and underscores. The hash keeps `a-b` and `a.b` apart. @param {string} name */
+function slotOf(name) {
+  const slot = `sluice_${name.toLowerCase().replace(/\W/g, '_')}`;
+  const suffix = slot === `sluice_${name}` && slot.length <= SLOT_LENGTH_MAX ? '' : `_${hash(name).toString(16)}`;
+  return slot.slice(0, SLOT_LENGTH_MAX - suffix.length) + suffix;
+}
+
+/** Asks the worker to check the database of a new source, and its tables unless patterns select them. @param {Config} config @returns {Config} */
+export function databaseCheck(config) {
+  const tables = (config['table.include.list'] ?? '').replaceAll('\\.', '.').replaceAll(' ', '');
+  const isFiltered = Object.keys(config).some((key) => /^(table\.ex|(schema|database)\.(in|ex))clude\.list$/.test(key));
+  return { 'sluice.check': 'true', ...(/^[\w.,]*$/.test(tables) && !isFiltered && { 'sluice.check.tables': tables }) };
+}
 
 /** The values with which the form for a new connector begins. @param {string} plugin its class @param {string} name of the connector @returns {Config} */
 export function presets(plugin, name) {
   const exactlyOnce = { 'exactly.once.support': 'required' };
   // Debezium's default appears as base64 in JSON
-  const debezium = { ...exactlyOnce, 'topic.prefix': name, 'decimal.handling.mode': 'string' };
+  const debezium = { ...exactlyOnce, 'topic.prefix': name, 'decimal.handling.mode': 'string', 'poll.interval.ms': '100' };
   if (plugin === MONGODB) return exactlyOnce;
-  if (plugin === MYSQL) return { ...debezium, 'schema.history.internal.kafka.topic': `${name}.schema-history` };
+  if (plugin === MYSQL) return { ...debezium, 'database.server.id': String(1e9 + (hash(name) % 1e9)), 'schema.history.internal.kafka.topic': `${name}.schema-history` };
+  if (OWN_SINK.test(plugin)) {
+    return {
+      'errors.tolerance': 'all',
+      'errors.deadletterqueue.topic.name': `${name.replace(/[^\w.-]/g, '_')}.dead-letters`,
+      'errors.deadletterqueue.topic.replication.factor': '-1',
+      'errors.deadletterqueue.context.headers.enable': 'true',
+    };
+  }
   if (!POSTGRES.test(plugin)) return {};
   // by default all connectors would use the same slot
-  const slot = `sluice_${name.toLowerCase().replace(/\W/g, '_')}`.slice(0, SLOT_LENGTH_MAX);
+  const slot = slotOf(name);
   return { ...debezium, 'plugin.name': 'pgoutput', 'slot.name': slot, 'publication.name': slot, 'publication.autocreate.mode': 'filtered' };
 }
 
