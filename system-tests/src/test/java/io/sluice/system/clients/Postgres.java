@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.system.clients;
 
+import static org.awaitility.Awaitility.await;
+
 import io.sluice.testing.ReservedPorts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,6 +41,27 @@ public final class Postgres implements AutoCloseable {
                 .with("--username", USER, "--auth-local=trust", "--auth-host=scram-sha-256")
                 .with("--no-sync", "--no-locale", "--encoding=UTF8")
                 .run("");
+        start();
+    }
+
+    /** kill -9 of all its processes. Returns when it has recovered. */
+    public void killAndRestart() throws IOException {
+        Path pidFile = data.resolve("postmaster.pid");
+        ProcessHandle server = ProcessHandle.of(
+                        Long.parseLong(Files.readAllLines(pidFile).get(0)))
+                .orElseThrow();
+        List<ProcessHandle> all =
+                Stream.concat(Stream.of(server), server.descendants()).toList();
+        all.forEach(ProcessHandle::destroyForcibly);
+        await().until(() ->
+                all.stream().allMatch(process -> process.info().command().isEmpty()));
+        // They count as held until somebody has collected the server's exit code. In a container nobody may do so.
+        Files.delete(pidFile);
+        Files.delete(data.resolve(".s.PGSQL." + port + ".lock"));
+        start();
+    }
+
+    private void start() {
         String options = "-h 127.0.0.1 -p %s -k %s -c wal_level=logical -c fsync=off".formatted(port, data);
         asOwner("pg_ctl").with("start", "--options", options).run("");
     }

@@ -105,4 +105,15 @@ class WorkerRestartIT {
             assertThat(node.get("/health/ready").status()).isEqualTo(200);
         }
     }
+
+    @Test
+    void aNodeWithConnectTurnedOffSaysSo() throws IOException {
+        try (ConnectNode node = ConnectNode.start(data, Map.of("sluice.connect.enable", "false"))) {
+            ConnectNode.Response response = node.get("/connect/connector-plugins");
+
+            assertThat(response.status()).isEqualTo(501);
+            assertThat(response.body()).contains("sluice.connect.enable=false");
+            assertThat(node.worker()).isEmpty();
+        }
+    }
 }
