@@ -191,6 +191,16 @@ final class Reference implements AutoCloseable {
         }
     }
 
+    /** The node that leads partition 0. */
+    int leaderOf(String topic) {
+        return ask(admin.describeTopics(List.of(topic)).allTopicNames())
+                .get(topic)
+                .partitions()
+                .get(0)
+                .leader()
+                .id();
+    }
+
     TransactionDescription transaction(String transactionalId) {
         return ask(admin.describeTransactions(List.of(transactionalId)).description(transactionalId));
     }
