@@ -18,6 +18,10 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -304,13 +308,30 @@ class ConnectSecurityIT {
 
     @Test
     @Order(9)
-    void aChangeThatMeetsTheRebalanceOfTheOneBeforeCanBeRepeated() {
-        for (int change = 0; change < 10; change++) {
-            send("root", "PATCH", CONNECTORS + "/sink/config", Map.of("change", change))
-                    .ok();
+    void aRequestThatMeetsARebalanceGetsAStatusThatClientsRetry() {
+        String path = CONNECTORS + "/sink/config";
+        AtomicBoolean changing = new AtomicBoolean(true);
+        Set<Integer> statuses = ConcurrentHashMap.newKeySet();
+        Runnable read = () -> {
+            do {
+                statuses.add(node.send("GET", path, null, "Authorization", login("root"))
+                        .status());
+            } while (changing.get());
+        };
+        var readers = Stream.generate(() -> CompletableFuture.runAsync(read, task -> new Thread(task).start()))
+                .limit(4)
+                .toList();
+
+        try {
+            for (int change = 0; change < 10; change++) {
+                send("root", "PATCH", path, Map.of("change", change)).ok();
+            }
+        } finally {
+            changing.set(false);
         }
 
-        assertThat(get(CONNECTORS + "/sink/config").get("change").asInt()).isEqualTo(9);
+        readers.forEach(CompletableFuture::join);
+        assertThat(statuses).isSubsetOf(200, 409);
     }
 
     @Test
