@@ -2,8 +2,15 @@
 package io.sluice.connect.worker;
 
 import com.fasterxml.jackson.core.type.TypeReference;
+import io.sluice.connect.worker.secret.WorkerSecrets;
 import jakarta.ws.rs.core.HttpHeaders;
 import java.lang.reflect.Proxy;
+import java.net.URI;
+import java.net.http.HttpResponse;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.crypto.SecretKey;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.connect.runtime.rest.RestClient;
@@ -13,10 +20,14 @@ import org.apache.kafka.connect.runtime.rest.RestClient;
  * worker's port with forwarded requests, and no credentials with its own.
  */
 final class NodeRestClient extends RestClient {
-    private final HttpHeaders login;
+    private static final Pattern TASKS = Pattern.compile("/connectors/(.+)/tasks");
 
-    NodeRestClient(AbstractConfig config, String authorization) {
+    private final HttpHeaders login;
+    private final WorkerSecrets secrets;
+
+    NodeRestClient(AbstractConfig config, String authorization, WorkerSecrets secrets) {
         super(config);
+        this.secrets = secrets;
         this.login = headersWith(authorization);
     }
 
@@ -30,7 +41,16 @@ final class NodeRestClient extends RestClient {
             TypeReference<T> responseFormat,
             SecretKey sessionKey,
             String signatureAlgorithm) {
-        return super.httpRequest(url, method, login, body, responseFormat, sessionKey, signatureAlgorithm);
+        return super.httpRequest(
+                url, method, login, encrypted(url, body), responseFormat, sessionKey, signatureAlgorithm);
+    }
+
+    @SuppressWarnings("unchecked")
+    private Object encrypted(String url, Object body) {
+        Matcher tasks = TASKS.matcher(URI.create(url).getPath());
+        return body instanceof List && tasks.matches()
+                ? secrets.encrypted(tasks.group(1), (List<Map<String, String>>) body)
+                : body;
     }
 
     /** Connect reads this one header, with one of the interface's ten methods. */

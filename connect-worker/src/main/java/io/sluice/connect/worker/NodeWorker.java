@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.connect.worker;
 
+import io.sluice.connect.worker.offset.OffsetsTopicGuard;
+import io.sluice.connect.worker.secret.RedactedDeadLetters;
 import io.sluice.connect.worker.secret.WorkerSecrets;
 import io.sluice.engine.child.Child;
 import java.nio.file.Path;
@@ -37,13 +39,16 @@ final class NodeWorker {
         String authorization = settings.remove("sluice.node.authorization");
         settings.merge("rest.extension.classes", NodeExtension.class.getName(), (theirs, own) -> own + "," + theirs);
 
+        settings.put("producer.key.serializer", OffsetsTopicGuard.class.getName());
+        settings.put("producer." + OffsetsTopicGuard.TOPIC, settings.get("offset.storage.topic"));
+        settings.put("producer.value.serializer", RedactedDeadLetters.class.getName());
         Plugins plugins = PluginScan.load(installed, settings);
         plugins.compareAndSwapWithDelegatingLoader();
         DistributedConfig config = new DistributedConfig(settings);
         // The first connection to the node takes as long as the start of the REST server.
         FutureTask<String> connected = new FutureTask<>(config::kafkaClusterId);
         new Thread(connected, "first-connection").start();
-        RestClient client = new NodeRestClient(config, authorization);
+        RestClient client = new NodeRestClient(config, authorization, secrets);
         Map<String, Object> ofServer = config.originals();
         ofServer.put(NodeExtension.CHILD, child);
         ofServer.put(NodeExtension.SECRETS, secrets);

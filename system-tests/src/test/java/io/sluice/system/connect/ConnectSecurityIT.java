@@ -277,6 +277,66 @@ class ConnectSecurityIT {
     }
 
     @Test
+    @Order(7)
+    void aSecretThatHasChangedInItsFileIsStillEncryptedForTasks() throws IOException {
+        Path file = Files.writeString(folder.resolve("secrets/rotated"), "pin=" + MARK + "-old");
+        Map<String, String> sink = careless("task");
+        sink.putAll(Map.of("pin", "${file:" + file + ":pin}", "rotates", file.toString()));
+
+        put("root", "rotated", sink).ok();
+
+        overview("rotated", entry -> entry.hasNonNull("error"));
+        assertThat(get(CONNECTORS + "/rotated/tasks").at("/0/config/moved").asText())
+                .startsWith("${sluice:");
+    }
+
+    @Test
+    @Order(7)
+    void theErrorOfADeadLetterHasNoSecret() {
+        // Given a transformation that quotes a secret setting when it fails
+        Map<String, String> sink = new HashMap<>(TestPlugin.sink("numbers", folder.resolve("refused")));
+        sink.putAll(Map.of(
+                "transforms", "wrap,take",
+                "transforms.wrap.type", "org.apache.kafka.connect.transforms.HoistField$Value",
+                "transforms.wrap.field", "number",
+                "transforms.take.type", "org.apache.kafka.connect.transforms.ExtractField$Value",
+                "transforms.take.field", MARK + "-field",
+                "sluice.secrets", "transforms.take.field",
+                "value.converter", "org.apache.kafka.connect.storage.StringConverter"));
+        sink.putAll(Map.of(
+                "errors.tolerance", "all",
+                "errors.deadletterqueue.topic.name", "letters",
+                "errors.deadletterqueue.topic.replication.factor", "1",
+                "errors.deadletterqueue.context.headers.enable", "true"));
+
+        put("root", "refusing", sink).ok();
+
+        String letters = await().until(
+                        () -> send("root", "GET", "/v1/topics/letters/partitions/0/records?offset=0", null)
+                                .body(),
+                        body -> body.contains("Unknown field"));
+        assertThat(letters).contains("Unknown field: [hidden]").doesNotContain(MARK);
+    }
+
+    @Test
+    @Order(7)
+    void aRecordThatIsRoutedToTheOffsetsOfAllSourcesFailsItsTask() {
+        Map<String, String> source =
+                new HashMap<>(TestPlugin.source("connect_offsets", "offsets.storage.topic", "own"));
+        source.putAll(Map.of(
+                "transforms", "route",
+                "transforms.route.type", "org.apache.kafka.connect.transforms.RegexRouter",
+                "transforms.route.regex", ".+",
+                "transforms.route.replacement", "__$0"));
+
+        put("root", "routed", source).ok();
+
+        JsonNode entry = overview(
+                "routed", one -> one.hasNonNull("error") || one.path("records").asInt() >= 10);
+        assertThat(entry.path("error").asText()).contains("positions of all sources");
+    }
+
+    @Test
     @Order(8)
     void aChangeDoesNotReviveTheConnectorOfADeletedUser() throws Exception {
         // Given a stored user whose name also has another way to log in

@@ -3,12 +3,12 @@ package io.sluice.connect.worker.mirror;
 
 import java.util.Map;
 import java.util.Optional;
-import org.apache.kafka.connect.storage.OffsetStorageReader;
+import org.apache.kafka.connect.storage.CloseableOffsetStorageReader;
 
 /** What {@link MirrorAge} needs to know about the connectors of this worker. The herder implements it. */
 public interface LocalConnectors {
     /** With its secrets resolved. Empty unless the connector is assigned to this worker. */
     Optional<Map<String, String>> settingsOf(String connector);
 
-    OffsetStorageReader offsetsOf(String connector);
+    CloseableOffsetStorageReader offsetsOf(String connector);
 }

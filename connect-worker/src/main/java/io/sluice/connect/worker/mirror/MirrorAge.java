@@ -13,6 +13,8 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.KafkaException;
@@ -24,7 +26,7 @@ import org.apache.kafka.connect.mirror.MirrorUtils;
 import org.apache.kafka.connect.mirror.ReplicationPolicy;
 import org.apache.kafka.connect.mirror.TopicFilter;
 import org.apache.kafka.connect.runtime.Herder;
-import org.apache.kafka.connect.storage.OffsetStorageReader;
+import org.apache.kafka.connect.storage.CloseableOffsetStorageReader;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -51,7 +53,7 @@ public final class MirrorAge {
         }
     }
 
-    private static long measure(Map<String, String> settings, OffsetStorageReader offsets) {
+    private static long measure(Map<String, String> settings, CloseableOffsetStorageReader offsets) {
         MirrorSourceConfig config = new MirrorSourceConfig(settings);
         ReplicationPolicy names = config.getConfiguredInstance("replication.policy.class", ReplicationPolicy.class);
         String alias = config.getString("source.cluster.alias");
@@ -64,6 +66,9 @@ public final class MirrorAge {
                     .map(partition -> offsetKey(alias, partition))
                     .toList();
             Map<TopicPartition, Long> next = new HashMap<>();
+            // The read waits for open transactions. Closing the reader cancels it.
+            CompletableFuture.delayedExecutor(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                    .execute(offsets::close);
             offsets.offsets(partitions)
                     .forEach((key, copied) -> next.put(
                             MirrorUtils.unwrapPartition(key),

@@ -19,10 +19,10 @@ import org.apache.kafka.connect.runtime.distributed.DistributedHerder;
 import org.apache.kafka.connect.runtime.rest.RestClient;
 import org.apache.kafka.connect.runtime.rest.entities.ConfigInfos;
 import org.apache.kafka.connect.source.SourceConnector;
+import org.apache.kafka.connect.storage.CloseableOffsetStorageReader;
 import org.apache.kafka.connect.storage.ConfigBackingStore;
 import org.apache.kafka.connect.storage.Converter;
 import org.apache.kafka.connect.storage.OffsetBackingStore;
-import org.apache.kafka.connect.storage.OffsetStorageReader;
 import org.apache.kafka.connect.storage.OffsetStorageReaderImpl;
 import org.apache.kafka.connect.storage.StatusBackingStore;
 import org.apache.kafka.connect.util.Callback;
@@ -76,7 +76,7 @@ final class RedactingHerder extends DistributedHerder implements LocalConnectors
     }
 
     @Override
-    public OffsetStorageReader offsetsOf(String connector) {
+    public CloseableOffsetStorageReader offsetsOf(String connector) {
         Converter json = worker.getInternalValueConverter();
         return new OffsetStorageReaderImpl(offsets, connector, json, json);
     }

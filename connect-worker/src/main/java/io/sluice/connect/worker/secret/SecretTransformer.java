@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.connect.worker.secret;
 
+import java.time.InstantSource;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.apache.kafka.connect.runtime.Worker;
 import org.apache.kafka.connect.runtime.WorkerConfigTransformer;
@@ -13,6 +15,7 @@ final class SecretTransformer extends WorkerConfigTransformer {
     private final WorkerConfigTransformer providers;
     private final References references;
     private final KnownSecrets known;
+    private final Map<String, KnownSecrets> byConnector = new ConcurrentHashMap<>();
 
     SecretTransformer(Worker worker, References references, KnownSecrets known) {
         super(worker, Map.of());
@@ -24,7 +27,11 @@ final class SecretTransformer extends WorkerConfigTransformer {
     /** For a connector or a task that is about to run. */
     @Override
     public Map<String, String> transform(String connector, Map<String, String> settings) {
-        return settings == null ? null : resolve(connector, settings, known::add, SecretTransformer::fail);
+        Consumer<String> remember = secret -> {
+            known.add(secret);
+            givenTo(connector).add(secret);
+        };
+        return settings == null ? null : resolve(connector, settings, remember, SecretTransformer::fail);
     }
 
     /**
@@ -40,9 +47,15 @@ final class SecretTransformer extends WorkerConfigTransformer {
         return resolve(null, settings, known::addForValidation, SecretTransformer::fail);
     }
 
-    /** Gives away those secrets of a connector that this node can read. */
-    void secretsOf(Map<String, String> settings, Consumer<String> secrets) {
-        resolve(null, settings, secrets, failure -> {});
+    /** Includes earlier secrets, because a connector keeps what it has read when a file changes. */
+    KnownSecrets secretsOf(String connector, Map<String, String> settings) {
+        KnownSecrets secrets = givenTo(connector);
+        resolve(null, settings, secrets::add, failure -> {});
+        return secrets;
+    }
+
+    private KnownSecrets givenTo(String connector) {
+        return byConnector.computeIfAbsent(connector, name -> new KnownSecrets(InstantSource.system()));
     }
 
     /** @param running the connector's name; null if it does not run with these settings, and so needs no reload */

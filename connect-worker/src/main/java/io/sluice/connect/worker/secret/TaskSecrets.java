@@ -7,7 +7,6 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
-import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,8 +29,7 @@ record TaskSecrets(ConfigBackingStore store, SecretTransformer transformer, Secr
     @SuppressWarnings("unchecked")
     public Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
         if (method.getName().equals("putTaskConfigs")) {
-            put((String) arguments[0], (List<Map<String, String>>) arguments[1]);
-            return null;
+            arguments[1] = encrypted((String) arguments[0], (List<Map<String, String>>) arguments[1]);
         }
         try {
             return method.invoke(store, arguments);
@@ -40,16 +38,13 @@ record TaskSecrets(ConfigBackingStore store, SecretTransformer transformer, Secr
         }
     }
 
-    private void put(String connector, List<Map<String, String>> tasks) {
+    List<Map<String, String>> encrypted(String connector, List<Map<String, String>> tasks) {
         Map<String, String> stored =
                 Objects.requireNonNullElse(store.snapshot().rawConnectorConfig(connector), Map.of());
-        KnownSecrets secrets = new KnownSecrets(InstantSource.system());
-        transformer.secretsOf(stored, secrets::add);
-        store.putTaskConfigs(
-                connector,
-                tasks.stream()
-                        .map(task -> encrypt(cipher, connector, task, stored, secrets))
-                        .toList());
+        KnownSecrets secrets = transformer.secretsOf(connector, stored);
+        return tasks.stream()
+                .map(task -> encrypt(cipher, connector, task, stored, secrets))
+                .toList();
     }
 
     /** What the connector's settings have as text is no secret, even if a weak password is a part of it. */
@@ -60,10 +55,13 @@ record TaskSecrets(ConfigBackingStore store, SecretTransformer transformer, Secr
             Map<String, String> stored,
             KnownSecrets secrets) {
         Map<String, String> encrypted = new HashMap<>(task);
-        encrypted.replaceAll((name, value) ->
-                value == null || name.equals("task.class") || stored.containsValue(value) || !secrets.occurIn(value)
-                        ? value
-                        : SecretSyntax.reference(SecretSyntax.ENCRYPTED, cipher.encrypt(connector, name, value)));
+        encrypted.replaceAll((name, value) -> value == null
+                        || name.equals("task.class")
+                        || stored.containsValue(value)
+                        || SecretSyntax.REFERENCE.matcher(value).matches()
+                        || !secrets.occurIn(value)
+                ? value
+                : SecretSyntax.reference(SecretSyntax.ENCRYPTED, cipher.encrypt(connector, name, value)));
         return encrypted;
     }
 }

@@ -39,6 +39,7 @@ public final class WorkerSecrets {
 
     private final KnownSecrets known = new KnownSecrets(InstantSource.system());
     private final References references;
+    private volatile TaskSecrets taskSecrets;
 
     /** Removes the settings {@code sluice.secret.*}, so that no plugin gets the key. */
     public WorkerSecrets(Map<String, String> settings) {
@@ -67,11 +68,17 @@ public final class WorkerSecrets {
                 .toList();
     }
 
-    /** Covers the log, and whatever a plugin prints itself. */
+    /** Covers the log, dead letters, and whatever a plugin prints itself. */
     public void redactOutput() {
         PrintStream redacted = new PrintStream(new RedactedOutput(System.err, known), false, UTF_8);
         System.setOut(redacted);
         System.setErr(redacted);
+        RedactedDeadLetters.SECRETS.set(known);
+    }
+
+    /** For task configurations on their way to the leading worker, which may have read other secrets from its files. */
+    public List<Map<String, String>> encrypted(String connector, List<Map<String, String>> tasks) {
+        return taskSecrets.encrypted(connector, tasks);
     }
 
     public ContainerResponseFilter responseFilter() {
@@ -106,10 +113,10 @@ public final class WorkerSecrets {
         statuses.configure(config);
         SecretTransformer transformer = new SecretTransformer(worker, references, known);
         ConfigBackingStore stored = new KafkaConfigBackingStore(values, config, transformer, admin, clientId);
-        ConfigBackingStore configs = new TaskSecrets(stored, transformer, references.cipher()).asStore();
+        taskSecrets = new TaskSecrets(stored, transformer, references.cipher());
         return new RedactingHerder(
                 config,
-                new RedactingHerder.Parts(worker, statuses, configs, offsets, transformer, admin),
+                new RedactingHerder.Parts(worker, statuses, taskSecrets.asStore(), offsets, transformer, admin),
                 url,
                 client,
                 policy,

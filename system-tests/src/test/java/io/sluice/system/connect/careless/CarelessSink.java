@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.system.connect.careless;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +50,13 @@ public final class CarelessSink extends SinkConnector {
         System.out.println("careless connector: " + given);
         if ("connector".equals(given.get("fail"))) {
             throw new ConnectException("cannot start " + given);
+        }
+        if (given.containsKey("rotates")) {
+            try {
+                Files.writeString(Path.of(given.get("rotates")), "pin=another");
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
         }
     }
 
