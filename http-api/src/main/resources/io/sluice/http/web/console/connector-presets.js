@@ -10,13 +10,20 @@ const MONGODB = 'io.sluice.connectors.mongodb.MongoSourceConnector';
 const OWN_SINK = /^io\.sluice\.connectors\..*SinkConnector$/;
 const SLOT_LENGTH_MAX = 63;
 
-/** @param {string} name */
-const hash = (name) => [...name].reduce((sum, character) => (Math.imul(sum, 31) + character.charCodeAt(0)) >>> 0, 0);
+/** CRC-32, as in `sluice connect create`. @param {string} name */
+function hash(name) {
+  let crc = -1;
+  for (const byte of new TextEncoder().encode(name)) {
+    crc ^= byte;
+    for (let bit = 0; bit < 8; bit++) crc = (crc >>> 1) ^ (crc & 1 ? 0xedb88320 : 0);
+  }
+  return ~crc >>> 0;
+}
 
 /** A slot has only small letters, digits and underscores. The hash keeps `a-b` and `a.b` apart. @param {string} name */
 function slotOf(name) {
   const slot = `sluice_${name.toLowerCase().replace(/\W/g, '_')}`;
-  const suffix = slot === `sluice_${name}` && slot.length <= SLOT_LENGTH_MAX ? '' : `_${hash(name).toString(16)}`;
+  const suffix = slot === `sluice_${name}` && slot.length <= SLOT_LENGTH_MAX ? '' : `_${hash(name).toString(16).padStart(8, '0')}`;
   return slot.slice(0, SLOT_LENGTH_MAX - suffix.length) + suffix;
 }
 
