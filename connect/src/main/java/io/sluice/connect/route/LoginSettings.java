@@ -111,6 +111,10 @@ final class LoginSettings {
             login.put("iceberg.kafka." + SERVERS, ofNode(SERVERS));
             connect(login, "iceberg.kafka.", jaas);
         }
+        if (isJdbcSink(type) && !namesServers(settings, "sluice.admin.")) {
+            login.put("sluice.admin." + SERVERS, ofNode(SERVERS));
+            connect(login, "sluice.admin.", jaas);
+        }
         login.replaceAll((name, value) -> name.endsWith(JAAS)
                 ? SecretSyntax.reference(SecretSyntax.LOGIN, cipher.encrypt(connector, name, value))
                 : value);
@@ -119,10 +123,13 @@ final class LoginSettings {
 
     /** The JDBC sink stores its offsets under the cluster's id. One that was created without the id keeps its rows. */
     static Map<String, String> clusterId(Map<String, String> settings, Map<String, String> stored) {
-        boolean isJdbc = settings.get("connector.class").strip().matches("(.*\\.)?JdbcSink(Connector)?");
-        return isJdbc && (stored.isEmpty() || stored.containsKey(CLUSTER_ID))
+        return isJdbcSink(settings.get("connector.class")) && (stored.isEmpty() || stored.containsKey(CLUSTER_ID))
                 ? Map.of(CLUSTER_ID, ofNode(CLUSTER_ID))
                 : Map.of();
+    }
+
+    private static boolean isJdbcSink(String type) {
+        return type.strip().matches("(.*\\.)?JdbcSink(Connector)?");
     }
 
     /** Such clients go to another cluster, which must not get a login of this one. */

@@ -12,8 +12,11 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -24,9 +27,13 @@ import org.apache.kafka.connect.sink.SinkRecord;
  * <p>Every transaction begins with a compare-and-set of these rows. If a zombie task and its successor have the same
  * records, the row's lock lets one of them write. The other finds a higher offset and skips what lies below it. So does
  * a task that has not learned whether its last commit succeeded.
+ *
+ * <p>A row for {@code TOPIC#id} has a hash of the topic's id in place of the partition. A new column would need the right
+ * to alter the table.
  */
 final class Offsets {
     private static final TableName TABLE = new TableName(null, "sluice_offsets");
+    private static final String ID = "#id";
     private static final String ROW = " WHERE connector = ? AND topic = ? AND topic_partition = ?";
 
     /** All tasks lock rows in this order, so they cannot deadlock. */
@@ -34,6 +41,7 @@ final class Offsets {
             Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition);
 
     private final String connector;
+    private final TopicIds ids;
 
     /** The lowest offset that the consumer may deliver next. */
     private final Map<TopicPartition, Long> first = new HashMap<>();
@@ -45,12 +53,14 @@ final class Offsets {
     Offsets(Settings settings) {
         Object cluster = settings.originals().get("sluice.cluster.id");
         this.connector = settings.connectorName() + (cluster == null ? "" : "@" + cluster);
+        this.ids = new TopicIds(settings);
     }
 
     /** Returns the offsets from which to read. A partition of which nothing was written begins where its group is. */
     Map<TopicPartition, Long> open(Database database, Collection<TopicPartition> partitions) throws SQLException {
         createTable(database);
         Map<TopicPartition, Long> stored = read(database);
+        storeIds(database, stored.keySet(), ids.hashes(topics(partitions)));
         var positions = new HashMap<TopicPartition, Long>();
         for (TopicPartition partition : partitions.stream().sorted(ORDER).toList()) {
             long offset = stored.getOrDefault(partition, 0L);
@@ -109,9 +119,17 @@ final class Offsets {
     /** Null removes an offset. Connect passes no partition at all for the reset of a group that has committed none. */
     void alter(Database database, Map<TopicPartition, Long> offsets) throws SQLException {
         createTable(database);
-        Collection<TopicPartition> partitions =
-                offsets.isEmpty() ? read(database).keySet() : offsets.keySet();
-        for (TopicPartition partition : partitions.stream().sorted(ORDER).toList()) {
+        Set<TopicPartition> stored = read(database).keySet();
+        Set<TopicPartition> partitions = new TreeSet<>(ORDER);
+        partitions.addAll(offsets.isEmpty() ? stored : offsets.keySet());
+        // The group has forgotten a topic that was deleted, so Connect does not name its partitions.
+        Set<String> replaced = replaced(stored, ids.hashes(topics(stored)));
+        Set<String> named = topics(partitions);
+        stored.stream()
+                .filter(row ->
+                        replaced.contains(topic(row)) || (row.topic().endsWith(ID) && named.contains(topic(row))))
+                .forEach(partitions::add);
+        for (TopicPartition partition : partitions) {
             if (offsets.get(partition) != null) {
                 upsert(database, partition, offsets.get(partition), List.of("next_offset"));
                 continue;
@@ -123,6 +141,33 @@ final class Offsets {
             }
         }
         database.connection().commit();
+    }
+
+    private void storeIds(Database database, Set<TopicPartition> stored, Map<String, Integer> hashes)
+            throws SQLException {
+        Set<String> replaced = replaced(stored, hashes);
+        if (!replaced.isEmpty()) {
+            throw new ConnectException("sluice_offsets has the offsets of an earlier topic named "
+                    + String.join(", ", replaced) + ". If the topic was created again, reset the connector's offsets");
+        }
+        for (Map.Entry<String, Integer> hash : hashes.entrySet()) {
+            upsert(database, new TopicPartition(hash.getKey() + ID, hash.getValue()), 0, List.of());
+        }
+    }
+
+    private static Set<String> replaced(Set<TopicPartition> stored, Map<String, Integer> hashes) {
+        return topics(stored.stream()
+                .filter(row ->
+                        row.topic().endsWith(ID) && row.partition() != hashes.getOrDefault(topic(row), row.partition()))
+                .toList());
+    }
+
+    private static Set<String> topics(Collection<TopicPartition> rows) {
+        return rows.stream().map(Offsets::topic).collect(Collectors.toSet());
+    }
+
+    private static String topic(TopicPartition row) {
+        return row.topic().replace(ID, "");
     }
 
     private boolean isWritten(SinkRecord record) {

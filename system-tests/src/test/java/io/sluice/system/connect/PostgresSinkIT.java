@@ -2,6 +2,7 @@
 package io.sluice.system.connect;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.sluice.system.clients.Command;
 import io.sluice.system.clients.Postgres;
@@ -106,6 +107,13 @@ class PostgresSinkIT extends JdbcSinkCases {
             Command.of("kill", "-CONT", worker).run("");
 
             assertThat(own.node.awaitTasks("renewed", "FAILED").toString()).contains("If the topic was created again");
+            // The new topic grows past the stored offset.
+            own.send("renewed", null, "{'n':4}", null, "{'n':5}");
+            own.node.send("POST", "/connect/connectors/renewed/tasks/0/restart", null);
+            await().until(() ->
+                    own.node.awaitTasks("renewed", "FAILED").toString().contains("an earlier topic"));
+            own.node.sluice("connect", "offsets", "renewed", "--reset", "--yes");
+            awaitRows("SELECT n FROM renewed", "1", "2", "3", "4", "5");
         }
     }
 
