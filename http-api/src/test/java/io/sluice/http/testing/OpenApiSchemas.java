@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.networknt.schema.JsonSchema;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion;
+import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import io.sluice.http.openapi.OpenApiRoutes;
 import io.sluice.http.route.Json;
 import io.sluice.http.route.PathTemplate;
@@ -21,10 +21,10 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** Compares response bodies with the OpenAPI file. A member that the file does not name is an error too. */
 final class OpenApiSchemas {
-    private static final JsonSchemaFactory FACTORY = JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012);
+    private static final SchemaRegistry FACTORY = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12);
     private static final JsonNode FILE = file();
     private static final JsonNode PROBLEM = Json.MAPPER.createObjectNode().put("$ref", "#/components/schemas/Problem");
-    private static final Map<JsonNode, JsonSchema> COMPILED = new ConcurrentHashMap<>();
+    private static final Map<JsonNode, Schema> COMPILED = new ConcurrentHashMap<>();
 
     private OpenApiSchemas() {}
 
@@ -64,7 +64,7 @@ final class OpenApiSchemas {
                 .orElse(Json.MAPPER.missingNode());
     }
 
-    private static JsonSchema compile(JsonNode schema) {
+    private static Schema compile(JsonNode schema) {
         ObjectNode root = schema.deepCopy();
         root.putObject("components").set("schemas", FILE.at("/components/schemas"));
         return FACTORY.getSchema(root);

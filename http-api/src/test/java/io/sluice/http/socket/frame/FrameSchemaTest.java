@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.networknt.schema.JsonSchema;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion;
+import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import io.sluice.http.record.Encoding;
 import io.sluice.log.batch.Record;
 import java.io.IOException;
@@ -30,15 +30,15 @@ import org.junit.jupiter.api.Test;
 class FrameSchemaTest {
     private static final Pattern EXAMPLE =
             Pattern.compile("<!-- frame: (client|server) -->\n```json\n(.*?)```", Pattern.DOTALL);
-    private static final JsonSchemaFactory SCHEMAS = JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012);
-    private static final Map<String, JsonSchema> LOADED = new HashMap<>();
+    private static final SchemaRegistry SCHEMAS = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12);
+    private static final Map<String, Schema> LOADED = new HashMap<>();
 
     /** The schema of a frame; null if there is none for its type. */
-    private static JsonSchema schema(String side, JsonNode frame) {
+    private static Schema schema(String side, JsonNode frame) {
         return LOADED.computeIfAbsent(side + "-" + frame.path("type").asText(), FrameSchemaTest::load);
     }
 
-    private static JsonSchema load(String name) {
+    private static Schema load(String name) {
         try (InputStream in = FrameSchemaTest.class.getResourceAsStream("/io/sluice/http/schema/" + name + ".json")) {
             return in == null ? null : SCHEMAS.getSchema(in);
         } catch (IOException e) {
@@ -140,7 +140,7 @@ class FrameSchemaTest {
         if (random.nextBoolean()) {
             spoil(frame, random);
         }
-        JsonSchema schema = schema("client", frame);
+        Schema schema = schema("client", frame);
 
         // When
         boolean valid = schema != null && schema.validate(frame).isEmpty();
