@@ -118,7 +118,13 @@ public interface Node {
      *
      * @throws IllegalStateException if the node was opened without one
      */
-    <T> T service(Class<T> type);
+    default <T> T service(Class<T> type) {
+        return findService(type)
+                .orElseThrow(() -> new IllegalStateException("this node was opened without a service for " + type.getSimpleName()));
+    }
+
+    /** The first part of a running service that has this type. */
+    <T> Optional<T> findService(Class<T> type);
 
     InternalTopics internalTopics();
 

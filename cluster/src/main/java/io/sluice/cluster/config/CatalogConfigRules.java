@@ -89,6 +89,9 @@ public final class CatalogConfigRules implements ConfigRules {
         if (ConfigCatalog.BROKER.find(minIsr).isPresent()) {
             configs.put("min.insync.replicas", String.valueOf(settings.intValue(minIsr)));
         }
+        if (!topic.isReserved()) {
+            configs.put(topic.ownerSetting(), InternalTopic.OWNER);
+        }
         return configs;
     }
 

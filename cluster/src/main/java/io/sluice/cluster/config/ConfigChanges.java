@@ -4,6 +4,7 @@ package io.sluice.cluster.config;
 import io.sluice.cluster.metadata.Controller.ConfigOp;
 import io.sluice.cluster.metadata.Controller.Operation;
 import io.sluice.cluster.metadata.MetadataImage;
+import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.log.ErrorCode;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -27,19 +28,22 @@ public final class ConfigChanges {
     /** The layers of broker configuration, the nearest first. */
     private final List<ConfigLayer> broker;
 
+    private final short level;
+
     /** Knows only what the broker was started with; see {@link #in}. */
     public ConfigChanges(BrokerSettings settings) {
-        this(settings, List.of(new ConfigLayer(ConfigSource.STATIC_BROKER, settings.values())));
+        this(settings, List.of(new ConfigLayer(ConfigSource.STATIC_BROKER, settings.values())), MetadataLevels.KNOWN.max());
     }
 
-    private ConfigChanges(BrokerSettings settings, List<ConfigLayer> broker) {
+    private ConfigChanges(BrokerSettings settings, List<ConfigLayer> broker, short level) {
         this.settings = settings;
         this.broker = broker;
+        this.level = level;
     }
 
     /** The same rules with the broker settings that are in force in an image, including those that were changed at runtime. */
     public ConfigChanges in(MetadataImage image) {
-        return new ConfigChanges(settings, new ConfigResolver(settings).brokerLayers(image));
+        return new ConfigChanges(settings, new ConfigResolver(settings).brokerLayers(image), MetadataLevels.of(image));
     }
 
     /**
@@ -80,7 +84,7 @@ public final class ConfigChanges {
         List<ConfigLayer> defaults = broker.stream()
                 .filter(layer -> layer.source() != ConfigSource.DYNAMIC_BROKER)
                 .toList();
-        return new ConfigChanges(settings, defaults).apply(ConfigCatalog.BROKER, current, replaceAll, ops);
+        return new ConfigChanges(settings, defaults, level).apply(ConfigCatalog.BROKER, current, replaceAll, ops);
     }
 
     /** A group's configuration after changes. */
@@ -119,6 +123,11 @@ public final class ConfigChanges {
             Optional<ConfigKey> key = keys.find(op.key());
             if (key.isEmpty()) {
                 return Outcome.refused(ErrorCode.INVALID_CONFIG, keys.unknown(op.key()));
+            }
+            if (level < key.get().firstLevel()) {
+                return Outcome.refused(
+                        ErrorCode.INVALID_CONFIG,
+                        MetadataLevels.required("Settings such as " + op.key(), key.get().firstLevel()));
             }
             if (!key.get().dynamic() && !repeats(key.get(), op)) {
                 return Outcome.refused(

@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 
 /** A configuration key that is known. */
 public final class ConfigKey {
+    private static final String LEVEL = "level=";
     private static final Pattern SECRET_NAME =
             Pattern.compile("password|secret|token|credential|jaas|user\\.info|key$", Pattern.CASE_INSENSITIVE);
 
@@ -22,6 +23,8 @@ public final class ConfigKey {
     private final boolean hidden;
     private final boolean lenient;
     private final boolean startupOnly;
+    private final boolean local;
+    private final short firstLevel;
     private final List<Fallback> fallbacks;
     private final String meaning;
 
@@ -58,6 +61,12 @@ public final class ConfigKey {
         this.hidden = flags.contains("hidden");
         this.lenient = flags.contains("lenient");
         this.startupOnly = flags.contains("startup");
+        this.local = flags.contains("local");
+        this.firstLevel = flags.stream()
+                .filter(flag -> flag.startsWith(LEVEL))
+                .map(flag -> Short.valueOf(flag.substring(LEVEL.length())))
+                .findFirst()
+                .orElse((short) 0);
         this.fallbacks = List.copyOf(fallbacks);
         this.meaning = meaning;
     }
@@ -72,6 +81,8 @@ public final class ConfigKey {
         this.hidden = true;
         this.lenient = base.lenient;
         this.startupOnly = base.startupOnly;
+        this.local = base.local;
+        this.firstLevel = base.firstLevel;
         this.fallbacks = List.of();
         this.meaning = base.meaning;
     }
@@ -111,6 +122,16 @@ public final class ConfigKey {
     /** Whether the broker acts only on the value that it was started with, although a change is accepted. */
     public boolean startupOnly() {
         return startupOnly;
+    }
+
+    /** Whether tools must not copy it to another cluster. */
+    public boolean local() {
+        return local;
+    }
+
+    /** The metadata level from which it may be stored. Older nodes can't describe it. */
+    short firstLevel() {
+        return firstLevel;
     }
 
     /** Whether the value is accepted only because Kafka accepts it. The default applies instead. */

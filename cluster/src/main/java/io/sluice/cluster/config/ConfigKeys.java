@@ -26,15 +26,17 @@ import java.util.stream.Stream;
  * name            | type | default (null: none) | allowed | flags | falls back to | meaning
  * </pre>
  *
- * Any other module adds its broker settings with a table {@value #OF_MODULES}. A name that ends in {@code .KEY}
+ * Any other module adds its settings with {@code broker.keys} and {@code topic.keys} in {@value #OF_MODULES}. A name that ends in {@code .KEY}
  * stands for all names with that beginning: the broker passes these settings on to another program.
  *
  * <p>Flags: {@code dynamic} may be changed while running, {@code acts} or {@code unsupported} (see {@link Effect}), {@code hidden}.
  * With {@code lenient}, a value outside the allowed ones is ignored instead of refused, because Kafka accepts it. With
  * {@code startup}, a change at runtime is stored as in Kafka, but the broker keeps the value that it was started with.
+ * With {@code level=N}, the key can be set from that metadata level on. With {@code local}, it is described as read-only,
+ * so that MirrorMaker does not copy it to another cluster.
  */
 public final class ConfigKeys {
-    static final String OF_MODULES = "META-INF/sluice/broker.keys";
+    static final String OF_MODULES = "META-INF/sluice/";
 
     private static final int COLUMNS = 7;
     private static final String ANY_KEY = "KEY";
@@ -50,7 +52,7 @@ public final class ConfigKeys {
                 .toList();
     }
 
-    /** @param names of tables beside this class, or {@link #OF_MODULES} */
+    /** @param names of tables beside this class, or in {@link #OF_MODULES} */
     static ConfigKeys load(String... names) {
         Map<String, ConfigKey> keys = new TreeMap<>();
         Set<String> rows = new HashSet<>();
@@ -69,7 +71,7 @@ public final class ConfigKeys {
     }
 
     private static Stream<URL> tables(String name) {
-        return name.equals(OF_MODULES)
+        return name.startsWith(OF_MODULES)
                 ? ConfigKeys.class.getClassLoader().resources(name)
                 : Stream.of(Objects.requireNonNull(
                         ConfigKeys.class.getResource(name), "the table " + name + " is missing from the class path"));

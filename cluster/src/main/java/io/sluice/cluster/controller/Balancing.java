@@ -105,9 +105,12 @@ final class Balancing {
             }
         }
         for (int t = 0; t < topics.size(); t++) {
-            InternalTopic ofEngine = InternalTopics.ofEngine(topics.get(t)).orElse(null);
-            if (ofEngine != null) {
-                balancer.widen(t, rules.replicationFactor(ofEngine));
+            TopicInfo topic = topics.get(t);
+            InternalTopic owned = rules.internalTopics().owns(topic)
+                    ? rules.internalTopics().unreserved().get(topic.name())
+                    : InternalTopics.ofEngine(topic).orElse(null);
+            if (owned != null) {
+                balancer.widen(t, rules.replicationFactor(owned));
             }
         }
     }

@@ -3,8 +3,10 @@ package io.sluice.cluster.controller;
 
 import io.sluice.cluster.metadata.ConfigRules;
 import io.sluice.cluster.metadata.Controller.ConfigChange;
+import io.sluice.cluster.metadata.Controller.ConfigOp;
 import io.sluice.cluster.metadata.Controller.ConfigResult;
 import io.sluice.cluster.metadata.Controller.ResourceType;
+import io.sluice.cluster.metadata.InternalTopic;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.metadata.MetadataRecord;
@@ -71,14 +73,15 @@ final class ConfigAlteration {
         if (outcome.error() != ErrorCode.NONE) {
             throw new Refusal(outcome.error(), outcome.message());
         }
-        if (change.type() == ResourceType.BROKER && isTrue(outcome.configs()) && !isTrue(current)) {
+        Map<String, String> configs = withOwnership(change, current, outcome.configs());
+        if (change.type() == ResourceType.BROKER && isTrue(configs) && !isTrue(current)) {
             checkDrain(image, name);
         }
-        if (outcome.configs().equals(current)) {
+        if (configs.equals(current)) {
             return List.of();
         }
-        MetadataRecord set = new MetadataRecord.ConfigSet(change.type(), name, Map.copyOf(outcome.configs()));
-        String secretVersion = outcome.configs().get(SECRET_VERSION);
+        MetadataRecord set = new MetadataRecord.ConfigSet(change.type(), name, Map.copyOf(configs));
+        String secretVersion = configs.get(SECRET_VERSION);
         // A tool may write the version of all brokers back to one of them.
         String inForce =
                 current.getOrDefault(SECRET_VERSION, image.brokerConfig(null).get(SECRET_VERSION));
@@ -87,6 +90,31 @@ final class ConfigAlteration {
         }
         ClusterSecret secret = image.security().secret().orElseThrow();
         return List.of(set, new MetadataRecord.ClusterSecretSet(secret.rotated(Secret.random())));
+    }
+
+    /** Only a change that names the owner setting changes it. While the node owns a topic, its fixed settings apply. */
+    private Map<String, String> withOwnership(ConfigChange change, Map<String, String> current, Map<String, String> changed) throws Refusal {
+        InternalTopic internal = rules.internalTopics().unreserved().get(change.name());
+        if (change.type() != ResourceType.TOPIC || internal == null) {
+            return changed;
+        }
+        List<String> named = change.ops().stream().map(ConfigOp::key).toList();
+        Map<String, String> configs = new HashMap<>(changed);
+        if (internal.isOwnedWith(current) && !named.contains(internal.ownerSetting())) {
+            configs.put(internal.ownerSetting(), InternalTopic.OWNER);
+        }
+        if (internal.isOwnedWith(configs)) {
+            for (String key : named) {
+                String fixed = internal.configs().get(key);
+                if (fixed != null && !fixed.equals(configs.get(key))) {
+                    throw new Refusal(
+                            ErrorCode.INVALID_CONFIG,
+                            key + ": must stay " + fixed + " while " + internal.ownerSetting() + " is " + InternalTopic.OWNER);
+                }
+            }
+            configs.putAll(internal.configs());
+        }
+        return configs;
     }
 
     /** Older nodes would lose the settings of groups, and they can't describe keys that they don't know. */

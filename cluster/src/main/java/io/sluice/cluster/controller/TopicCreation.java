@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -73,6 +74,7 @@ final class TopicCreation {
     Decision<TopicResult> decide(ClusterImage image, ControllerRequest.CreateInternalTopic request, Set<Integer> live) {
         InternalTopic internal = rules.internalTopics()
                 .named(request.topic())
+                .or(() -> Optional.ofNullable(rules.internalTopics().unreserved().get(request.topic())))
                 .or(() -> EngineResources.topicNamed(request.topic()).filter(topic -> topic.isInUse(image)))
                 .orElse(null);
         if (internal == null) {
@@ -99,7 +101,7 @@ final class TopicCreation {
             checkName(image, collisionKeys(image), wanted.name());
             Groups groups = new Groups(image);
             MetadataRecord.TopicCreated created =
-                    create(image, groups, wanted, true, configs(image, wanted), partitions(wanted), live);
+                    create(image, groups, wanted, internal.isReserved(), checked(image, wanted.configs()), partitions(wanted), live);
             List<MetadataRecord> records = new ArrayList<>();
             groups.change().ifPresent(records::add);
             records.add(created);
@@ -117,6 +119,12 @@ final class TopicCreation {
         Map<String, String> wanted = new HashMap<>(
                 rules.internalTopics().named(topic.name()).map(rules::configs).orElse(Map.of()));
         wanted.putAll(topic.configs());
+        // A tool that copies a topic with all its settings must still be able to fill the copy.
+        rules.internalTopics().unreserved().values().forEach(internal -> wanted.remove(internal.ownerSetting()));
+        return checked(image, wanted);
+    }
+
+    private Map<String, String> checked(ClusterImage image, Map<String, String> wanted) throws Refusal {
         ConfigRules.Outcome configs = rules.in(image).newTopic(wanted);
         if (configs.error() != ErrorCode.NONE) {
             throw new Refusal(configs.error(), configs.message());

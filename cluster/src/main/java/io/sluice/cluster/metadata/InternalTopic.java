@@ -11,9 +11,13 @@ import java.util.Map;
  * @param settingsPrefix of its broker settings: {@code num.partitions}, {@code replication.factor}, {@code segment.bytes} and, if it exists, {@code min.isr}
  * @param configs the topic settings that are always the same
  * @param partitions 0 if the broker setting decides
+ * @param ownerSetting see {@link #ownedBy}; null if the name is reserved
  */
 public record InternalTopic(
-        String topic, short firstLevel, String settingsPrefix, Map<String, String> configs, int partitions) {
+        String topic, short firstLevel, String settingsPrefix, Map<String, String> configs, int partitions, String ownerSetting) {
+    /** The value of the owner setting while the topic is the node's. */
+    public static final String OWNER = "sluice";
+
     /** The value of {@code max.message.bytes} for a topic whose writers must not depend on the broker's setting. */
     public static final String DEFAULT_MAX_MESSAGE_BYTES = String.valueOf(LogConfig.DEFAULTS.maxMessageBytes());
 
@@ -35,6 +39,32 @@ public record InternalTopic(
     /** A topic whose number of partitions is a broker setting. */
     public InternalTopic(String topic, short firstLevel, String settingsPrefix, Map<String, String> configs) {
         this(topic, firstLevel, settingsPrefix, configs, 0);
+    }
+
+    /** A topic whose name is reserved. */
+    public InternalTopic(String topic, short firstLevel, String settingsPrefix, Map<String, String> configs, int partitions) {
+        this(topic, firstLevel, settingsPrefix, configs, partitions, null);
+    }
+
+    /**
+     * A copy whose name is not reserved, because other programs use it too. The topic is the node's only while this topic
+     * setting is {@value #OWNER}. It never has the flag <i>internal</i>, which would hide it from mirrors.
+     */
+    public InternalTopic ownedBy(String setting) {
+        return new InternalTopic(topic, firstLevel, settingsPrefix, configs, partitions, setting);
+    }
+
+    public boolean isReserved() {
+        return ownerSetting == null;
+    }
+
+    /** Whether the topic exists and is the node's. */
+    public boolean isOwned(MetadataImage image) {
+        return image.topic(topic).filter(found -> isOwnedWith(found.configs())).isPresent();
+    }
+
+    public boolean isOwnedWith(Map<String, String> topicConfigs) {
+        return isReserved() || OWNER.equals(topicConfigs.get(ownerSetting));
     }
 
     public boolean isInUse(MetadataImage image) {

@@ -3,15 +3,27 @@ package io.sluice.cluster.metadata;
 
 import io.sluice.cluster.security.EngineResources;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The internal topics that a node knows: those of groups and transactions, and those of its services. */
-public record InternalTopics(List<InternalTopic> all) {
+/**
+ * The internal topics that a node knows: those of groups and transactions, and those of its services.
+ *
+ * @param all whose names are reserved
+ * @param unreserved by name; see {@link InternalTopic#ownedBy}
+ */
+public record InternalTopics(List<InternalTopic> all, Map<String, InternalTopic> unreserved) {
     public static InternalTopics with(List<InternalTopic> ofServices) {
         return new InternalTopics(Stream.concat(
                         Stream.of(InternalTopic.CONSUMER_OFFSETS, InternalTopic.TRANSACTION_STATE), ofServices.stream())
-                .toList());
+                .filter(InternalTopic::isReserved)
+                .toList(),
+                ofServices.stream()
+                        .filter(one -> !one.isReserved())
+                        .collect(Collectors.toUnmodifiableMap(InternalTopic::topic, one -> one)));
     }
 
     public Optional<InternalTopic> named(String name) {
@@ -27,5 +39,17 @@ public record InternalTopics(List<InternalTopic> all) {
     /** Empty if the topic does not belong to an engine. */
     public static Optional<InternalTopic> ofEngine(MetadataImage.TopicInfo topic) {
         return topic.internal() ? EngineResources.topicNamed(topic.name()) : Optional.empty();
+    }
+
+    /** Whether the topic is the node's because of its owner setting. */
+    public boolean owns(MetadataImage.TopicInfo topic) {
+        InternalTopic internal = unreserved.get(topic.name());
+        return internal != null && internal.isOwnedWith(topic.configs());
+    }
+
+    /** Whether one of the keys is the topic's owner setting. To change that takes ALTER_CONFIGS on the cluster. */
+    public boolean namesOwner(String topic, Set<String> keys) {
+        InternalTopic internal = unreserved.get(topic);
+        return internal != null && keys.contains(internal.ownerSetting());
     }
 }

@@ -14,6 +14,7 @@ package io.sluice.cluster.metadata;
  *   level 5   the consumer group protocol, share groups and settings of groups
  *   level 6   logouts
  *   level 7   derived logins, and internal topics that belong to an engine
+ *   level 8   the schema registry, and its topic settings
  * </pre>
  *
  * @param min lowest that it can work at
@@ -27,7 +28,7 @@ public record MetadataLevels(short min, short max) {
     public static final MetadataLevels FIRST = new MetadataLevels(1, 1);
 
     /** Of this program. */
-    public static final MetadataLevels KNOWN = new MetadataLevels(1, 7);
+    public static final MetadataLevels KNOWN = new MetadataLevels(1, 8);
 
     /** From this level on a registered broker has an address for each of its listeners. */
     public static final short LISTENERS = 2;
@@ -49,6 +50,9 @@ public record MetadataLevels(short min, short max) {
 
     /** From this level on engines can run. An older node would refuse their logins, and let clients read their topics. */
     public static final short ENGINES = 7;
+
+    /** From this level on schemas can be registered. An older node would let clients write to their topic, and validate nothing. */
+    public static final short SCHEMAS = 8;
 
     public MetadataLevels {
         if (min < 1 || max < min) {

@@ -19,6 +19,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 final class NodeServices implements LeaderService {
     private final Map<String, LeaderService> byTopic = new ConcurrentHashMap<>();
     private final List<Service.Instance> instances = new CopyOnWriteArrayList<>();
+    private final List<Object> parts = new CopyOnWriteArrayList<>();
 
     void add(String topic, LeaderService service) {
         if (byTopic.putIfAbsent(topic, service) != null) {
@@ -32,6 +33,7 @@ final class NodeServices implements LeaderService {
             Service.Instance instance = service.open(node, context);
             service.topics().forEach(topic -> add(topic.topic(), instance));
             instances.add(instance);
+            parts.addAll(instance.parts());
         }
     }
 
@@ -45,13 +47,13 @@ final class NodeServices implements LeaderService {
                 .toArray(CompletableFuture[]::new));
     }
 
-    <T> T find(Class<T> type) {
-        for (Service.Instance instance : instances) {
-            if (type.isInstance(instance)) {
-                return type.cast(instance);
+    <T> Optional<T> find(Class<T> type) {
+        for (Object part : parts) {
+            if (type.isInstance(part)) {
+                return Optional.of(type.cast(part));
             }
         }
-        throw new IllegalStateException("this node was opened without a service for " + type.getSimpleName());
+        return Optional.empty();
     }
 
     @Override

@@ -232,7 +232,7 @@ final class RunningNode implements SluiceNode {
     }
 
     @Override
-    public <T> T service(Class<T> type) {
+    public <T> Optional<T> findService(Class<T> type) {
         return parts.services.find(type);
     }
 

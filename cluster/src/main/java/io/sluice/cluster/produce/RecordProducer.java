@@ -89,7 +89,7 @@ public final class RecordProducer {
     /** For a client whose right has been checked. */
     TopicInfo writable(String name) {
         TopicInfo topic = topic(name);
-        if (topic.internal()) {
+        if (topic.internal() || node.internalTopics().owns(topic)) {
             throw new ProduceException(
                     ErrorCode.POLICY_VIOLATION, "Only the broker itself writes to " + topic.name() + ".");
         }

@@ -15,10 +15,10 @@ import java.util.concurrent.CompletionStage;
 /**
  * A feature that keeps its state in internal topics, and may run a coordinator at each of their leaders. A node knows its services only from its options.
  *
- * <p>A service's settings are in the resource {@code META-INF/sluice/broker.keys} of its module; see {@link io.sluice.cluster.config.ConfigKeys}.
+ * <p>A service's settings are in the resources {@code META-INF/sluice/broker.keys} and {@code topic.keys} of its module; see {@link io.sluice.cluster.config.ConfigKeys}.
  */
 public interface Service {
-    /** The controller reserves their names, and creates them on first use. */
+    /** The controller creates them on first use, and reserves their names unless they have an owner setting. */
     List<InternalTopic> topics();
 
     /** Builds the service for one node. The node is complete, but has not entered its cluster yet. */
@@ -29,6 +29,11 @@ public interface Service {
         @Override
         default Optional<Behavior<Void>> at(PartitionHandle leader) {
             return Optional.empty();
+        }
+
+        /** What {@link Node#service} searches. */
+        default List<?> parts() {
+            return List.of(this);
         }
 
         /** Called once, when the node is ready. */

@@ -214,6 +214,9 @@ public final class TopicRoutes implements Routes {
         if (body.has("configs") || !body.has("partitions")) {
             caller.require(Operation.ALTER_CONFIGS, resource);
         }
+        if (node.internalTopics().namesOwner(resource.name(), body.texts("configs").keySet())) {
+            caller.require(Operation.ALTER_CONFIGS, Resource.CLUSTER);
+        }
         TopicInfo topic = TopicRules.known(node.metadata(), resource.name());
         List<ConfigOp> ops = rules.changes(node.metadata(), topic, body);
         int partitions = rules.partitions(topic, body);

@@ -83,7 +83,7 @@ final class TopicRules {
     /** The number of partitions that a body wants; {@value #DEFAULT} if it says nothing. */
     int partitions(TopicInfo topic, JsonBody body) {
         int partitions = body.number("partitions", DEFAULT, 1, settings.topicPartitionsMax());
-        if (partitions != DEFAULT && (topic.internal() || isReserved(topic.name()))) {
+        if (partitions != DEFAULT && isInternal(topic)) {
             throw Problem.of(ProblemKind.FORBIDDEN, "The number of partitions of an internal topic can't be changed.")
                     .asException();
         }
@@ -93,13 +93,17 @@ final class TopicRules {
     void mayBeDeleted(TopicInfo topic) {
         if (!settings.deleteTopicEnable()) {
             throw forbidden("This cluster does not allow deleting topics (delete.topic.enable).");
-        } else if (topic.internal() || isReserved(topic.name())) {
+        } else if (isInternal(topic)) {
             throw forbidden("Internal topics can't be deleted.");
         }
     }
 
     private static ProblemException forbidden(String sentence) {
         return Problem.of(ProblemKind.FORBIDDEN, sentence).asException();
+    }
+
+    private boolean isInternal(TopicInfo topic) {
+        return topic.internal() || isReserved(topic.name()) || internalTopics.owns(topic);
     }
 
     private boolean isReserved(String name) {

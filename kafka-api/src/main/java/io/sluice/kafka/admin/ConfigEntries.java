@@ -25,7 +25,7 @@ final class ConfigEntries {
         DescribeConfigsResourceResult entry = new DescribeConfigsResourceResult()
                 .setName(key.name())
                 .setValue(key.sensitive() ? null : config.value())
-                .setReadOnly(!key.dynamic())
+                .setReadOnly(!key.dynamic() || key.local())
                 .setConfigSource(config.source().code())
                 .setIsSensitive(key.sensitive())
                 .setConfigType(key.type().code());

@@ -84,7 +84,8 @@ final class CreatePartitionsHandler implements ApiHandler<CreatePartitionsReques
     }
 
     private CreatePartitionsTopicResult refused(CreatePartitionsTopic topic) {
-        if (node.internalTopics().inUse(topic.name(), node.metadata()).isPresent()) {
+        if (node.internalTopics().inUse(topic.name(), node.metadata()).isPresent()
+                || node.metadata().topic(topic.name()).filter(node.internalTopics()::owns).isPresent()) {
             return result(
                     topic.name(),
                     ErrorCode.INVALID_PARTITIONS,

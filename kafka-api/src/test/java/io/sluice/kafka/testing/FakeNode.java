@@ -277,8 +277,8 @@ public class FakeNode implements Node {
     }
 
     @Override
-    public <T> T service(Class<T> type) {
-        throw new IllegalStateException("this node has no services");
+    public <T> Optional<T> findService(Class<T> type) {
+        return Optional.empty();
     }
 
     @Override
