@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.log;
 
+import io.sluice.log.append.AppendChecks;
 import io.sluice.log.append.LogWriter;
 import io.sluice.log.append.Preparation;
 import io.sluice.log.batch.BatchHeader;
 import io.sluice.log.batch.EndMarker;
+import io.sluice.log.batch.RecordValidator;
 import io.sluice.log.compaction.CompactionJob;
 import io.sluice.log.compaction.LogCompaction;
 import io.sluice.log.compaction.Throttle;
@@ -96,6 +98,24 @@ public final class PartitionLog implements AutoCloseable {
     public boolean needsEnrolment(ByteBuffer batches) {
         return batches.remaining() >= BatchHeader.SIZE
                 && writer.producers().needsEnrolment(batches, batches.position());
+    }
+
+    /**
+     * Checks a client's batches as {@link #prepare} would, and gives each record to a validator. This does not use the
+     * state of the log, so any thread may call it.
+     *
+     * @return null if they may be prepared as {@link AppendOrigin#VALIDATED_CLIENT}
+     */
+    public AppendResult.Rejected validate(ByteBuffer batches, LogConfig settings, RecordValidator validator) {
+        return new AppendChecks(context.decompressors(), validator)
+                .check(batches, AppendOrigin.CLIENT, settings, context.clock().millis());
+    }
+
+    /** A client's batches got a retriable error elsewhere. Later ones of a new producer must not overtake the retry. */
+    public void expectRetry(ByteBuffer batches) {
+        if (batches.remaining() >= BatchHeader.SIZE) {
+            writer.producers().expectRetry(batches, batches.position());
+        }
     }
 
     /** Like {@link #prepare} for a client's batches, but they may open a transaction: the coordinator has allowed it. */

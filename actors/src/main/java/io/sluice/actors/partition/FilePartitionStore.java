@@ -9,6 +9,7 @@ import io.sluice.log.LogView;
 import io.sluice.log.LogWriteException;
 import io.sluice.log.PartitionLog;
 import io.sluice.log.batch.EndMarker;
+import io.sluice.log.batch.RecordValidator;
 import io.sluice.log.compaction.CompactionJob;
 import io.sluice.log.file.DiskFullException;
 import io.sluice.log.producer.ProducerState;
@@ -33,6 +34,16 @@ public final class FilePartitionStore implements PartitionStore {
     @Override
     public AppendResult prepare(ByteBuffer batches, AppendOrigin origin, int leaderEpoch) throws IOException {
         return log.prepare(batches, origin, leaderEpoch);
+    }
+
+    @Override
+    public AppendResult.Rejected validate(ByteBuffer batches, LogConfig settings, RecordValidator validator) {
+        return log.validate(batches, settings, validator);
+    }
+
+    @Override
+    public void expectRetry(ByteBuffer batches) {
+        log.expectRetry(batches);
     }
 
     @Override

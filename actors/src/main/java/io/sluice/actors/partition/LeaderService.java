@@ -12,6 +12,11 @@ import java.util.Optional;
 public interface LeaderService {
     Optional<Behavior<Void>> at(PartitionHandle leader);
 
+    /** Asked for any partition when it begins to lead, and again when the settings of its topic change. */
+    default Optional<AppendValidator> validator(TopicPartition partition) {
+        return Optional.empty();
+    }
+
     /** Most partitions have none. */
     LeaderService NONE = leader -> Optional.empty();
 }

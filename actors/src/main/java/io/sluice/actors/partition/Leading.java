@@ -29,6 +29,7 @@ final class Leading implements Term {
     private final Replication replication;
     private final Appends appends;
     private final TransactionGate transactions;
+    private final ValidationGate validation;
     private final Readers readers;
     private final ServiceKeeper service;
     private final StandingQuestions questions = new StandingQuestions();
@@ -55,7 +56,8 @@ final class Leading implements Term {
         transactions = new TransactionGate(node, store, handle, appends);
         readers = new Readers(handle, node);
         service = new ServiceKeeper(actor, node.services(), handle);
-        handle.configure(!upkeep.mayWaitForDisk(), upkeep.compression());
+        validation = new ValidationGate(node, store, handle, this::onAppend);
+        configure(upkeep.config());
     }
 
     private void serve() {
@@ -68,7 +70,11 @@ final class Leading implements Term {
     @Override
     public void onMessage(PartitionCommand message) throws IOException {
         if (message instanceof PartitionCommand.Append append) {
-            onAppend(append);
+            if (append.claim()) {
+                validation.onAppend(append);
+            }
+        } else if (message instanceof PartitionEvent.Validated validated) {
+            validation.onValidated(validated.producerId());
         } else if (message == PartitionEvent.Flush.INSTANCE) {
             flushSent = false;
             settle();
@@ -100,9 +106,6 @@ final class Leading implements Term {
     }
 
     private void onAppend(PartitionCommand.Append append) throws IOException {
-        if (!append.claim()) {
-            return;
-        }
         if (append.enrolment != null) {
             transactions.onBatch(append);
             if (transactions.anyWaiting()) {
@@ -191,7 +194,8 @@ final class Leading implements Term {
 
     @Override
     public void configure(LogConfig config) {
-        handle.configure(!upkeep.mayWaitForDisk(), upkeep.compression());
+        handle.configure(!upkeep.mayWaitForDisk(), config.compression());
+        validation.configure(config);
     }
 
     void epochStands() {
@@ -251,6 +255,7 @@ final class Leading implements Term {
         }
         appends.refuseAll(failure);
         transactions.end();
+        validation.end();
         readers.end();
         questions.end();
     }

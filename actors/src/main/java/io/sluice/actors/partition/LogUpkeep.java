@@ -3,7 +3,6 @@ package io.sluice.actors.partition;
 
 import akka.actor.typed.javadsl.ActorContext;
 import io.sluice.log.LogConfig;
-import io.sluice.log.batch.Compression;
 import io.sluice.log.file.DiskFullException;
 import java.io.IOException;
 import java.time.Duration;
@@ -15,7 +14,7 @@ final class LogUpkeep {
     private final PartitionStore store;
     private final Forcing forcing;
     private final Compactions compactions;
-    private Compression compression;
+    private LogConfig config;
 
     LogUpkeep(ActorContext<PartitionCommand> actor, PartitionContext node, PartitionSpec spec, PartitionStore store) {
         this.actor = actor;
@@ -23,7 +22,7 @@ final class LogUpkeep {
         this.store = store;
         this.forcing = new Forcing(spec.config());
         this.compactions = new Compactions(actor, store, node.compactions(), node.meters());
-        this.compression = spec.config().compression();
+        this.config = spec.config();
     }
 
     /** Whether a write forces now and then. */
@@ -36,15 +35,14 @@ final class LogUpkeep {
         return forcing.isOn();
     }
 
-    /** The codec of the topic; null if it keeps the producer's. */
-    Compression compression() {
-        return compression;
+    LogConfig config() {
+        return config;
     }
 
     void configure(LogConfig config) throws IOException {
         store.configure(config);
         forcing.configure(config);
-        compression = config.compression();
+        this.config = config;
         if (store.view().logEndOffset() > store.view().logStartOffset()) {
             written();
         }

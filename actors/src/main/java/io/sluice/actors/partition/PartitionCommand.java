@@ -149,7 +149,6 @@ public sealed interface PartitionCommand
         }
 
         final ByteBuffer batches;
-        final AppendOrigin origin;
         final short acks;
         final int timeoutMs;
         final AppendReply reply;
@@ -163,6 +162,9 @@ public sealed interface PartitionCommand
 
         /** See {@link AppendWork}. Set before the append is sent. */
         long work;
+
+        /** The {@link ValidationGate} may change it. */
+        AppendOrigin origin;
 
         @SuppressWarnings("UnusedVariable") // through the VarHandle
         private volatile boolean claimed;

@@ -61,6 +61,14 @@ sealed interface PartitionEvent extends PartitionCommand {
     record Enrolled(int leaderEpoch, Enrolments.Question question, Enroller.Verdict verdict, boolean isLarge)
             implements PartitionEvent, Weighed {}
 
+    /** An append of this producer has its verdict. Any number of appends may wait behind it. */
+    record Validated(long producerId) implements PartitionEvent, Weighed {
+        @Override
+        public boolean isLarge() {
+            return true;
+        }
+    }
+
     /** A compaction has run. */
     record Compacted(PartitionStore.CompactionRun run, Throwable failure) implements PartitionEvent {}
 

@@ -6,6 +6,7 @@ import io.sluice.log.AppendResult;
 import io.sluice.log.LogConfig;
 import io.sluice.log.LogView;
 import io.sluice.log.batch.EndMarker;
+import io.sluice.log.batch.RecordValidator;
 import io.sluice.log.file.DiskFullException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -24,6 +25,11 @@ public interface PartitionStore {
     }
 
     AppendResult prepare(ByteBuffer batches, AppendOrigin origin, int leaderEpoch) throws IOException;
+
+    /** Any thread. */
+    AppendResult.Rejected validate(ByteBuffer batches, LogConfig settings, RecordValidator validator);
+
+    void expectRetry(ByteBuffer batches);
 
     boolean needsEnrolment(ByteBuffer batch);
 

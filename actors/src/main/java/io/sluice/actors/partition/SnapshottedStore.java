@@ -6,6 +6,7 @@ import io.sluice.log.AppendResult;
 import io.sluice.log.LogConfig;
 import io.sluice.log.LogView;
 import io.sluice.log.batch.EndMarker;
+import io.sluice.log.batch.RecordValidator;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -79,6 +80,16 @@ final class SnapshottedStore implements PartitionStore {
     @Override
     public AppendResult prepare(ByteBuffer batches, AppendOrigin origin, int leaderEpoch) throws IOException {
         return log.prepare(batches, origin, leaderEpoch);
+    }
+
+    @Override
+    public AppendResult.Rejected validate(ByteBuffer batches, LogConfig settings, RecordValidator validator) {
+        return log.validate(batches, settings, validator);
+    }
+
+    @Override
+    public void expectRetry(ByteBuffer batches) {
+        log.expectRetry(batches);
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.sluice.log.LogSlice;
 import io.sluice.log.LogView;
 import io.sluice.log.OffsetOutOfRangeException;
 import io.sluice.log.batch.EndMarker;
+import io.sluice.log.batch.RecordValidator;
 import io.sluice.log.file.DiskFullException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -55,6 +56,14 @@ final class MemoryStore implements PartitionStore {
         long offset = logEnd + prepared++;
         return new AppendResult.Appended(offset, offset, -1, logStart);
     }
+
+    @Override
+    public AppendResult.Rejected validate(ByteBuffer batches, LogConfig settings, RecordValidator validator) {
+        return null;
+    }
+
+    @Override
+    public void expectRetry(ByteBuffer batches) {}
 
     @Override
     public boolean needsEnrolment(ByteBuffer batch) {

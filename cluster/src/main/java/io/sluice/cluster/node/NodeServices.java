@@ -2,11 +2,17 @@
 package io.sluice.cluster.node;
 
 import akka.actor.typed.Behavior;
+import io.sluice.actors.partition.AppendValidator;
 import io.sluice.actors.partition.LeaderService;
 import io.sluice.actors.partition.PartitionHandle;
+import io.sluice.actors.partition.TopicPartition;
 import io.sluice.cluster.Node;
+import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.cluster.service.Service;
 import io.sluice.cluster.service.ServiceContext;
+import io.sluice.cluster.service.TopicValidation;
+import io.sluice.log.AppendResult.Rejected;
+import io.sluice.log.ErrorCode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +26,7 @@ final class NodeServices implements LeaderService {
     private final Map<String, LeaderService> byTopic = new ConcurrentHashMap<>();
     private final List<Service.Instance> instances = new CopyOnWriteArrayList<>();
     private final List<Object> parts = new CopyOnWriteArrayList<>();
+    private volatile Node node;
 
     void add(String topic, LeaderService service) {
         if (byTopic.putIfAbsent(topic, service) != null) {
@@ -29,6 +36,7 @@ final class NodeServices implements LeaderService {
 
     /** Opens them in the given order, so that a service can use the earlier ones. */
     void open(List<Service> services, Node node, ServiceContext context) {
+        this.node = node;
         for (Service service : services) {
             Service.Instance instance = service.open(node, context);
             service.topics().forEach(topic -> add(topic.topic(), instance));
@@ -59,5 +67,19 @@ final class NodeServices implements LeaderService {
     @Override
     public Optional<Behavior<Void>> at(PartitionHandle leader) {
         return byTopic.getOrDefault(leader.partition().topic(), NONE).at(leader);
+    }
+
+    @Override
+    public Optional<AppendValidator> validator(TopicPartition partition) {
+        return node.metadata().topic(partition.topicId()).flatMap(this::validatorOf);
+    }
+
+    /** The owner of a topic can change while a producer runs, so the leader decides. */
+    private Optional<AppendValidator> validatorOf(TopicInfo topic) {
+        if (node.internalTopics().owns(topic)) {
+            var refusal = new Rejected(ErrorCode.INVALID_TOPIC_EXCEPTION, "only the broker may write to " + topic.name());
+            return Optional.of(batches -> CompletableFuture.completedFuture(refusal));
+        }
+        return find(TopicValidation.class).flatMap(validation -> validation.validator(topic));
     }
 }

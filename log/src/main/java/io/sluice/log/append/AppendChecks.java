@@ -12,6 +12,7 @@ import io.sluice.log.batch.CorruptBatchException;
 import io.sluice.log.batch.Decompressor;
 import io.sluice.log.batch.Decompressors;
 import io.sluice.log.batch.RecordScan;
+import io.sluice.log.batch.RecordValidator;
 import java.nio.ByteBuffer;
 
 /**
@@ -21,9 +22,16 @@ import java.nio.ByteBuffer;
 public final class AppendChecks {
     private final Decompressors decompressors;
     private final RecordScan scan = new RecordScan();
+    private final RecordValidator validator;
 
     public AppendChecks(Decompressors decompressors) {
+        this(decompressors, null);
+    }
+
+    /** @param validator also judges each record; may be null */
+    public AppendChecks(Decompressors decompressors, RecordValidator validator) {
         this.decompressors = decompressors;
+        this.validator = validator;
     }
 
     /**
@@ -156,13 +164,17 @@ public final class AppendChecks {
         Compression codec = Compression.ofId(BatchHeader.codecId(batches, at));
         int size = (int) BatchHeader.sizeInBytes(batches, at);
         ByteBuffer body = batches.slice(at + BatchHeader.SIZE, size - BatchHeader.SIZE);
-        scan(codec, body, count, BatchHeader.baseTimestamp(batches, at), null);
         boolean keysNeeded = config.compact() && !BatchHeader.isControl(batches, at);
         boolean timesChecked = origin == AppendOrigin.CLIENT && !config.logAppendTime();
-        if ((keysNeeded && scan.firstKeyless() >= 0) || (timesChecked && isOutOfTime(config, nowMs))) {
-            RecordFaults faults = new RecordFaults(config, keysNeeded, timesChecked, nowMs);
+        if (validator == null) {
+            scan(codec, body, count, BatchHeader.baseTimestamp(batches, at), null);
+        }
+        if (validator != null || (keysNeeded && scan.firstKeyless() >= 0) || (timesChecked && isOutOfTime(config, nowMs))) {
+            RecordFaults faults = new RecordFaults(config, keysNeeded, timesChecked, nowMs, validator);
             scan(codec, body, count, BatchHeader.baseTimestamp(batches, at), faults);
-            return faults.rejected(count);
+            if (faults.any()) {
+                return faults.rejected(count);
+            }
         }
         if (!config.logAppendTime() && BatchHeader.maxTimestamp(batches, at) != scan.maxTimestampMs()) {
             BatchHeader.stampMaxTimestamp(batches, at, scan.maxTimestampMs());

@@ -117,7 +117,7 @@ public final class Preparation {
             long logStartOffset)
             throws IOException {
         long nowMs = clock.millis();
-        Rejected fault = checks.check(sent, origin, config, nowMs);
+        Rejected fault = origin == AppendOrigin.VALIDATED_CLIENT ? null : checks.check(sent, origin, config, nowMs);
         if (fault != null) {
             return fault;
         }
@@ -128,7 +128,7 @@ public final class Preparation {
             } catch (CorruptBatchException e) {
                 return new Rejected(ErrorCode.CORRUPT_MESSAGE, e.getMessage());
             }
-            fault = origin == AppendOrigin.CLIENT ? AppendChecks.checkSizes(batches, config) : null;
+            fault = origin != AppendOrigin.COORDINATOR ? AppendChecks.checkSizes(batches, config) : null;
             if (fault != null) {
                 return fault;
             }

@@ -7,12 +7,14 @@ import io.sluice.log.ErrorCode;
 import io.sluice.log.LogConfig;
 import io.sluice.log.batch.BatchHeader;
 import io.sluice.log.batch.RecordScan;
+import io.sluice.log.batch.RecordValidator;
+import io.sluice.log.batch.RecordView;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Names each record for which a batch is refused: a producer then knows which ones to leave out (KIP-467). Asked only once a fault is known, since it
- * takes another walk through the batch.
+ * Names each record for which a batch is refused: a producer then knows which ones to leave out (KIP-467). Without a validator, it is asked
+ * only once a fault is known, in another walk through the batch.
  */
 final class RecordFaults implements RecordScan.Visitor {
     /** Records named in one answer; the message counts the others too. */
@@ -22,15 +24,18 @@ final class RecordFaults implements RecordScan.Visitor {
     private final boolean keysNeeded;
     private final boolean timesChecked;
     private final long nowMs;
+    private final RecordValidator validator;
     private final List<RecordError> named = new ArrayList<>();
     private int faults;
     private boolean outOfTime;
 
-    RecordFaults(LogConfig config, boolean keysNeeded, boolean timesChecked, long nowMs) {
+    /** @param validator may be null */
+    RecordFaults(LogConfig config, boolean keysNeeded, boolean timesChecked, long nowMs, RecordValidator validator) {
         this.config = config;
         this.keysNeeded = keysNeeded;
         this.timesChecked = timesChecked;
         this.nowMs = nowMs;
+        this.validator = validator;
     }
 
     /** Whether a timestamp is further from the broker's time than the topic allows; no timestamp is not. */
@@ -41,16 +46,20 @@ final class RecordFaults implements RecordScan.Visitor {
     }
 
     @Override
-    public void record(int index, boolean hasKey, long timestampMs) {
+    public void record(int index, boolean hasKey, long timestampMs, RecordView record) {
         boolean keyless = keysNeeded && !hasKey;
         boolean late = !keyless && timesChecked && isOutOfTime(timestampMs, config, nowMs);
-        if (keyless || late) {
+        String problem = null;
+        if (keyless) {
+            problem = "the topic is compacted, so every record needs a key";
+        } else if (!late && validator != null) {
+            problem = validator.problem(record);
+        }
+        if (problem != null || late) {
             faults++;
             outOfTime |= late;
             if (named.size() < NAMED_MAX) {
-                named.add(new RecordError(
-                        index,
-                        keyless ? "the topic is compacted, so every record needs a key" : outOfTime(timestampMs)));
+                named.add(new RecordError(index, late ? outOfTime(timestampMs) : problem));
             }
         }
     }
@@ -61,6 +70,10 @@ final class RecordFaults implements RecordScan.Visitor {
         return "timestamp " + timestampMs + " is more than "
                 + (after ? config.timestampAfterMaxMs() : config.timestampBeforeMaxMs()) + " ms " + side
                 + " the broker's time " + nowMs + " (message.timestamp." + side + ".max.ms)";
+    }
+
+    boolean any() {
+        return faults > 0;
     }
 
     /** @param records all of the batch */

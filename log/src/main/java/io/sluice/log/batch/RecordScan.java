@@ -12,14 +12,14 @@ import java.util.Objects;
  * records. One batch of garbage would stop every consumer of the partition for good. The walk reads a handful of bytes
  * a record and skips keys and values.
  */
-public final class RecordScan {
+public final class RecordScan implements RecordView {
     /** Length, attributes, timestamp delta, offset delta, key length, value length, number of headers. */
     public static final int SMALLEST_RECORD_BYTES = 7;
 
     /** Told of each record, where the gathered values are not enough. */
     public interface Visitor {
         /** @param index place in the batch */
-        void record(int index, boolean hasKey, long timestampMs);
+        void record(int index, boolean hasKey, long timestampMs, RecordView record);
     }
 
     private long minTimestampMs;
@@ -34,6 +34,9 @@ public final class RecordScan {
     private int arrayOffset;
     private int at;
     private int end;
+    private int visitedKeyAt;
+    private int visitedHeadersAt;
+    private int visitedHeaders;
 
     /** Smallest timestamp, {@link Long#MAX_VALUE} if no record has one. */
     public long minTimestampMs() {
@@ -108,9 +111,11 @@ public final class RecordScan {
         if (offsetDelta != index) {
             throw new CorruptBatchException("record " + index + " has the wrong offset delta " + offsetDelta);
         }
+        int keyAt = at;
         int keyLength = skip();
         skip();
         int headers = readInt();
+        int headersAt = at;
         if (headers != 0) {
             headers(index, headers);
         }
@@ -129,7 +134,51 @@ public final class RecordScan {
             maxTimestampIndex = index;
         }
         if (visitor != null) {
-            visitor.record(index, keyLength >= 0, timestampMs);
+            visitedKeyAt = keyAt;
+            visitedHeadersAt = headersAt;
+            visitedHeaders = headers;
+            visitor.record(index, keyLength >= 0, timestampMs, this);
+            at = recordEnd;
+        }
+    }
+
+    @Override
+    public ByteBuffer key() {
+        at = visitedKeyAt;
+        return lastBytes(skipAgain());
+    }
+
+    @Override
+    public ByteBuffer value() {
+        at = visitedKeyAt;
+        skipAgain();
+        return lastBytes(skipAgain());
+    }
+
+    @Override
+    public ByteBuffer header(ByteBuffer name) {
+        at = visitedHeadersAt;
+        ByteBuffer found = null;
+        for (int i = 0; i < visitedHeaders; i++) {
+            int nameLength = skipAgain();
+            boolean matches = nameLength == name.remaining() && name.equals(lastBytes(nameLength));
+            int valueLength = skipAgain();
+            if (matches) {
+                found = lastBytes(valueLength);
+            }
+        }
+        return found;
+    }
+
+    private ByteBuffer lastBytes(int length) {
+        return length < 0 ? null : buffer.slice(at - length, length);
+    }
+
+    private int skipAgain() {
+        try {
+            return skip();
+        } catch (CorruptBatchException e) {
+            throw new IllegalStateException("a record has changed since it was checked", e);
         }
     }
 

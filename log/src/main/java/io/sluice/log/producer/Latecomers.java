@@ -34,8 +34,8 @@ final class Latecomers {
         return false;
     }
 
-    /** A batch waits for its coordinator. If it fails there, later batches must not overtake its retry. */
-    void awaitsEnrolment(long producerId, short epoch, int baseSequence) {
+    /** A batch may fail before its sequence is checked. Later batches must not overtake its retry. */
+    void mayComeAgain(long producerId, short epoch, int baseSequence) {
         note(producerId, epoch, baseSequence, false);
     }
 

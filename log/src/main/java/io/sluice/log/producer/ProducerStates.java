@@ -136,6 +136,14 @@ public final class ProducerStates {
         return verdict;
     }
 
+    /** See {@link io.sluice.log.PartitionLog#expectRetry}. */
+    public void expectRetry(ByteBuffer batches, int at) {
+        long producerId = BatchHeader.producerId(batches, at);
+        if (producerId >= 0 && get(producerId) == null) {
+            latecomers.mayComeAgain(producerId, BatchHeader.producerEpoch(batches, at), BatchHeader.baseSequence(batches, at));
+        }
+    }
+
     /** Whether a client's batch would open a transaction, and is neither repeated nor known to be refused. */
     public boolean needsEnrolment(ByteBuffer batches, int at) {
         long producerId = BatchHeader.producerId(batches, at);
@@ -145,7 +153,7 @@ public final class ProducerStates {
         ProducerState state = get(producerId);
         short epoch = BatchHeader.producerEpoch(batches, at);
         if (state == null) {
-            latecomers.awaitsEnrolment(producerId, epoch, BatchHeader.baseSequence(batches, at));
+            latecomers.mayComeAgain(producerId, epoch, BatchHeader.baseSequence(batches, at));
             return true;
         }
         if (state.inTransaction() && state.epoch() == epoch) {

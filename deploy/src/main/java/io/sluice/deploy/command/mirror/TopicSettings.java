@@ -10,10 +10,14 @@ import java.util.regex.Pattern;
 
 /** Decides which settings a copy gets. It gets the effective values of its source, because the brokers of the two clusters have different defaults. */
 record TopicSettings(Topic source, Topic copy) {
+    /** A copy that validates would refuse old records, and those whose schemas are not here yet. */
+    private static final String VALIDATION = "confluent\\.(key|value)\\..*|sluice\\.schema\\.validation\\..*";
+
     /** The settings that MirrorMaker must not copy: it knows neither the replicas nor what Sluice lacks. */
     static final String HIDDEN_FROM_CONNECTOR =
             ".*\\.throttled\\.replicas,remote\\..*,local\\.retention\\..*,unclean\\..*,"
-                    + "min\\.insync\\.replicas,message\\.timestamp\\..*,message\\.format\\.version,message\\.downconversion\\.enable";
+                    + "min\\.insync\\.replicas,message\\.timestamp\\..*,message\\.format\\.version,message\\.downconversion\\.enable,"
+                    + VALIDATION;
 
     private static final String MIN_ISR = "min.insync.replicas";
     private static final String BEFORE_MAX = "message.timestamp.before.max.ms";
@@ -76,13 +80,15 @@ record TopicSettings(Topic source, Topic copy) {
         Map<String, String> wanted = wanted();
         source.settings().forEach((key, value) -> {
             boolean isChosen = !source.defaults().contains(key);
-            if (value.equals(wanted.getOrDefault(key, copy.settings().get(key))) || isThrottle(key)) {
+            if (value.equals(wanted.getOrDefault(key, copy.settings().get(key))) || isLocal(key)) {
                 return;
             }
             if (key.equals(MIN_ISR)) {
                 lines.add(key + "=" + value + " (the copy has too few replicas)");
             } else if (wanted.containsKey(key)) {
                 lines.add(key + "=" + value + " (the copy has " + wanted.get(key) + ")");
+            } else if (isChosen && key.matches(VALIDATION)) {
+                lines.add(key + "=" + value + " (set it when the records and their schemas are here)");
             } else if (isChosen && !key.equals(DIFFERENCE_MAX)) {
                 lines.add(key + "=" + value + " (Sluice lacks it)");
             }
@@ -98,7 +104,7 @@ record TopicSettings(Topic source, Topic copy) {
         }
         wanted.keySet().retainAll(copy.settings().keySet());
         wanted.keySet()
-                .removeIf(key -> isThrottle(key) || UNSUPPORTED.matcher(key).matches());
+                .removeIf(key -> isLocal(key) || key.matches(VALIDATION) || UNSUPPORTED.matcher(key).matches());
         wanted.computeIfPresent(MIN_ISR, (key, value) -> Integer.parseInt(value) <= copy.replicas() ? value : null);
         wanted.computeIfPresent(
                 "segment.bytes", (key, value) -> Long.toString(Math.max(SEGMENT_BYTES_MIN, Long.parseLong(value))));
@@ -118,8 +124,8 @@ record TopicSettings(Topic source, Topic copy) {
         return setting.getValue().equals(copy.settings().get(setting.getKey()));
     }
 
-    /** These name brokers of the source. */
-    private static boolean isThrottle(String key) {
-        return key.endsWith(".throttled.replicas");
+    /** These name brokers of the source, or its registry. */
+    private static boolean isLocal(String key) {
+        return key.endsWith(".throttled.replicas") || key.equals("sluice.schemas.owner");
     }
 }

@@ -65,6 +65,16 @@ class TopicSettingsTest {
     }
 
     @Test
+    void aCopyIsNeitherLockedNorValidated() {
+        var settings = new TopicSettings(
+                Topics.orders(1, 1, "sluice.schemas.owner=sluice", "confluent.key.schema.validation=true"),
+                Topics.orders(1, 1, "sluice.schemas.owner=other", "confluent.key.schema.validation=false"));
+
+        assertThat(settings.whileCopying()).isEmpty();
+        assertThat(settings.notCopied()).singleElement().asString().contains("validation=true (set it when");
+    }
+
+    @Test
     void whatSluiceLacksIsListed() {
         Topic source = Topics.orders(
                 1,

@@ -1,0 +1,16 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.log.batch;
+
+import java.nio.ByteBuffer;
+
+/** The record at which a walk through a batch is. It and its buffers are valid only until the walk goes on. */
+public interface RecordView {
+    /** Null if it has none. */
+    ByteBuffer key();
+
+    /** Null if it has none. */
+    ByteBuffer value();
+
+    /** The value of the last header of this name; null if there is none. */
+    ByteBuffer header(ByteBuffer name);
+}
