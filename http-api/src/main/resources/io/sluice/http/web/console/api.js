@@ -16,13 +16,14 @@ const PATIENCE_MS = 30_000;
 /** For questions, which can be asked again. */
 const SHORT_PATIENCE_MS = 15_000;
 
+/** A body that is a string is JSON already. */
 export async function call(method, path, body, patienceMs = method === 'GET' ? SHORT_PATIENCE_MS : PATIENCE_MS) {
   let response;
   try {
     response = await fetch(path, {
       method,
       headers: body === undefined ? {} : { 'content-type': 'application/json' },
-      body: body === undefined ? undefined : JSON.stringify(body),
+      body: typeof body === 'string' ? body : JSON.stringify(body),
       signal: AbortSignal.timeout(patienceMs),
     });
   } catch (error) {
@@ -32,7 +33,7 @@ export async function call(method, path, body, patienceMs = method === 'GET' ? S
   const answer = await response.json().catch(() => null);
   if (response.ok) return answer;
   const kind = String(answer?.type ?? '').replace('urn:sluice:problem:', '');
-  // the errors of Kafka Connect have a message instead of a detail
+  // the errors of Kafka Connect and the schema registry have a message instead of a detail
   throw new Refused(response.status, kind, answer?.detail ?? answer?.message ?? `The node answered ${response.status} ${response.statusText}.`, answer?.methods);
 }
 
@@ -42,15 +43,15 @@ export const get = (path) => call('GET', path);
 export const topicPath = (name, rest = '') => `v1/topics/${encodeURIComponent(name)}${rest}`;
 
 /** The path of a group's resource. */
-export const groupPath = (name, rest = '') => `v1/groups/${segment(name)}${rest}`;
+export const groupPath = (name, rest = '') => `v1/groups/${segment(name, 'groups')}${rest}`;
 
 /** The path of a queue's resource. */
-export const queuePath = (name, rest = '') => `v1/queues/${segment(name)}${rest}`;
+export const queuePath = (name, rest = '') => `v1/queues/${segment(name, 'groups')}${rest}`;
 
-/** Browsers resolve `.` and `..` in a path, even if they are escaped, so the request would go to another resource. @param {string} group */
-function segment(group) {
-  if (group === '.' || group === '..') throw new Error(`A browser can't put the name "${group}" into an address. Use the command line for this group: see "sluice groups --help".`);
-  return encodeURIComponent(group);
+/** Browsers resolve `.` and `..` in a path, even if they are escaped, so the request would go to another resource. @param {string} name @param {string} command */
+export function segment(name, command) {
+  if (name === '.' || name === '..') throw new Error(`A browser can't put the name "${name}" into an address. Use the command line for it: see "sluice ${command} --help".`);
+  return encodeURIComponent(name);
 }
 
 /** The path of a list with details. Empty parameters are left out. @param {'topics' | 'groups'} kind @param {Record<string, any>} query */

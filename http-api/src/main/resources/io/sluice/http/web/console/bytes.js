@@ -87,13 +87,13 @@ const TOKEN = /("(?:[^"\\]|\\.)*")(\s*:)?|(-?\d[\d.eE+-]*)|(true|false|null)|([[
  * JSON on many lines, with colours. It goes over the text and not over what JSON.parse makes of it, for that would round long numbers and lose
  * names that are given twice.
  */
-export function pretty(source) {
+export function pretty(source, paint = (kind, token) => h('span', { class: kind }, token)) {
   const parts = [];
   let depth = 0;
-  const line = () => '\n' + '  '.repeat(depth);
+  const line = () => '\n' + '  '.repeat(Math.max(0, depth));
   for (const [whole, string, colon, number, word, opened, closed, open, close, comma] of source.matchAll(TOKEN)) {
-    if (string) parts.push(h('span', { class: colon ? 'name' : 'string' }, string), colon ? ': ' : '');
-    else if (number || word) parts.push(h('span', { class: number ? 'figure' : 'word' }, whole));
+    if (string) parts.push(paint(colon ? 'name' : 'string', string), colon ? ': ' : '');
+    else if (number || word) parts.push(paint(number ? 'figure' : 'word', whole));
     else if (opened) parts.push(opened + closed);
     else if (open) {
       depth++;
@@ -105,3 +105,6 @@ export function pretty(source) {
   }
   return parts;
 }
+
+/** The same as plain text. @param {string} source */
+export const indented = (source) => pretty(source, (_, token) => token).join('');

@@ -161,6 +161,11 @@ export function field(label, control, hint) {
   return h('label', { class: 'field' }, h('span', null, label), control, hint && h('small', null, hint));
 }
 
+/** @param {string} name @param {Record<string, string>} options the text of each value */
+export function choice(name, options) {
+  return h('select', { name }, Object.entries(options).map(([value, shown]) => h('option', { value }, shown)));
+}
+
 /** A dialog that is gone when it is closed; Escape closes it. */
 export function dialog(title, ...children) {
   const box = h('dialog', { 'aria-label': title, onclose: () => box.remove() }, h('h2', null, title), children);

@@ -8,14 +8,16 @@ import { group, groups } from './groups.js';
 import { queue } from './queue.js';
 import { samples } from './samples.js';
 import { isLoggedOut, showSession } from './session.js';
+import { newSubject, schemaById, subject } from './subject.js';
+import { subjects } from './subjects.js';
 import { topic } from './topic.js';
 import { topics } from './topics.js';
 
 const KEYS = [
-  ['c', 'Cluster'], ['t', 'Topics'], ['g', 'Groups'], ['o', 'Connectors'], ['/', 'search or filter'], ['n', 'new topic or connector (in their lists)'],
+  ['c', 'Cluster'], ['t', 'Topics'], ['g', 'Groups'], ['s', 'Schemas'], ['o', 'Connectors'], ['/', 'search or filter'], ['n', 'new topic, subject or connector (in their lists)'],
   ['p', 'pause or resume (in Records)'], ['↑ ↓', 'previous or next record'], ['Enter', 'open the record'], ['Esc', 'close it'], ['← →', 'read the values of a plot'], ['?', 'this list'],
 ];
-const HOMES = { c: '#/', t: '#/topics', g: '#/groups', o: '#/connectors' };
+const HOMES = { c: '#/', t: '#/topics', g: '#/groups', s: '#/schemas', o: '#/connectors' };
 const main = document.getElementById('room');
 const state = document.getElementById('state');
 const trouble = document.getElementById('trouble');
@@ -28,6 +30,9 @@ function made() {
   if (section === 'topics') return name ? topic(name, ...rest) : topics();
   if (section === 'groups') return name ? group(name) : groups();
   if (section === 'queues') return name ? queue(name) : groups();
+  if (section === 'schemas') return name ? subject(name, ...rest) : subjects();
+  if (section === 'schema-ids') return schemaById(name, rest[0]);
+  if (section === 'new-subject') return newSubject();
   if (['connectors', 'mirrors', 'new-connector'].includes(section)) return connectors?.page(section, name, ...rest) ?? loading();
   return cluster();
 }

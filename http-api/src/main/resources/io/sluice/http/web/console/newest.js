@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 import { topicPath } from './api.js';
-import { fromBase64 } from './bytes.js';
+import { fromEvent } from './decoded.js';
 
 /**
- * A record as the pages know it: keys, values and the values of headers are bytes.
- * @typedef {{topic: string, partition: number, offset: number, timestamp: number, key: Uint8Array | null, value: Uint8Array | null, headers: [string, Uint8Array | string | null][]}} TopicRecord
+ * A record as the pages know it: keys, values and the values of headers are bytes. With the id of a schema, they are those of the decoded JSON.
+ * @typedef {{topic: string, partition: number, offset: number, timestamp: number, key: Uint8Array | null, value: Uint8Array | null, headers: [string, Uint8Array | string | null][],
+ *   keySchema?: number, valueSchema?: number, keyError?: string, valueError?: string}} TopicRecord
  */
 /** Offsets `from` up to `to` of a partition. @typedef {{partition: string, from: number, to: number}} Range */
 
@@ -113,7 +114,7 @@ export class Newest {
     const query = new URLSearchParams({
       partitions: ranges.map(({ partition }) => partition).join(),
       positions: `${this.topic}:${ranges.map(({ partition, from }) => `${partition}=${from}`).join()}`,
-      key: 'base64', value: 'base64', isolation: this.isolation,
+      key: 'schema', value: 'schema', isolation: this.isolation,
     });
     if (this.filter) query.set('filter', this.filter);
     const source = new EventSource(`${topicPath(this.topic, '/stream')}?${query}`);
@@ -129,7 +130,7 @@ export class Newest {
         if (ranges.every(({ partition, to }) => positions[partition] >= to)) this.#stop();
       };
       source.onmessage = (event) => {
-        const record = JSON.parse(event.data);
+        const record = fromEvent(event.data);
         if (record.offset < ends[record.partition]) this.#keep(record);
         passed(event);
       };
@@ -145,14 +146,10 @@ export class Newest {
     });
   }
 
-  /** @param {{topic: string, partition: number, offset: number, timestamp: number, key: string | null, value: string | null, headers?: {key: string, value?: string | null, valueBase64?: string}[]}} record */
-  #keep({ key, value, headers = [], ...place }) {
-    const bytes = { key: fromBase64(key), value: fromBase64(value) };
-    this.#bytes += (bytes.key?.length ?? 0) + (bytes.value?.length ?? 0);
-    this.#found.push({
-      ...place, ...bytes,
-      headers: headers.map((header) => [header.key, header.valueBase64 === undefined ? header.value ?? null : fromBase64(header.valueBase64)]),
-    });
+  /** @param {TopicRecord} record */
+  #keep(record) {
+    this.#bytes += (record.key?.length ?? 0) + (record.value?.length ?? 0);
+    this.#found.push(record);
     if (this.#found.length >= 2 * KEPT_MAX) this.#found = this.records(KEPT_MAX);
   }
 }

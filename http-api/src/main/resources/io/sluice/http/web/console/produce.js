@@ -2,26 +2,31 @@
 /** Writes one record at a time. */
 import { call, topicPath } from './api.js';
 import { isReadable, text, toBase64 } from './bytes.js';
-import { field, h, say } from './dom.js';
+import { stored } from './decoded.js';
+import { announce, choice, field, h, say } from './dom.js';
 import { clock, count } from './format.js';
+import { checkJson, SchemaInput } from './produce-schema.js';
+import { subjectsOf } from './schema-api.js';
 
 /** @typedef {import('./newest.js').TopicRecord} TopicRecord */
 
 const KEPT = 20;
-const KEYS = { text: 'text', base64: 'base64', empty: 'an empty text' };
-const VALUES = { text: 'text', json: 'JSON (checked)', base64: 'base64', none: 'none (a tombstone)' };
+const KEYS = { text: 'text', base64: 'base64', empty: 'an empty text', schema: 'JSON with a schema' };
+const VALUES = { text: 'text', json: 'JSON (checked)', schema: 'JSON with a schema', base64: 'base64', none: 'none (a tombstone)' };
 
 /** What browsers change in a field of one line, and of many. */
 const LINE = /[\r\n]/;
 const LINES = /\r/;
 
-/** What the next form begins with. @type {TopicRecord | null} */
+/** What the next form begins with, as it was shown and as it is stored. @type {[TopicRecord, TopicRecord] | null} */
 let draft = null;
 
 /** Opens the form with all that this record has. @param {TopicRecord} record */
 export function sendAgain(record) {
-  draft = record;
-  location.hash = `#/topics/${encodeURIComponent(record.topic)}/produce`;
+  stored([record]).then(([exact]) => {
+    draft = [record, exact];
+    location.hash = `#/topics/${encodeURIComponent(record.topic)}/produce`;
+  }, (error) => announce(error.message, 'bad'));
 }
 
 /** @param {string} name of the topic */
@@ -30,6 +35,7 @@ export function produce(name) {
   const keyKind = choice('key-kind', KEYS);
   const value = h('textarea', { rows: '10', spellcheck: 'false', name: 'value' });
   const valueKind = choice('kind', VALUES);
+  const schemas = [new SchemaInput(name, 'key', key, keyKind), new SchemaInput(name, 'value', value, valueKind)];
   const partition = h('input', { type: 'number', min: '0', placeholder: 'chosen by the key', name: 'partition' });
   const pairs = h('div', { class: 'pairs-form' });
   const origin = h('p', { class: 'info', hidden: true });
@@ -39,6 +45,7 @@ export function produce(name) {
   const allow = () => {
     key.disabled = keyKind.value === 'empty';
     value.disabled = valueKind.value === 'none';
+    for (const schema of schemas) schema.element.hidden = !schema.isChosen;
   };
   keyKind.addEventListener('change', allow);
   valueKind.addEventListener('change', allow);
@@ -52,18 +59,20 @@ export function produce(name) {
   h('div', { class: 'two' }, field('Key', key), field('Key is', keyKind)),
   field('Value', value),
   h('div', { class: 'two' }, field('Value is', valueKind), field('Partition', partition)),
+  schemas.map((schema) => schema.element),
   h('fieldset', null, h('legend', null, 'Headers'), pairs, h('button', { type: 'button', onclick: () => addPair('', '').firstElementChild.focus() }, 'Add a header')),
   problem,
   h('div', { class: 'line' }, send, h('small', null, 'or press Ctrl+Enter')));
 
-  if (draft?.topic === name) fill(draft);
+  if (draft?.[0].topic === name) fill(...draft);
   draft = null;
   allow();
 
-  /** @param {TopicRecord} record */
-  function fill(record) {
+  /** @param {TopicRecord} shown @param {TopicRecord} record */
+  function fill(shown, record) {
     [key.value, keyKind.value] = record.key?.length === 0 ? ['', 'empty'] : typed(record.key, LINE);
     [value.value, valueKind.value] = record.value ? typed(record.value, LINES) : ['', 'none'];
+    for (const schema of schemas) schema.fill(shown, record);
     partition.value = String(record.partition);
     for (const [header, content] of record.headers) addPair(header, content);
     say(origin, `A copy of partition ${record.partition}, offset ${count(record.offset)}. Change it as you like.`);
@@ -88,12 +97,13 @@ export function produce(name) {
     return row;
   }
 
-  function record() {
+  /** As JSON. @param {SchemaInput[]} encoded */
+  function record(encoded) {
     /** @type {Record<string, unknown>} */
     const made = {};
     if (keyKind.value === 'empty') made.key = '';
     else if (key.value) made[keyKind.value === 'base64' ? 'keyBase64' : 'key'] = key.value;
-    if (valueKind.value === 'json') JSON.parse(value.value);
+    if (valueKind.value === 'json') checkJson('value', value.value);
     if (valueKind.value === 'base64') made.valueBase64 = value.value.replace(/\s/g, '');
     else made.value = valueKind.value === 'none' ? null : value.value;
     if (partition.value !== '') made.partition = Number(partition.value);
@@ -101,9 +111,10 @@ export function produce(name) {
       made.headers = [...pairs.children].map((row) => {
         const [first, second] = row.children;
         return { key: first.value, [row.dataset.kind === 'base64' ? 'valueBase64' : 'value']: row.dataset.kind === 'null' ? null : second.value };
-      });
+      }).filter((header) => !encoded.some((schema) => schema.replaces(header.key)));
     }
-    return made;
+    for (const { part } of encoded) delete made[part];
+    return `{${[JSON.stringify(made).slice(1, -1), ...encoded.map((schema) => schema.members())].filter(Boolean).join()}}`;
   }
 
   async function write() {
@@ -111,13 +122,15 @@ export function produce(name) {
     problem.hidden = true;
     send.disabled = true;
     try {
-      const { results: [place] } = await call('POST', topicPath(name, '/records'), [record()]);
+      const encoded = schemas.filter((schema) => schema.isChosen);
+      const query = encoded.map(({ part }) => `${part}=schema`).join('&');
+      const { results: [place] } = await call('POST', topicPath(name, `/records${query && `?${query}`}`), `[${record(encoded)}]`);
       written.prepend(h('li', null, `${clock(Date.now())}  `,
         h('a', { href: `#/topics/${encodeURIComponent(name)}/records/${place.partition}/${place.offset}` }, `partition ${place.partition}, offset ${count(place.offset)}`)));
       while (written.children.length > KEPT) written.lastElementChild.remove();
     } catch (error) {
       problem.hidden = false;
-      say(problem, error instanceof SyntaxError ? `The value is not valid JSON: ${error.message}` : /** @type {Error} */ (error).message);
+      say(problem, /** @type {Error} */ (error).message);
     } finally {
       send.disabled = false;
     }
@@ -125,14 +138,12 @@ export function produce(name) {
 
   return {
     element: h('div', { class: 'beside even' }, form, h('section', { 'aria-label': 'Written' }, h('h2', null, 'Written'), written)),
-    update() {},
+    update() {
+      for (const schema of schemas) schema.suggest(subjectsOf(name));
+      allow();
+    },
     close() {},
   };
-}
-
-/** @param {string} name @param {Record<string, string>} options */
-function choice(name, options) {
-  return h('select', { name }, Object.entries(options).map(([value, shown]) => h('option', { value }, shown)));
 }
 
 /** What to put into a field, and its kind. A field that would change the text gets base64. @param {Uint8Array | null} bytes @param {RegExp} changed */

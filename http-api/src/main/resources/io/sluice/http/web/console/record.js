@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 /** The record inspector: everything about one record, key and value as JSON, text or hex. */
 import { hex, isReadable, json, pretty, SHOWN_MAX, text } from './bytes.js';
-import { h } from './dom.js';
+import { isDecoded, stored, whyNotDecoded } from './decoded.js';
+import { h, say } from './dom.js';
 import { count, bytes as sized, time } from './format.js';
 import { sendAgain } from './produce.js';
-import { copy, download, lines } from './save.js';
+import { copy, copyRecords, downloadRecords } from './save.js';
+import { schemaPage } from './schema-api.js';
 
 /** @typedef {import('./newest.js').TopicRecord} TopicRecord */
+/** @typedef {import('./decoded.js').Part} Part */
 
 const utf8 = new TextEncoder();
 
@@ -23,10 +26,10 @@ export function inspector({ resend = true } = {}) {
       element.replaceChildren(
         h('div', { class: 'line' }, h('h2', null, `Partition ${record.partition}, offset ${count(record.offset)}`), close),
         actions(record, resend),
-        h('dl', { class: 'facts' }, fact('Timestamp', time(record.timestamp)), fact('UTC', new Date(record.timestamp).toISOString()), fact('Key', size(record.key)), fact('Value', size(record.value))),
+        h('dl', { class: 'facts' }, fact('Timestamp', time(record.timestamp)), fact('UTC', new Date(record.timestamp).toISOString()), fact('Key', summary(record, 'key')), fact('Value', summary(record, 'value'))),
         headers(record.headers),
-        part('Key', record.key, wish),
-        part('Value', record.value, wish));
+        part('Key', record, wish),
+        part('Value', record, wish));
     },
   };
 }
@@ -36,15 +39,19 @@ function actions(record, resend) {
   const { topic, partition, offset } = record;
   return h('div', { class: 'buttons' },
     resend && h('button', { type: 'button', title: 'Fill the Produce form with this record', onclick: () => sendAgain(record) }, 'Send again…'),
-    h('button', { type: 'button', title: 'Copy the record as JSON', onclick: () => copy(lines([record]), 'the record') }, 'Copy'),
-    h('button', { type: 'button', title: 'Download the record as JSON', onclick: () => download(`${topic}-${partition}-${offset}.json`, lines([record])) }, 'Download'));
+    h('button', { type: 'button', title: 'Copy the record as JSON', onclick: () => copyRecords([record], 'the record') }, 'Copy'),
+    h('button', { type: 'button', title: 'Download the record as JSON', onclick: () => downloadRecords([record], `${topic}-${partition}-${offset}.json`) }, 'Download'));
 }
 
-/** @param {string} name @param {string} value */
+/** @param {string} name @param {string | HTMLElement} value */
 const fact = (name, value) => h('div', null, h('dt', null, name), h('dd', null, value));
 
-/** @param {Uint8Array | null} bytes */
-const size = (bytes) => (bytes == null ? 'none' : sized(bytes.length));
+/** Its schema, or else its size. @param {TopicRecord} record @param {Part} name */
+function summary(record, name) {
+  const id = record[`${name}Schema`];
+  if (id != null) return h('a', { href: schemaPage(id, `${record.topic}-${name}`) }, `schema ${id}`);
+  return record[name] == null ? 'none' : sized(record[name].length);
+}
 
 /** @param {TopicRecord['headers']} list */
 function headers(list) {
@@ -61,8 +68,11 @@ function header(value) {
   return isReadable(found) ? found : hex(bytes);
 }
 
-/** @param {string} title @param {Uint8Array | null} bytes @param {Record<string, string | null>} wish */
-function part(title, bytes, wish) {
+/** @param {string} title @param {TopicRecord} record @param {Record<string, string | null>} wish */
+function part(title, record, wish) {
+  const name = /** @type {Part} */ (title.toLowerCase());
+  const bytes = record[name];
+  const reason = whyNotDecoded(record, name);
   if (bytes == null) return h('section', null, h('h3', null, title), h('p', { class: 'note' }, title === 'Key' ? 'No key.' : 'No value: a tombstone.'));
   const found = text(bytes);
   const laidOut = bytes.length <= SHOWN_MAX ? json(bytes) : null;
@@ -70,18 +80,24 @@ function part(title, bytes, wish) {
   const forms = { JSON: laidOut != null, Text: found != null, Hex: true };
   const box = h('pre', { tabindex: '0', 'aria-label': title });
   const buttons = Object.keys(forms).map((form) => h('button', { type: 'button', disabled: !forms[form], onclick: () => choose((wish[title] = form)) }, form));
-  const choose = (/** @type {string} */ form) => {
+  const note = h('p', { class: 'note' });
+  let [chosen, copied] = ['', ''];
+  const choose = async (/** @type {string} */ form) => {
+    chosen = form;
     buttons.forEach((button) => button.setAttribute('aria-pressed', String(button.textContent === form)));
-    box.replaceChildren(...(form === 'JSON' ? pretty(laidOut) : [form === 'Text' ? found?.slice(0, SHOWN_MAX) : hex(bytes.subarray(0, SHOWN_MAX))]));
+    const shown = form === 'Hex' && isDecoded(record, name) ? await stored([record]).then(([exact]) => exact[name], (error) => error) : bytes;
+    if (chosen !== form) return;
+    if (shown instanceof Error) box.replaceChildren(shown.message);
+    else box.replaceChildren(...(form === 'JSON' ? pretty(laidOut) : [form === 'Text' ? found?.slice(0, SHOWN_MAX) : hex(shown.subarray(0, SHOWN_MAX))]));
+    say(note, shown.length > SHOWN_MAX ? `The first ${sized(SHOWN_MAX)} of ${sized(shown.length)}.` : '').hidden = !note.textContent;
     // text that is too long for the page is not too long for the clipboard
     copied = (form === 'Text' && found) || box.textContent;
   };
-  let copied = '';
   const wished = wish[title];
   choose(wished && forms[wished] ? wished : laidOut != null ? 'JSON' : isReadable(found) ? 'Text' : 'Hex');
   return h('section', null,
     h('div', { class: 'line' }, h('h3', null, title),
-      h('div', { class: 'buttons' }, h('button', { type: 'button', 'aria-label': `Copy the ${title.toLowerCase()}`, onclick: () => copy(copied, `the ${title.toLowerCase()}`) }, 'Copy'),
+      h('div', { class: 'buttons' }, h('button', { type: 'button', 'aria-label': `Copy the ${name}`, onclick: () => copy(copied, `the ${name}`) }, 'Copy'),
         h('div', { class: 'choice', role: 'group', 'aria-label': `${title} as` }, buttons))),
-    box, bytes.length > SHOWN_MAX && h('p', { class: 'note' }, `The first ${sized(SHOWN_MAX)} of ${sized(bytes.length)}.`));
+    reason && h('p', { class: 'info' }, `Not decoded: ${reason}`), box, note);
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Takes records out of the page. They are written as `sluice consume --json` does, one a line. */
+/** Takes records out of the page. They are written as `sluice consume --json` does, one a line, with the bytes that are stored. */
 import { text, toBase64 } from './bytes.js';
+import { stored } from './decoded.js';
 import { announce, h } from './dom.js';
 
 /** @typedef {import('./newest.js').TopicRecord} TopicRecord */
@@ -9,12 +10,21 @@ import { announce, h } from './dom.js';
 const written = (bytes) => (bytes == null || typeof bytes === 'string' ? bytes : text(bytes) ?? { base64: toBase64(bytes) });
 
 /** Each partition is in the order of its offsets, whatever the page shows: an import must leave each key with its newest value. @param {TopicRecord[]} records */
-export function lines(records) {
+function lines(records) {
   const ordered = [...records].sort((a, b) => a.partition - b.partition || a.offset - b.offset);
   return ordered.map(({ topic, partition, offset, timestamp, key, value, headers }) => JSON.stringify({
     topic, partition, offset, timestamp, key: written(key), value: written(value), headers: headers.map(([name, content]) => ({ key: name, value: written(content) })),
   }) + '\n').join('');
 }
+
+/** @param {Error} error */
+const failed = (error) => announce(error.message, 'bad');
+
+/** @param {TopicRecord[]} records @param {string} what for the message */
+export const copyRecords = (records, what) => stored(records).then((exact) => copy(lines(exact), what), failed);
+
+/** @param {TopicRecord[]} records @param {string} name of the file */
+export const downloadRecords = (records, name) => stored(records).then((exact) => download(name, lines(exact)), failed);
 
 /**
  * @param {string} content
@@ -46,7 +56,7 @@ function copyByHand(content) {
  * @param {string} name of the file
  * @param {string} content
  */
-export function download(name, content) {
+function download(name, content) {
   const address = URL.createObjectURL(new Blob([content], { type: 'application/x-ndjson' }));
   h('a', { href: address, download: name }).click();
   // the browser has begun to read it by the next turn

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 import { subscribe } from '../sluice.js';
 import { get, topicPath } from './api.js';
+import { ExactSocket, fromSocket } from './decoded.js';
 import { field, h, mark, say } from './dom.js';
 import { count, plural, rate } from './format.js';
 import { Newest } from './newest.js';
 import { RecordList, SHOWN_MAX } from './record-list.js';
 import { inspector } from './record.js';
 import { samples } from './samples.js';
-import { copy, download, lines } from './save.js';
+import { copyRecords, downloadRecords } from './save.js';
 import { behindTransactions, holes } from './unread.js';
 
 const PLACES = { newest: 'the newest, then live', latest: 'new records only', earliest: 'the beginning', hour: 'the last hour', time: 'a date and time', offset: 'an offset' };
@@ -136,8 +137,8 @@ class Tail {
     const shown = () => this.#list.records;
     const uncommitted = h('label', { class: 'check', title: 'Also show the records of open and aborted transactions' }, this.#uncommitted, 'read_uncommitted');
     return h('div', { class: 'buttons reading-tools' }, this.#pause, h('button', { type: 'button', onclick: () => this.#clear() }, 'Clear'),
-      h('button', { type: 'button', title: 'Copy the records shown, as lines of JSON', onclick: () => copy(lines(shown()), plural(shown().length, 'record')) }, 'Copy'),
-      h('button', { type: 'button', title: 'Download the records shown, as lines of JSON', onclick: () => download(`${this.#name}.jsonl`, lines(shown())) }, 'Download'), uncommitted);
+      h('button', { type: 'button', title: 'Copy the records shown, as lines of JSON', onclick: () => copyRecords(shown(), plural(shown().length, 'record')) }, 'Copy'),
+      h('button', { type: 'button', title: 'Download the records shown, as lines of JSON', onclick: () => downloadRecords(shown(), `${this.#name}.jsonl`) }, 'Download'), uncommitted);
   }
 
   /** Whether new records come on top. */
@@ -232,7 +233,7 @@ class Tail {
     let isFirst = this.#from.value === 'newest';
     const subscription = this.#subscription = subscribe(new URL('v1/subscribe', location.href).href, {
       topics: [partition === '' ? this.#name : { topic: this.#name, partitions: [Number(partition)] }],
-      from, filter, isolation, policy: this.#policy.value, key: 'base64', value: 'base64', window: WINDOW,
+      from, filter, isolation, policy: this.#policy.value, key: 'schema', value: 'schema', WebSocket: ExactSocket, window: WINDOW,
       onGap: (gap) => {
         if (gap.reason === 'dropped') this.#skipped += gap.to - gap.from;
         this.#list.add({ gap });
@@ -258,7 +259,7 @@ class Tail {
         if (this.#paused) await new Promise((resolve) => (this.#resume = () => resolve(undefined)));
         if (this.#subscription !== subscription) return;
         this.#read++;
-        this.#list.add(record);
+        this.#list.add(fromSocket(record));
         if (!this.#isLive && this.#list.isFull) this.#fill();
         if (this.#full || !this.#empty.hidden) this.#show();
       }

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 /** One topic: a head, and tabs for what can be seen and done. */
 import { bytes, plural, rate } from './format.js';
-import { h, mark, say } from './dom.js';
+import { h, mark, renew, say } from './dom.js';
 import { failureLine } from './forms.js';
 import { may, notFound } from './rights.js';
 import { samples } from './samples.js';
+import { subjectPage, subjectsOf } from './schema-api.js';
 import { configs } from './configs.js';
 import { consumers } from './consumers.js';
 import { partitions } from './partitions.js';
@@ -24,6 +25,8 @@ export function topic(name, tab = 'partitions', ...rest) {
   const [chosen, , make, ...needs] = TABS.find(([id]) => id === tab) ?? TABS[0];
   const inside = make(name, ...rest);
   const facts = h('p', { class: 'note' });
+  const links = h('span');
+  const schemas = h('p', { class: 'note subjects', hidden: true }, 'Schemas:', links);
   const base = `#/topics/${encodeURIComponent(name)}`;
   const gone = h('p', { class: 'info', hidden: true });
   const failure = failureLine();
@@ -33,7 +36,7 @@ export function topic(name, tab = 'partitions', ...rest) {
     section: 'topics',
     element: h('div', null,
       h('p', { class: 'crumbs' }, h('a', { href: '#/topics' }, 'Topics'), ' /'),
-      h('div', { class: 'line' }, h('h1', { class: 'mono' }, name), facts),
+      h('div', { class: 'line' }, h('h1', { class: 'mono' }, name), facts), schemas,
       h('nav', { class: 'tabs', 'aria-label': 'Topic' }, tabs),
       failure.element, gone, inside.element),
     update() {
@@ -46,6 +49,8 @@ export function topic(name, tab = 'partitions', ...rest) {
       say(gone, entry ? `You need the right ${needs[0]} on this topic.` : notFound('topic', name));
       mark(inside.element, 'hidden', !gone.hidden);
       say(facts, entry ? told(entry) : '');
+      renew(links, entry ? subjectsOf(name) : [], (subject) => h('a', { href: subjectPage(subject) }, subject));
+      schemas.hidden = !links.children.length;
       inside.update(entry);
     },
     keys: inside.keys,
