@@ -68,7 +68,7 @@ class BrowserSecurityIT {
         return node.start();
     }
 
-    private static void prepare(Admin admin) throws Exception {
+    static void prepare(Admin admin) throws Exception {
         for (String user : List.of("admin", "reader")) {
             admin.alterUserScramCredentials(List.of(new UserScramCredentialUpsertion(
                             user, new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_256, 4096), "correct horse")))

@@ -84,7 +84,7 @@ export function subject(name, wanted = 'latest', tab = 'schema') {
     const isLive = new Set(live);
     const options = all.map((/** @type {number} */ each) => [each, each === live.at(-1) ? ' (latest)' : isLive.has(each) ? '' : ' (deleted)', each === number]).reverse();
     renew(versions, options, (/** @type {any[]} */ [value, remark, selected]) => h('option', { value, selected }, `Version ${value}${remark}`));
-    say(deleted, `This ${live.length ? 'version' : 'subject'} is deleted. Its records can be decoded until it is deleted permanently.`).hidden = isLive.has(number);
+    say(deleted, `This ${live.length ? 'version' : 'subject'} is deleted. Its records can be decoded until it is deleted permanently.`).hidden = isLive.has(number) || !all.includes(number);
     renew(facts, [['Type', TYPES[typeOf(version)]], ['Id', version.id], ['Versions', entry?.live.length], ['Compatibility', entry?.level], ['Mode', entry?.mode], ['Topic', topic?.name]].filter(([, value]) => value != null), fact);
     inside.update(shown);
   }
