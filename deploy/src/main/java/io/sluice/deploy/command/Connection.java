@@ -66,7 +66,14 @@ public final class Connection {
     }
 
     public Duration timeout() {
+        requireTimeout();
         return Duration.ofSeconds(timeoutSeconds);
+    }
+
+    private void requireTimeout() {
+        if (timeoutSeconds < 1) {
+            throw CommandFailure.usage("--timeout: must be at least 1");
+        }
     }
 
     public Admin admin() {
@@ -117,9 +124,7 @@ public final class Connection {
     }
 
     private Map<String, Object> settings() {
-        if (timeoutSeconds < 1) {
-            throw CommandFailure.usage("--timeout: must be at least 1");
-        }
+        requireTimeout();
         Map<String, Object> settings = new HashMap<>(configured());
         reach();
         settings.put("bootstrap.servers", bootstrap);

@@ -1,39 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.deploy.command.connect;
 
-import io.sluice.deploy.command.ClusterNodes;
-import io.sluice.deploy.command.CommandFailure;
 import io.sluice.deploy.command.Connection;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.NetworkInterface;
-import java.net.URI;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.Config;
-import org.apache.kafka.clients.admin.ConfigEntry;
-import org.apache.kafka.common.Node;
-import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.errors.AuthorizationException;
+import io.sluice.deploy.command.http.HttpAddress;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
-/** How a command reaches Connect. Users name the Kafka address, as for every command, and the nodes say where they serve HTTP. */
+/** How a command reaches Connect. */
 public final class ConnectOptions {
-    private static final String OTHER_ADDRESS = "--http URL names the address of a node";
-
     @Mixin
     private Connection connection;
 
-    @Option(
-            names = "--http",
-            paramLabel = "URL",
-            defaultValue = "${env:SLUICE_HTTP}",
-            description =
-                    "HTTP address of a node, for example behind a proxy (default: $SLUICE_HTTP, or ask the broker).")
-    private String http;
+    @Mixin
+    private HttpAddress http;
 
     /** For Kafka's clients of the same cluster. */
     public Connection connection() {
@@ -42,65 +20,6 @@ public final class ConnectOptions {
 
     /** A client of the first node that runs Connect and answers. */
     public ConnectClient client() throws Exception {
-        HttpLogin login = new HttpLogin(connection.configured());
-        if (http != null && !http.isEmpty()) {
-            return new ConnectClient(typedAddress(), login, connection.timeout());
-        }
-        try (Admin admin = connection.admin()) {
-            String cluster = connection.await(admin.describeCluster().clusterId());
-            List<String> reasons = new ArrayList<>();
-            for (Node node : ClusterNodes.of(connection, admin).running()) {
-                try {
-                    ConnectClient client = new ConnectClient(address(admin, node), login, connection.timeout());
-                    client.requireCluster(cluster);
-                    return client;
-                } catch (CommandFailure unusable) {
-                    reasons.add("node " + node.id() + ": " + unusable.getMessage());
-                }
-            }
-            throw CommandFailure.failed("cannot use Connect: " + String.join("; ", reasons));
-        } catch (AuthorizationException e) {
-            throw CommandFailure.failed(
-                    "not authorized: the user needs DESCRIBE_CONFIGS on the cluster to ask for its HTTP address; "
-                            + OTHER_ADDRESS,
-                    e);
-        }
-    }
-
-    private URI typedAddress() {
-        if (!http.matches("https?://[\\w.:\\[\\]-]+(/[\\w./~-]*)?")) {
-            throw CommandFailure.usage("--http: must be like http://HOST:PORT or https://HOST:PORT");
-        }
-        return URI.create(http.replaceFirst("/+$", ""));
-    }
-
-    private URI address(Admin admin, Node node) throws Exception {
-        ConfigResource broker = new ConfigResource(ConfigResource.Type.BROKER, node.idString());
-        Config config =
-                connection.await(admin.describeConfigs(List.of(broker)).all()).get(broker);
-        String enabled = value(config, "sluice.connect.enable")
-                .orElseThrow(() -> CommandFailure.failed("it is Apache Kafka, or a version of Sluice without Connect"));
-        if (!Boolean.parseBoolean(enabled)) {
-            throw CommandFailure.failed("it has sluice.connect.enable=false");
-        }
-        URI http = value(config, "sluice.http.url")
-                .map(URI::create)
-                .orElseThrow(() -> CommandFailure.failed("it serves no HTTP (--http none)"));
-        requireSameMachine(http, node.host());
-        return http;
-    }
-
-    /** The login would otherwise go to whoever has that port on this machine. */
-    static void requireSameMachine(URI http, String kafkaHost) throws IOException {
-        if (ConnectClient.isLoopback(http)) {
-            InetAddress node = InetAddress.getByName(kafkaHost);
-            if (!node.isLoopbackAddress() && NetworkInterface.getByInetAddress(node) == null) {
-                throw CommandFailure.failed("it serves HTTP only on its own machine; " + OTHER_ADDRESS);
-            }
-        }
-    }
-
-    private static Optional<String> value(Config config, String key) {
-        return Optional.ofNullable(config.get(key)).map(ConfigEntry::value);
+        return new ConnectClient(http.find(connection, "Connect", "sluice.connect.enable"));
     }
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.deploy.command.connect;
+package io.sluice.deploy.command.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

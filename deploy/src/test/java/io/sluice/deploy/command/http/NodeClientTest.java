@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.deploy.command.connect;
+package io.sluice.deploy.command.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
+import io.sluice.deploy.command.connect.ConnectClient;
 import io.sluice.testing.Patience;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class ConnectClientTest {
+class NodeClientTest {
     private static final Map<String, String> SCRAM = Map.of(
             "security.protocol", "SASL_PLAINTEXT",
             "sasl.mechanism", "SCRAM-SHA-512",
@@ -33,7 +34,7 @@ class ConnectClientTest {
     private final Queue<String> answers = new ConcurrentLinkedQueue<>();
 
     private HttpServer server;
-    private ConnectClient client;
+    private NodeClient client;
 
     @BeforeEach
     void start() throws IOException {
@@ -48,7 +49,7 @@ class ConnectClientTest {
         });
         server.start();
         URI address = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
-        client = new ConnectClient(address, new HttpLogin(Map.of()), Patience.WITHIN);
+        client = new ConnectClient(Endpoint.of(address, new HttpLogin(Map.of()), Patience.WITHIN));
     }
 
     @AfterEach
@@ -101,13 +102,13 @@ class ConnectClientTest {
     @Test
     void noClientIsMadeThatWouldSendALoginInTheClear() {
         assertThatThrownBy(() ->
-                        new ConnectClient(URI.create("http://node.invalid"), new HttpLogin(SCRAM), Patience.WITHIN))
+                        Endpoint.of(URI.create("http://node.invalid"), new HttpLogin(SCRAM), Patience.WITHIN))
                 .hasMessageContaining("unencrypted");
     }
 
     @Test
     void theLoopbackAddressOfAnotherMachineIsNotUsed() {
-        assertThatThrownBy(() -> ConnectOptions.requireSameMachine(URI.create("http://127.0.0.1:8080"), "203.0.113.7"))
+        assertThatThrownBy(() -> HttpAddress.requireSameMachine(URI.create("http://127.0.0.1:8080"), "203.0.113.7"))
                 .hasMessageContaining("only on its own machine");
     }
 }
