@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -39,6 +40,9 @@ final class ConsumeCommand implements Callable<Integer> {
 
     @Mixin
     private Connection connection;
+
+    @Mixin
+    private Encodings encodings;
 
     @Parameters(index = "0", paramLabel = "TOPIC", description = "The topic to read.")
     private String topic;
@@ -107,8 +111,8 @@ final class ConsumeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        RecordFormat formatted = format();
         validate();
+        RecordFormat formatted = decoding(format());
         Map<TopicPartition, Long> starts = starts();
         if (follow) {
             noteOpenTransactions();
@@ -138,8 +142,11 @@ final class ConsumeCommand implements Callable<Integer> {
     }
 
     private void noteOpenTransactions() {
-        OpenTransactions.note(highWatermarks, bounds.end())
-                .ifPresent(note -> spec.commandLine().getErr().println("sluice: " + note));
+        OpenTransactions.note(highWatermarks, bounds.end()).ifPresent(this::warn);
+    }
+
+    private void warn(String line) {
+        spec.commandLine().getErr().println("sluice: " + line);
     }
 
     private void runUntilInterrupted(
@@ -149,6 +156,9 @@ final class ConsumeCommand implements Callable<Integer> {
             run(consumer, formatted, out, progress);
         } catch (WakeupException interrupted) {
             commit(consumer);
+        } finally {
+            // A schema can be out of reach in the middle of a batch, and closing commits the records before it.
+            out.flush();
         }
     }
 
@@ -269,6 +279,15 @@ final class ConsumeCommand implements Callable<Integer> {
         } catch (IllegalArgumentException e) {
             throw CommandFailure.usage("--format: " + e.getMessage());
         }
+    }
+
+    private RecordFormat decoding(RecordFormat plain) {
+        Set<RecordPart> parts = encodings.withSchema();
+        if (parts.isEmpty()) {
+            return plain;
+        }
+        SchemaDecoder decoder = new SchemaDecoder(parts, encodings.schemas(connection), this::warn);
+        return json || format.equals("json") ? decoder.asJson() : decoder.before(plain);
     }
 
     private Map<String, Object> settings() {

@@ -10,7 +10,9 @@ import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.BinaryNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sluice.http.record.Encoding;
 import io.sluice.http.record.StreamEvents;
@@ -21,11 +23,13 @@ import java.nio.charset.CharacterCodingException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
@@ -44,6 +48,7 @@ final class JsonLine {
     private static final String VALUE = "value";
     private static final String OFFSET = "offset";
     private static final String BASE64 = "base64";
+    private static final String NO_RECORD = " (remove the lines that are not records)";
     static final List<String> MEMBERS = List.of("topic", "partition", OFFSET, "timestamp", "key", VALUE, "headers");
     private static final Set<String> HEADER_MEMBERS = Set.of("key", VALUE);
 
@@ -54,19 +59,31 @@ final class JsonLine {
                             .build())
                     .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
                     .build())
-            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS, DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+            .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
             .build();
 
     private JsonLine() {}
 
     static void write(ConsumerRecord<byte[], byte[]> record, OutputStream out) throws IOException {
+        writeWith(record, member("key", record.key()), member(VALUE, record.value()), out);
+    }
+
+    static Map<String, Object> member(String name, byte[] bytes) {
+        return Collections.singletonMap(name, text(bytes));
+    }
+
+    /** With the members that stand for the key and the value. */
+    static void writeWith(
+            ConsumerRecord<?, ?> record, Map<String, Object> key, Map<String, Object> value, OutputStream out)
+            throws IOException {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("topic", record.topic());
         json.put("partition", record.partition());
         json.put(OFFSET, record.offset());
         json.put("timestamp", record.timestamp());
-        json.put("key", text(record.key()));
-        json.put(VALUE, text(record.value()));
+        json.putAll(key);
+        json.putAll(value);
         List<Map<String, Object>> headers = new ArrayList<>();
         for (Header header : record.headers()) {
             Map<String, Object> one = new LinkedHashMap<>();
@@ -102,7 +119,7 @@ final class JsonLine {
     /** Whether {@link #read} takes it. */
     static boolean isReadable(byte[] line) {
         try {
-            return read(line) != null;
+            return read(line, unchanged -> {}) != null;
         } catch (IllegalArgumentException e) {
             return false;
         }
@@ -118,13 +135,13 @@ final class JsonLine {
     }
 
     /**
+     * @param encoder may put bytes in place of the key and the value
      * @return null for an event of a stream
      * @throws IllegalArgumentException in words, if it is not a record
      */
-    static NewRecord read(byte[] line) {
-        JsonNode json = parse(line);
-        if (!json.isObject()) {
-            throw new IllegalArgumentException("not a JSON object" + remedy(line));
+    static NewRecord read(byte[] line, Consumer<ObjectNode> encoder) {
+        if (!(parse(line, NO_RECORD) instanceof ObjectNode json)) {
+            throw new IllegalArgumentException("not a JSON object" + remedy(line, NO_RECORD));
         }
         if (StreamEvents.isPosition(json)) {
             return null;
@@ -134,10 +151,13 @@ final class JsonLine {
             throw new IllegalArgumentException(
                     "a page of records (jq -c '.records[] + {partition}' turns it into one record a line)");
         }
+        encoder.accept(json);
         wrapBase64(json, "key");
         wrapBase64(json, VALUE);
         String unknown = unknown(json, MEMBERS);
-        if (unknown != null) {
+        if (unknown != null && unknown.matches("(key|value)(Schema|Error)")) {
+            throw new IllegalArgumentException(unknown + " needs --" + unknown.replaceFirst("[A-Z].*", " schema"));
+        } else if (unknown != null) {
             throw new IllegalArgumentException(
                     "unknown field \"" + unknown + "\"; a record has " + String.join(", ", MEMBERS));
         }
@@ -161,6 +181,20 @@ final class JsonLine {
                 headers(json.path("headers")));
     }
 
+    /** A key or value that is JSON itself. */
+    static JsonNode readPart(RecordPart part, byte[] text) {
+        JsonNode json;
+        try {
+            json = parse(text, " (text needs quotes)");
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("the " + part.word() + " is " + e.getMessage(), e);
+        }
+        if (json.isMissingNode()) {
+            throw new IllegalArgumentException("the " + part.word() + " is empty; write null for none");
+        }
+        return json;
+    }
+
     /** Turns REST's {@code "valueBase64": "..."} into {@code "value": {"base64": "..."}}. */
     private static void wrapBase64(JsonNode json, String name) {
         String other = name + "Base64";
@@ -172,21 +206,22 @@ final class JsonLine {
         }
     }
 
-    private static JsonNode parse(byte[] line) {
+    /** @param otherwise the remedy for text that does not even begin as JSON does */
+    private static JsonNode parse(byte[] line, String otherwise) {
         try {
             return MAPPER.readTree(line);
         } catch (JsonProcessingException e) {
             String reason = e.getOriginalMessage().split(":?\\s*\n|: | \\(bound as", 2)[0]; // the rest is about Jackson
             int column = e.getLocation() == null ? 0 : e.getLocation().getColumnNr();
             throw new IllegalArgumentException(
-                    "not valid JSON" + (column > 0 ? " at column " + column : "") + ": " + reason + remedy(line), e);
+                    "not valid JSON" + (column > 0 ? " at column " + column : "") + ": " + reason + remedy(line, otherwise), e);
         } catch (IOException e) {
             throw new IllegalArgumentException("not text in UTF-8", e);
         }
     }
 
     /** For what editors and tools usually do to a file. */
-    private static String remedy(byte[] line) {
+    private static String remedy(byte[] line, String otherwise) {
         if (!(text(line) instanceof String text)) {
             return " (it is not UTF-8: convert it, for example with iconv -f WINDOWS-1252 -t UTF-8)";
         }
@@ -197,7 +232,7 @@ final class JsonLine {
         if (content.equals("{")) {
             return " (jq -c . puts each record on one line)";
         }
-        return content.startsWith("{") ? "" : " (remove the lines that are not records)";
+        return content.startsWith("{") ? "" : otherwise;
     }
 
     private static String unknown(JsonNode json, Collection<String> known) {
@@ -225,6 +260,9 @@ final class JsonLine {
         JsonNode value = json.path(name);
         if (value.isMissingNode() || value.isNull()) {
             return null;
+        }
+        if (value instanceof BinaryNode encoded) {
+            return encoded.binaryValue();
         }
         if (value.isTextual()) {
             return utf8(name, value.textValue());

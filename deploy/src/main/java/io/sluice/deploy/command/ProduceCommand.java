@@ -48,6 +48,9 @@ final class ProduceCommand implements Callable<Integer> {
     @Mixin
     private TextLines text;
 
+    @Mixin
+    private SchemaEncoder encoder;
+
     @Parameters(
             index = "0",
             paramLabel = "TOPIC",
@@ -105,6 +108,7 @@ final class ProduceCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         validate();
+        encoder.open(connection, topic);
         boolean typed = isStdin() && ProgressLine.isTerminal("in");
         long started = System.nanoTime();
         try (Input input = isStdin() ? Input.standard() : Input.of(file);
@@ -121,8 +125,8 @@ final class ProduceCommand implements Callable<Integer> {
                     err().println("one record a line, Ctrl-D ends");
                 }
                 boolean asJson = isJson(input);
-                if (asJson) {
-                    check(input, producer, target);
+                if (asJson || encoder.isUsed()) {
+                    check(input, asJson, producer, target);
                 }
                 sendAll(input, asJson, producer, target, progress);
             }
@@ -154,22 +158,26 @@ final class ProduceCommand implements Callable<Integer> {
 
     /** Whether the lines are records in JSON. With {@code --json} alone, the input decides. */
     private boolean isJson(Input input) throws IOException, InterruptedException {
-        if (format == null ? !json || text.areDescribed() : format.equals(VALUE)) {
+        boolean mayBe = format == null ? json && !text.areDescribed() : format.equals(JSON);
+        if (!mayBe && !encoder.isUsed()) {
             return false;
         }
         byte[] beginning = input.beginning(FileType.BEGINNING_BYTES);
         FileType.compression(beginning).ifPresent(codec -> {
             throw CommandFailure.usage(input.name() + " is compressed with " + codec + ": unpack it" + instead());
         });
-        boolean asJson = format != null || FileType.isExport(beginning);
-        if (asJson && FileType.isWideJson(beginning)) {
+        boolean asJson = mayBe && (format != null || FileType.isExport(beginning));
+        if ((asJson || encoder.isUsed()) && FileType.isWideJson(beginning)) {
             throw utf16(input);
+        }
+        if (encoder.encodes(RecordPart.KEY) && !asJson && !text.haveKeys()) {
+            throw CommandFailure.usage("--key schema: the lines have no keys; add --key-separator or --format json");
         }
         return asJson;
     }
 
     /** Refuses a bad line before any is written, as far as the input can be read twice. */
-    private void check(Input input, KafkaProducer<byte[], byte[]> producer, TargetTopic target)
+    private void check(Input input, boolean asJson, KafkaProducer<byte[], byte[]> producer, TargetTopic target)
             throws IOException, InterruptedException {
         Lines lines = new Lines(input.preview(), MAX_LINE_BYTES);
         long number = 1;
@@ -177,7 +185,7 @@ final class ProduceCommand implements Callable<Integer> {
         long lineOfHighest = 0;
         try {
             for (byte[] next = lines.next(); next != null; number++, next = lines.next()) {
-                NewRecord record = fromJson(next);
+                NewRecord record = asJson ? fromJson(next) : fromText(next, number, lines);
                 Integer wanted = record == null ? null : wantedPartition(record);
                 if (wanted != null && wanted > highest) {
                     highest = wanted;
@@ -197,7 +205,7 @@ final class ProduceCommand implements Callable<Integer> {
 
     /** The way out if the format was guessed. */
     private String instead() {
-        return format == null ? "; --format value writes each line as it is" : "";
+        return format == null && !encoder.isUsed() ? "; --format value writes each line as it is" : "";
     }
 
     private void sendAll(
@@ -215,7 +223,7 @@ final class ProduceCommand implements Callable<Integer> {
                 checkFirstValue(next, input);
             }
             try {
-                NewRecord record = asJson ? fromJson(next) : text.read(next, line == 1, lines.terminated());
+                NewRecord record = asJson ? fromJson(next) : fromText(next, line, lines);
                 if (record == null) {
                     continue;
                 }
@@ -258,7 +266,7 @@ final class ProduceCommand implements Callable<Integer> {
         if (json && format == null && !text.areDescribed() && JsonLine.isReadable(TextLines.withoutMark(first))) {
             err().println("sluice: each line is written as a value; --format json reads its key and value");
         }
-        if (text.keepCr(first)) {
+        if (text.keepCr(first) && !encoder.encodes(RecordPart.VALUE)) {
             err().println(
                             "sluice: the lines end in CR LF, and each CR becomes part of its value; --crlf leaves it out");
         }
@@ -270,9 +278,13 @@ final class ProduceCommand implements Callable<Integer> {
     }
 
     /** Null for a blank line. Files that were joined have a byte-order mark in any line. */
-    private static NewRecord fromJson(byte[] next) {
+    private NewRecord fromJson(byte[] next) {
         byte[] unmarked = TextLines.withoutMark(next);
-        return JsonLine.isBlank(unmarked) ? null : JsonLine.read(unmarked);
+        return JsonLine.isBlank(unmarked) ? null : JsonLine.read(unmarked, encoder::encodeMembers);
+    }
+
+    private NewRecord fromText(byte[] next, long number, Lines lines) {
+        return encoder.encodeText(text.read(next, number == 1, lines.terminated()));
     }
 
     /** Null if the key chooses. */

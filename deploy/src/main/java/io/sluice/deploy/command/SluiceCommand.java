@@ -3,16 +3,17 @@ package io.sluice.deploy.command;
 
 import io.sluice.deploy.command.connect.ConnectCommand;
 import io.sluice.deploy.command.mirror.MirrorCommand;
+import io.sluice.deploy.command.schemas.SchemasCommand;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
+import picocli.CommandLine;
 
 /**
  * {@code sluice}: names the commands. Only the command that is called is created, since describing all of them costs start-up time;
@@ -52,6 +53,7 @@ public final class SluiceCommand {
         commands.put("produce", ProduceCommand::new);
         commands.put("consume", ConsumeCommand::new);
         commands.put("groups", GroupsCommand::new);
+        commands.put("schemas", SchemasCommand::new);
         commands.put("connect", ConnectCommand::new);
         commands.put("cluster", ClusterCommand::new);
         commands.put("security", SecurityCommand::new);

@@ -50,6 +50,10 @@ final class TextLines {
         return keySeparator != null || nullValue != null || crlf || exact;
     }
 
+    boolean haveKeys() {
+        return keySeparator != null;
+    }
+
     void validate() {
         if (keySeparator != null && keySeparator.isEmpty()) {
             throw CommandFailure.usage("--key-separator: must not be empty");

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class JsonLineTest {
     private static NewRecord read(String line) {
-        return JsonLine.read(line.getBytes(UTF_8));
+        return JsonLine.read(line.getBytes(UTF_8), unchanged -> {});
     }
 
     @Test

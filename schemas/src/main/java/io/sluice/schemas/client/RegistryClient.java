@@ -54,6 +54,9 @@ public final class RegistryClient implements SchemaLookup {
     /** Caches what it finds, but not a miss. The result for a GUID has the id -1 if the registry names none. */
     @Override
     public Optional<RegisteredSchema> find(SchemaId id) {
+        if (id instanceof SchemaId.Numeric numeric && numeric.id() < 0) {
+            return Optional.empty();
+        }
         return cache.get(id).or(() -> get(path(id)).map(json -> parse(id, json)));
     }
 
