@@ -1,0 +1,122 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.schemas.avro;
+
+import io.sluice.schemas.SchemaException;
+import io.sluice.schemas.SchemaLimits;
+import java.util.Arrays;
+import java.nio.ByteBuffer;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+/** Reads one payload. It trusts no length, and keeps count of the depth and of the size of the output. */
+final class AvroInput {
+    private final byte[] bytes;
+    private final SchemaLimits limits;
+    private int position;
+    private int depth;
+    private long decodedBytes;
+
+    AvroInput(ByteBuffer payload, SchemaLimits limits) {
+        this.bytes = new byte[payload.remaining()];
+        payload.get(payload.position(), bytes);
+        this.limits = limits;
+    }
+
+    int remaining() {
+        return bytes.length - position;
+    }
+
+    long readLong() {
+        long zigzag = 0;
+        for (int shift = 0; shift < Long.SIZE; shift += 7) {
+            byte next = bytes[take(1)];
+            zigzag |= (next & 0x7fL) << shift;
+            if (next >= 0) {
+                return (zigzag >>> 1) ^ -(zigzag & 1);
+            }
+        }
+        throw damaged("a number is too long");
+    }
+
+    int readInt() {
+        long value = readLong();
+        if (value != (int) value) {
+            throw damaged("an int is too large");
+        }
+        return (int) value;
+    }
+
+    /** Of a symbol or a branch. */
+    int readIndex(int count) {
+        long index = readLong();
+        if (index < 0 || index >= count) {
+            throw damaged("there is no symbol or branch " + index);
+        }
+        return (int) index;
+    }
+
+    boolean readBoolean() {
+        byte value = bytes[take(1)];
+        if (value != 0 && value != 1) {
+            throw damaged("a boolean is " + value);
+        }
+        return value == 1;
+    }
+
+    long readLittleEndian(int size) {
+        int start = take(size);
+        long value = 0;
+        for (int i = size - 1; i >= 0; i--) {
+            value = (value << 8) | (bytes[start + i] & 0xff);
+        }
+        return value;
+    }
+
+    String readString() {
+        int length = readInt();
+        int start = take(length);
+        count(length);
+        return new String(bytes, start, length, UTF_8);
+    }
+
+    byte[] readBytes(int length) {
+        int start = take(length);
+        count(length * 4L / 3);
+        return Arrays.copyOfRange(bytes, start, position);
+    }
+
+    /** The number of items in the next block of an array or map. Five bytes can announce a billion nulls. */
+    long readBlock(int bytesPerItem) {
+        long items = readInt();
+        if (items < 0) {
+            items = -items;
+            readLong();
+        }
+        count(items * bytesPerItem);
+        return items;
+    }
+
+    void count(long outputBytes) {
+        decodedBytes += outputBytes;
+        limits.requireDecodedBytes(decodedBytes);
+    }
+
+    void enter() {
+        limits.requireDepth(++depth);
+    }
+
+    void leave() {
+        depth--;
+    }
+
+    SchemaException damaged(String problem) {
+        return new SchemaException("It does not match its Avro schema at byte " + position + ": " + problem);
+    }
+
+    private int take(int length) {
+        if (length < 0 || length > remaining()) {
+            throw damaged("it ends too early");
+        }
+        position += length;
+        return position - length;
+    }
+}

@@ -1,0 +1,136 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.schemas.avro;
+
+import io.sluice.schemas.LimitException;
+import io.sluice.schemas.ParsedSchema;
+import io.sluice.schemas.SchemaLimits;
+import io.sluice.schemas.Codec;
+import io.sluice.schemas.SchemaException;
+import io.sluice.schemas.Json;
+import java.io.UncheckedIOException;
+import java.util.stream.Stream;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import java.util.List;
+import java.util.Comparator;
+import java.util.function.Supplier;
+import java.io.IOException;
+import java.util.Map;
+import com.fasterxml.jackson.core.JsonGenerator;
+import java.util.Optional;
+import java.io.OutputStream;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import org.apache.avro.Schema;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.ByteBuffer;
+import org.apache.avro.NameValidator;
+
+/** An Avro schema, and the codec of its records. */
+public final class AvroSchema implements ParsedSchema, Codec {
+    private final Schema schema;
+    private final String text;
+    private final Map<String, String> imports;
+    private final SchemaLimits limits;
+    private final AvroDecoder decoder;
+    private volatile String normalized;
+
+    private AvroSchema(Schema schema, String text, Map<String, String> imports, SchemaLimits limits) {
+        this.schema = schema;
+        this.text = text;
+        this.imports = imports;
+        this.limits = limits;
+        this.decoder = new AvroDecoder(schema);
+    }
+
+    /** @param strict whether names and defaults must be valid */
+    @SuppressWarnings("deprecation") // Nothing else prints a schema without the types that it imports.
+    public static AvroSchema parse(String text, Map<String, String> imports, SchemaLimits limits, boolean strict) {
+        return guarded(() -> {
+            Json.readSchema(text, limits);
+            Schema.Parser parser = new Schema.Parser(strict ? NameValidator.UTF_VALIDATOR : NameValidator.NO_VALIDATION).setValidateDefaults(false);
+            imports.values().stream().distinct().forEach(parser::parse);
+            Map<String, Schema> imported = Map.copyOf(parser.getTypes());
+            Schema schema = parser.parse(text);
+            if (strict) {
+                Defaults defaults = new Defaults(limits);
+                parser.getTypes().values().stream().filter(type -> !imported.containsKey(type.getFullName())).forEach(defaults::requireValid);
+            }
+            return new AvroSchema(schema, schema.toString(imported.values(), false), imports, limits);
+        });
+    }
+
+    /** The library throws exceptions of many classes, and follows chains of named types without a limit. */
+    private static <T> T guarded(Supplier<T> work) {
+        try {
+            return work.get();
+        } catch (RuntimeException e) {
+            throw e instanceof SchemaException known ? known : new SchemaException(e.getMessage());
+        } catch (StackOverflowError e) {
+            throw new LimitException("Its named types are nested too deeply", SchemaLimits.DEPTH);
+        }
+    }
+
+    public Schema avro() {
+        return schema;
+    }
+
+    @Override
+    public String text() {
+        return text;
+    }
+
+    /** The library prints its own attributes in a fixed order, and the others as it has read them. */
+    @Override
+    public String normalized() {
+        if (normalized == null) {
+            JsonNode sorted = Json.sorted(Json.readSchema(text, limits));
+            sortAliases(sorted);
+            normalized = parse(sorted.toString(), imports, limits, false).text;
+        }
+        return normalized;
+    }
+
+    private static void sortAliases(JsonNode node) {
+        if (node.isArray()) {
+            node.forEach(AvroSchema::sortAliases);
+        } else if (node instanceof ObjectNode object) {
+            if (object.get("aliases") instanceof ArrayNode aliases) {
+                object.putArray("aliases").addAll(aliases.valueStream().sorted(Comparator.comparing(JsonNode::toString)).toList());
+            }
+            Stream.of("type", "fields", "items", "values").map(object::path).forEach(AvroSchema::sortAliases);
+        }
+    }
+
+    @Override
+    public List<String> problemsReading(ParsedSchema writer, boolean lenient) {
+        return guarded(() -> AvroCompatibility.problems(schema, ((AvroSchema) writer).schema, limits));
+    }
+
+    @Override
+    public Codec codec(List<Integer> message) {
+        return this;
+    }
+
+    @Override
+    public Optional<String> name() {
+        return schema.getType() == Schema.Type.RECORD ? Optional.of(schema.getFullName()) : Optional.empty();
+    }
+
+    @Override
+    public void decode(ByteBuffer payload, JsonGenerator out) throws IOException {
+        decoder.decode(new AvroInput(payload, limits), out);
+    }
+
+    @Override
+    public void validate(ByteBuffer payload) {
+        try (JsonGenerator nowhere = Json.MAPPER.getFactory().createGenerator(OutputStream.nullOutputStream())) {
+            decode(payload, nowhere);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public byte[] encode(JsonNode value) {
+        return AvroEncoder.encode(schema, value, limits);
+    }
+}
