@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.deploy.broker;
 
+import io.sluice.registry.route.RegistryApi;
+import io.sluice.registry.Registry;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.sluice.cluster.NodeOptions;
@@ -23,7 +25,7 @@ import java.util.List;
 /** What a broker consists of. A new service is one line in {@link #STANDARD}, and a new protocol one in {@link #protocols}. */
 record Wiring(List<Part> parts) {
     static final Wiring STANDARD = new Wiring(
-            List.of(new Part(ShareGroups.SERVICE, new QueueApi()), new Part(ConnectService.SERVICE, new ConnectApi())));
+            List.of(new Part(ShareGroups.SERVICE, new QueueApi()), new Part(ConnectService.SERVICE, new ConnectApi()), new Part(Registry.SERVICE, new RegistryApi())));
 
     /** A service and its routes. */
     record Part(Service service, HttpApi api) {}

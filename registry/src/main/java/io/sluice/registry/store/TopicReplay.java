@@ -1,0 +1,142 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.registry.store;
+
+import io.sluice.actors.subscription.StartPosition;
+import io.sluice.actors.subscription.SubscriptionRequest;
+import io.sluice.cluster.Node;
+import io.sluice.actors.subscription.SubscriptionEvent;
+import io.sluice.registry.subject.RegistryException;
+import io.sluice.schemas.SchemaException;
+import io.sluice.cluster.service.ServiceContext;
+import io.sluice.log.batch.Record;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.CompletableFuture;
+import java.time.Duration;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.LoggerFactory;
+import java.nio.ByteBuffer;
+import akka.stream.javadsl.Sink;
+import akka.stream.javadsl.RestartSource;
+import akka.stream.RestartSettings;
+import akka.stream.KillSwitches;
+import akka.stream.SharedKillSwitch;
+
+/** Replays the committed records of one {@code _schemas} topic into an image. Thread-safe. */
+final class TopicReplay {
+    private static final Logger LOG = LoggerFactory.getLogger(TopicReplay.class);
+
+    private final Node node;
+    private final UUID topicId;
+    private final RegistryLimits limits;
+    private final SharedKillSwitch stop = KillSwitches.shared(SchemasTopic.NAME);
+    private final Map<CompletableFuture<Boolean>, Long> waiters = new ConcurrentHashMap<>();
+    private final AtomicLong skipped = new AtomicLong();
+
+    private volatile RegistryImage image = RegistryImage.EMPTY;
+    private volatile long nextOffset;
+    private volatile boolean stopped;
+
+    TopicReplay(Node node, UUID topicId, RegistryLimits limits) {
+        this.node = node;
+        this.topicId = topicId;
+        this.limits = limits;
+    }
+
+    void start(ServiceContext context) {
+        SubscriptionRequest all = SubscriptionRequest.of(StartPosition.earliest(), SchemasTopic.NAME);
+        RestartSettings backoff = RestartSettings.create(Duration.ofMillis(100), Duration.ofSeconds(5), 0);
+        RestartSource.withBackoff(backoff, () -> node.subscriptions().subscribe(all))
+                .via(stop.flow())
+                .filter(event -> event.partition() == 0)
+                .to(Sink.foreachAsync(1, event -> CompletableFuture.runAsync(() -> apply(event), context.background())))
+                .run(context.system());
+    }
+
+    void stop() {
+        stopped = true;
+        stop.shutdown();
+        wake();
+    }
+
+    UUID topicId() {
+        return topicId;
+    }
+
+    RegistryImage image() {
+        return image;
+    }
+
+    long skipped() {
+        return skipped.get();
+    }
+
+    CompletableFuture<Boolean> reach(long offset) {
+        var reached = new CompletableFuture<Boolean>();
+        waiters.put(reached, offset);
+        wake();
+        return reached.completeOnTimeout(false, ImageFollower.WAIT_MS, TimeUnit.MILLISECONDS)
+                .whenComplete((done, failure) -> waiters.remove(reached));
+    }
+
+    private void wake() {
+        waiters.forEach((waiter, offset) -> {
+            if (offset <= nextOffset || stopped) {
+                waiter.complete(!stopped);
+            }
+        });
+    }
+
+    /** A subscription that had to start again repeats what was already applied. */
+    private void apply(SubscriptionEvent event) {
+        RegistryImage next = image;
+        if (event instanceof SubscriptionEvent.Records read) {
+            for (Record record : read.records()) {
+                next = record.offset() < nextOffset ? next : replay(record, next);
+            }
+        }
+        if (!stopped && fits(next)) {
+            image = next;
+            nextOffset = Math.max(nextOffset, event.nextOffset());
+            wake();
+        }
+    }
+
+    /** Nobody checks what another registry writes, and it must not fill the heap of every node. */
+    private boolean fits(RegistryImage next) {
+        try {
+            if (SchemasTopic.isForeign(node.metadata())) {
+                limits.requireRoom(next);
+            }
+            return true;
+        } catch (RegistryException full) {
+            LOG.error("This node reads no more of {} until it restarts. {}", SchemasTopic.NAME, full.getMessage());
+            stop();
+            return false;
+        }
+    }
+
+    private RegistryImage replay(Record record, RegistryImage before) {
+        try {
+            return new StoredRecord(text(record.key()), text(record.value())).applyTo(before);
+        } catch (SchemaException | NumberFormatException unreadable) {
+            if (skipped.getAndIncrement() == 0) {
+                LOG.warn("Skipped the record {} of {}; further ones are only counted. {}", record.offset(), SchemasTopic.NAME, unreadable.getMessage());
+            }
+            return before;
+        }
+    }
+
+    private static String text(ByteBuffer buffer) {
+        if (buffer == null) {
+            return null;
+        }
+        byte[] bytes = new byte[buffer.remaining()];
+        buffer.get(buffer.position(), bytes);
+        return new String(bytes, UTF_8);
+    }
+}
