@@ -33,6 +33,9 @@ final class TopicCopies {
 
     /** Refuses topics that are in use. This also keeps two mirrors without a prefix from forming a loop. */
     void requireUnused(Supplier<Map<TopicPartition, Long>> lastCopied) {
+        existing.values().forEach(copy -> TopicSettings.obstacle(copy).ifPresent(obstacle -> {
+            throw CommandFailure.failed(obstacle);
+        }));
         List<TopicPartition> partitions = Topic.partitionsOf(existing.values());
         Set<String> used = here.firstTimestamps(here.starts(partitions), here.stableEnds(partitions)).keySet().stream()
                 .map(TopicPartition::topic)

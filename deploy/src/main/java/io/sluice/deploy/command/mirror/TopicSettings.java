@@ -4,9 +4,11 @@ package io.sluice.deploy.command.mirror;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Decides which settings a copy gets. It gets the effective values of its source, because the brokers of the two clusters have different defaults. */
 record TopicSettings(Topic source, Topic copy) {
@@ -19,6 +21,7 @@ record TopicSettings(Topic source, Topic copy) {
                     + "min\\.insync\\.replicas,message\\.timestamp\\..*,message\\.format\\.version,message\\.downconversion\\.enable,"
                     + VALIDATION;
 
+    private static final String SCHEMAS_OWNER = "sluice.schemas.owner";
     private static final String MIN_ISR = "min.insync.replicas";
     private static final String BEFORE_MAX = "message.timestamp.before.max.ms";
     private static final String AFTER_MAX = "message.timestamp.after.max.ms";
@@ -43,6 +46,19 @@ record TopicSettings(Topic source, Topic copy) {
     static int replicas(int ofSource, int nodes) {
         int replicas = Math.min(ofSource, nodes);
         return replicas > 1 ? replicas : -1;
+    }
+
+    /** Why a copy that exists already would refuse the mirror's records, and what to do. */
+    static Optional<String> obstacle(Topic copy) {
+        if ("sluice".equals(copy.settings().get(SCHEMAS_OWNER))) {
+            return Optional.of(copy.name() + " belongs to the schema registry of this cluster, and two registries"
+                    + " cannot be merged; select other topics with --topics");
+        }
+        return Stream.of("confluent.key.schema.validation", "confluent.value.schema.validation")
+                .filter(key -> Boolean.parseBoolean(copy.settings().get(key)))
+                .findFirst()
+                .map(key -> copy.name() + " would refuse records that arrive before their schema; set " + key
+                        + "=false here until the mirror is finished");
     }
 
     /** What to set before the first record is copied. */
@@ -126,6 +142,6 @@ record TopicSettings(Topic source, Topic copy) {
 
     /** These name brokers of the source, or its registry. */
     private static boolean isLocal(String key) {
-        return key.endsWith(".throttled.replicas") || key.equals("sluice.schemas.owner");
+        return key.endsWith(".throttled.replicas") || key.equals(SCHEMAS_OWNER);
     }
 }
