@@ -51,6 +51,11 @@ class SluiceCommandTest {
                 "quotas set --user a producer_byte_rate=1MB | producer_byte_rate=1MB: must be a number without a unit, such as 1000000",
                 "quotas list --user a --default-user | --user and --default-user can't be combined",
                 "quotas remove | say whose quota it is: --user, --client-id, --ip, or one of --default-user, --default-client-id and --default-ip",
+                "consume t --value avro | --value: \"avro\" is not schema; without this option, the bytes stay as they are",
+                "schemas show s --id 1 | give either SUBJECT [--version N] or --id N",
+                "schemas configure --mode readonly | give either SUBJECT or --global",
+                "schemas delete .. | \"..\" cannot name a subject",
+                "schemas register s missing.avsc | can't read missing.avsc: no such file",
                 "connect create c | give one of --from URL, --to URL and --file FILE",
                 "connect create c --to mysql://db/shop | --to needs --topics, or the setting topics.regex",
                 "connect create c --from mysql://a@db/shop --tables a,,b | --tables: a name is empty",
@@ -94,6 +99,8 @@ class SluiceCommandTest {
                 "quotas set",
                 "cluster status",
                 "connect create",
+                "schemas register",
+                "schemas configure",
                 "log dump",
                 "start"
             })

@@ -42,6 +42,7 @@ class GuidesIT {
         follow(steps("rest.md"));
         user.type("./sluice topics delete orders").awaitEnd(); // the next guide creates it again
         follow(steps("clients.md"));
+        follow(Step.of(SchemasGuideIT.part("# Schemas", "## Connectors")));
     }
 
     @Test

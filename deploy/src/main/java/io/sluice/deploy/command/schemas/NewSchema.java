@@ -46,9 +46,8 @@ final class NewSchema {
         return subject;
     }
 
-    /** @param below what follows {@code /versions} */
-    String path(String below) {
-        return RemoteRegistry.path("/subjects", subject) + "/versions" + below + "?verbose=true"
+    String path() {
+        return RemoteRegistry.path("/subjects", subject) + "/versions?verbose=true"
                 + (normalizes ? "&normalize=true" : "");
     }
 

@@ -34,7 +34,7 @@ public final class SchemasCommand {
         ObjectNode body = schema.body(output::warn).put("id", id).put("version", version).removeNulls();
         RemoteRegistry registry = options.registry();
         List<Integer> before = registry.versions(schema.subject(), false);
-        JsonNode registered = registry.call("POST", schema.path(""), body);
+        JsonNode registered = registry.call("POST", schema.path(), body);
         int number = registered.path("version").asInt();
         output.say((before.contains(number) ? schema.subject() + " has this schema already" : "registered " + schema.subject())
                 + ": version " + number + ", id " + registered.path("id"));
@@ -45,11 +45,10 @@ public final class SchemasCommand {
     int check(@Mixin RegistryOptions options, @Mixin Output output, @Mixin NewSchema schema) throws Exception {
         ObjectNode body = schema.body(output::warn);
         RemoteRegistry registry = options.registry();
-        boolean isNew = registry.versions(schema.subject(), false).isEmpty();
-        JsonNode answer = registry.call("POST", "/compatibility" + schema.path(isNew ? "/latest" : ""), body);
+        JsonNode answer = registry.call("POST", "/compatibility" + schema.path(), body);
         boolean compatible = answer.path("is_compatible").asBoolean();
         List<String> messages = answer.path("messages").valueStream().map(JsonNode::asText).toList();
-        if (isNew) {
+        if (registry.versions(schema.subject(), false).isEmpty()) {
             output.warn(registry.unknown(schema.subject()) + ", so any valid schema is compatible");
         }
         output.say((compatible ? "compatible with " : "not compatible with ") + schema.subject());
@@ -94,10 +93,9 @@ public final class SchemasCommand {
         JsonNode answer = registry.call("POST", TAKE_OVER + true, null);
         answer.path("warnings").forEach(warning -> output.warn(warning.asText()));
         if (isOurs(answer)) {
-            // Completes a take-over that was interrupted.
-            answer = dryRun ? answer : registry.call("POST", TAKE_OVER + false, null);
-            output.say("Sluice owns the registry already: " + contents(answer));
-        } else if (dryRun) {
+            output.warn("Sluice owns the registry already, so this only completes a take-over that was interrupted");
+        }
+        if (dryRun) {
             output.say("would take over " + contents(answer));
         } else {
             confirmation.ask("take over " + contents(answer) + ", and no other registry or mirror can then write to _schemas");

@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.deploy.command.schemas;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sluice.deploy.command.CommandFailure;
@@ -74,9 +72,7 @@ final class ShowCommand implements Callable<Integer> {
         }
         String text = schema.path("schema").asText();
         JsonNode tree = SchemaFile.tree(text);
-        // In UTF-8 whatever the locale is, because the text may go into a file and be registered again.
-        output.out().flush();
-        System.out.writeBytes(((tree.isMissingNode() ? text.strip() : tree.toPrettyString()) + "\n").getBytes(UTF_8));
+        output.say(tree.isMissingNode() ? text.strip() : tree.toPrettyString());
     }
 
     private static String name(JsonNode version) {
