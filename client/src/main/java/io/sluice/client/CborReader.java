@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Reads CBOR (RFC 8949) from an array, as far as frames have it: no tags, no floats, no simple values but true, false and null. Every length is checked
+ * Reads CBOR (RFC 8949) from an array, as far as frames have it: no half floats, no simple values but true, false and null. Every length is checked
  * against what is there before anything is made of it. Loops over a map, or an array, of definite or indefinite length:
  *
  * <pre>
@@ -28,12 +28,15 @@ import java.util.Arrays;
  * Not thread-safe.
  */
 final class CborReader {
-    private static final int UNSIGNED = 0;
-    private static final int NEGATIVE = 1;
-    private static final int BYTES = 2;
-    private static final int TEXT = 3;
-    private static final int ARRAY = 4;
-    private static final int MAP = 5;
+    static final int UNSIGNED = 0;
+    static final int NEGATIVE = 1;
+    static final int BYTES = 2;
+    static final int TEXT = 3;
+    static final int ARRAY = 4;
+    static final int MAP = 5;
+    static final int TAG = 6;
+    private static final int FLOAT = 0xfa;
+    private static final int DOUBLE = 0xfb;
     private static final int FALSE = 0xf4;
     private static final int TRUE = 0xf5;
     private static final int NULL = 0xf6;
@@ -69,6 +72,26 @@ final class CborReader {
     /** @return the number of elements, negative if only a break ends them */
     int beginArray() throws CborException {
         return begin(ARRAY, 1);
+    }
+
+    /** The major type of the next item. */
+    int major() throws CborException {
+        return peek() >> 5;
+    }
+
+    long tag() throws CborException {
+        return argument(expect(TAG));
+    }
+
+    /** Null, a Boolean or a Double. */
+    Object simple() throws CborException {
+        int head = peek();
+        if (head != FLOAT && head != DOUBLE) {
+            return takeNull() ? null : Boolean.valueOf(bool());
+        }
+        at++;
+        long bits = argument(head);
+        return head == FLOAT ? Float.intBitsToFloat((int) bits) : Double.longBitsToDouble(bits);
     }
 
     boolean isArrayNext() throws CborException {
@@ -228,7 +251,7 @@ final class CborReader {
         }
         at++;
         argument(head);
-        if (head >> 5 == 6) {
+        if (head >> 5 == TAG) {
             // what is tagged
             skip(depth + 1);
         }

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Writes the frames of a client. Keys and values are byte strings both ways ({@code base64} in the words of the protocol). */
+/** Writes the frames of a client. Keys and values are byte strings both ways ({@code base64} in the words of the protocol), unless they have a schema. */
 final class ClientFrameWriter {
     private static final int SMALL_FRAME_BYTES = 256;
 
@@ -20,6 +20,8 @@ final class ClientFrameWriter {
 
     /** The same of a frame, besides the names of topic and producer. */
     static final int FRAME_OVERHEAD_BYTES = 256;
+
+    private static final int SCHEMA_IDS_BYTES = 16;
 
     private ClientFrameWriter() {}
 
@@ -66,7 +68,7 @@ final class ClientFrameWriter {
         }
         out.text("policy").text(what.policy().name().toLowerCase(Locale.ROOT));
         out.text("isolation").text(what.isolation().name().toLowerCase(Locale.ROOT));
-        out.text("key").text("base64").text("value").text("base64");
+        encodings(out, what.decodesKeys(), what.decodesValues());
         out.text("credit").map(2);
         out.text("records").number(begin.creditRecords()).text("bytes").number(begin.creditBytes());
     }
@@ -125,18 +127,26 @@ final class ClientFrameWriter {
         if (named) {
             out.text("producer").text(produce.producer()).text("sequence").number(produce.sequence());
         }
-        out.text("key").text("base64").text("value").text("base64");
+        boolean schemas = produce.records().stream().anyMatch(Record::needsEncoding);
+        encodings(out, schemas, schemas);
         out.text("records").array(produce.records().size());
         for (Record record : produce.records()) {
-            record(out, record);
+            record(out, record, schemas);
         }
     }
 
-    private static void record(CborWriter out, Record record) {
+    private static void encodings(CborWriter out, boolean keySchemas, boolean valueSchemas) {
+        out.text("key").text(keySchemas ? "schema" : "base64");
+        out.text("value").text(valueSchemas ? "schema" : "base64");
+    }
+
+    /** @param schemas whether the frame has the encoding {@code schema}, in which other bytes have names of their own */
+    private static void record(CborWriter out, Record record, boolean schemas) {
         boolean timed = record.timestampMs() >= 0;
         List<Header> headers = record.headers();
         boolean placed = record.partition() >= 0;
-        out.map(1 + (placed ? 1 : 0) + (timed ? 1 : 0) + (record.key() == null ? 0 : 1) + (headers.isEmpty() ? 0 : 1));
+        int ids = (record.keySchema().isPresent() ? 1 : 0) + (record.valueSchema().isPresent() ? 1 : 0);
+        out.map(1 + ids + (placed ? 1 : 0) + (timed ? 1 : 0) + (record.key() == null ? 0 : 1) + (headers.isEmpty() ? 0 : 1));
         if (placed) {
             out.text("p").number(record.partition());
         }
@@ -144,20 +154,28 @@ final class ClientFrameWriter {
             out.text("t").number(record.timestampMs());
         }
         if (record.key() != null) {
-            out.text("k").bytes(record.key());
+            out.text(schemas && !record.keyUse.json() ? "kx" : "k").bytes(record.key());
         }
-        out.text("v").bytes(record.value());
+        out.text(schemas && !record.valueUse.json() && record.value() != null ? "vx" : "v").bytes(record.value());
+        if (ids > 0) {
+            record.keySchema().ifPresent(id -> out.text("ks").number(id));
+            record.valueSchema().ifPresent(id -> out.text("vs").number(id));
+        }
         if (!headers.isEmpty()) {
             out.text("h").array(headers.size());
             for (Header header : headers) {
-                out.array(2).text(header.name()).bytes(header.value());
+                if (schemas && header.value() != null) {
+                    out.array(3).text(header.name()).bytes(null).bytes(header.value());
+                } else {
+                    out.array(2).text(header.name()).bytes(header.value());
+                }
             }
         }
     }
 
     /** Never less than what a record takes in a frame. */
     static long recordBytes(Record record) {
-        long bytes = RECORD_OVERHEAD_BYTES + record.sizeInBytes();
+        long bytes = RECORD_OVERHEAD_BYTES + record.sizeInBytes() + (record.needsEncoding() ? SCHEMA_IDS_BYTES : 0);
         for (Header header : record.headers()) {
             // three bytes a character at most
             bytes += HEADER_OVERHEAD_BYTES + 2L * header.name().length();

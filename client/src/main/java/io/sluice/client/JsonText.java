@@ -8,9 +8,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Reads and writes the little JSON (RFC 8259) that transactions need, so that the client depends on no library. */
+/** Reads and writes the little JSON (RFC 8259) that transactions and decoded records need, so that the client depends on no library. */
 final class JsonText {
-    private static final int DEPTH_MAX = 64;
+    private static final int DEPTH_MAX = 200;
     private static final String ESCAPES = "\"\\/bfnrt";
     private static final String ESCAPED = "\"\\/\b\f\n\r\t";
 
@@ -34,6 +34,16 @@ final class JsonText {
             throw in.invalid();
         }
         return object;
+    }
+
+    /** Like {@link #parse}, for a value of any type. */
+    static Object parseValue(String text) {
+        JsonText in = new JsonText(text);
+        Object value = in.value(0);
+        if (!text.substring(in.at).isBlank()) {
+            throw in.invalid();
+        }
+        return value;
     }
 
     private Object value(int depth) {
@@ -159,14 +169,15 @@ final class JsonText {
 
     private static void quote(String string, StringBuilder out) {
         out.append('"');
-        for (int i = 0; i < string.length(); i++) {
-            char c = string.charAt(i);
-            if (c < ' ' || c > '~' || c == '"' || c == '\\') {
-                out.append("\\u").append(HexFormat.of().toHexDigits(c));
+        string.codePoints().forEach(c -> {
+            if (c != '/' && ESCAPED.indexOf(c) >= 0) {
+                out.append('\\').append(ESCAPES.charAt(ESCAPED.indexOf(c)));
+            } else if (c < ' ' || Character.getType(c) == Character.SURROGATE) {
+                out.append("\\u").append(HexFormat.of().toHexDigits((char) c));
             } else {
-                out.append(c);
+                out.appendCodePoint(c);
             }
-        }
+        });
         out.append('"');
     }
 }

@@ -4,6 +4,8 @@ package io.sluice.client;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * A record: one that was read, or one that is to be produced. What was read holds its bytes for itself, so that keeping one record keeps nothing else.
@@ -26,6 +28,8 @@ public final class Record {
     private final byte[] key;
     private final byte[] value;
     private final List<Header> headers;
+    final SchemaUse keyUse;
+    final SchemaUse valueUse;
 
     /**
      * A record with all that it may have.
@@ -44,6 +48,10 @@ public final class Record {
             byte[] key,
             byte[] value,
             List<Header> headers) {
+        this(topic, partition, offset, timestampMs, key, value, headers, SchemaUse.NONE, SchemaUse.NONE);
+    }
+
+    Record(String topic, int partition, long offset, long timestampMs, byte[] key, byte[] value, List<Header> headers, SchemaUse keyUse, SchemaUse valueUse) {
         this.topic = Objects.requireNonNull(topic, "topic");
         this.partition = partition;
         this.offset = offset;
@@ -51,6 +59,8 @@ public final class Record {
         this.key = key;
         this.value = value;
         this.headers = List.copyOf(headers);
+        this.keyUse = keyUse;
+        this.valueUse = valueUse;
     }
 
     /** To be produced: the key decides about the partition, the node about the time. */
@@ -67,22 +77,70 @@ public final class Record {
     public Record withHeader(String name, byte[] headerValue) {
         List<Header> more = new java.util.ArrayList<>(headers);
         more.add(new Header(name, headerValue));
-        return new Record(topic, partition, offset, timestampMs, key, value, more);
+        return new Record(topic, partition, offset, timestampMs, key, value, more, keyUse, valueUse);
     }
 
     /** The same record for a partition that the caller chose. */
     public Record withPartition(int chosen) {
-        return new Record(topic, chosen, offset, timestampMs, key, value, headers);
+        return new Record(topic, chosen, offset, timestampMs, key, value, headers, keyUse, valueUse);
     }
 
     /** The same record with a time of its own. */
     public Record withTimestampMs(long ms) {
-        return new Record(topic, partition, offset, ms, key, value, headers);
+        return new Record(topic, partition, offset, ms, key, value, headers, keyUse, valueUse);
     }
 
     /** The same record, to be produced into another topic: key decides, and it has no offset. */
     public Record to(String otherTopic) {
-        return new Record(otherTopic, ANY_PARTITION, NO_OFFSET, timestampMs, key, value, headers);
+        return new Record(otherTopic, ANY_PARTITION, NO_OFFSET, timestampMs, key, value, headers, keyUse, valueUse);
+    }
+
+    /** The same record, whose key is JSON that the node encodes with the latest version of the subject {@code TOPIC-key}. */
+    public Record withLatestKeySchema() {
+        return with(SchemaUse.LATEST, valueUse);
+    }
+
+    /** The same record, whose key is JSON that the node encodes with this schema. */
+    public Record withKeySchema(int id) {
+        return with(SchemaUse.of(id), valueUse);
+    }
+
+    /** The id of the schema with which the key was decoded to JSON, and with which it is encoded if it is produced. */
+    public OptionalInt keySchema() {
+        return keyUse.id();
+    }
+
+    /** Why the key has the stored bytes in spite of {@link Subscribe#decodeKeys}. */
+    public Optional<String> keyError() {
+        return keyUse.error();
+    }
+
+    /** The same record, whose value is JSON that the node encodes with the latest version of the subject {@code TOPIC-value}. */
+    public Record withLatestValueSchema() {
+        return with(keyUse, SchemaUse.LATEST);
+    }
+
+    /** The same record, whose value is JSON that the node encodes with this schema. */
+    public Record withValueSchema(int id) {
+        return with(keyUse, SchemaUse.of(id));
+    }
+
+    /** The id of the schema with which the value was decoded to JSON, and with which it is encoded if it is produced. */
+    public OptionalInt valueSchema() {
+        return valueUse.id();
+    }
+
+    /** Why the value has the stored bytes in spite of {@link Subscribe#decodeValues}. */
+    public Optional<String> valueError() {
+        return valueUse.error();
+    }
+
+    private Record with(SchemaUse ofKey, SchemaUse ofValue) {
+        return new Record(topic, partition, offset, timestampMs, key, value, headers, ofKey, ofValue);
+    }
+
+    boolean needsEncoding() {
+        return keyUse.json() || valueUse.json();
     }
 
     public String topic() {

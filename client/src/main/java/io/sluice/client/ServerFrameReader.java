@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.client;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -148,6 +149,8 @@ final class ServerFrameReader {
         long timestamp = Record.NO_TIMESTAMP;
         byte[] key = null;
         byte[] value = null;
+        SchemaUse keyUse = SchemaUse.NONE;
+        SchemaUse valueUse = SchemaUse.NONE;
         List<Header> headers = List.of();
         int at = Record.ANY_PARTITION;
         boolean duplicate = false;
@@ -157,13 +160,19 @@ final class ServerFrameReader {
             switch (in.shortName()) {
                 case 'o' -> offset = in.natural();
                 case 't' -> timestamp = in.number();
-                case 'k' -> key = in.bytesOrNull();
-                case 'v' -> value = in.bytesOrNull();
+                case 'k' -> key = content();
+                case 'v' -> value = content();
                 case 'h' -> headers = headers();
                 case 'n' -> count = in.naturalInt();
                 case 'p' -> at = in.naturalInt();
                 case 0 -> {
                     switch (in.text()) {
+                        case "kx" -> key = in.bytesOrNull();
+                        case "ks" -> keyUse = SchemaUse.of(in.naturalInt());
+                        case "ke" -> keyUse = SchemaUse.failed(in.text());
+                        case "vx" -> value = in.bytesOrNull();
+                        case "vs" -> valueUse = SchemaUse.of(in.naturalInt());
+                        case "ve" -> valueUse = SchemaUse.failed(in.text());
                         case "error" -> error = in.text();
                         case "duplicate" -> duplicate = in.bool();
                         default -> in.skip();
@@ -180,11 +189,19 @@ final class ServerFrameReader {
                         timestamp,
                         key,
                         value,
-                        headers),
+                        headers, keyUse, valueUse),
                 at,
                 duplicate,
                 error,
                 count);
+    }
+
+    /** A decoded key or value comes as any item, and becomes JSON text. */
+    private byte[] content() throws CborException {
+        if (in.takeNull()) {
+            return null;
+        }
+        return in.major() == CborReader.BYTES ? in.bytesOrNull() : CborJson.read(in);
     }
 
     private List<Header> headers() throws CborException {
@@ -198,10 +215,15 @@ final class ServerFrameReader {
             if (!in.hasNext(inside - 1)) {
                 throw new CborException("header '" + name + "' has no value");
             }
-            headers.add(new Header(name, in.bytesOrNull()));
+            byte[] value = in.major() == CborReader.TEXT ? in.text().getBytes(StandardCharsets.UTF_8) : in.bytesOrNull();
             for (int more = inside - 2; in.hasNext(more); more--) {
-                in.skip();
+                if (value == null && in.major() == CborReader.BYTES) {
+                    value = in.bytesOrNull();
+                } else {
+                    in.skip();
+                }
             }
+            headers.add(new Header(name, value));
         }
         return headers;
     }
@@ -275,7 +297,7 @@ final class ServerFrameReader {
                                     record.timestampMs(),
                                     record.key(),
                                     record.value(),
-                                    record.headers()));
+                                    record.headers(), record.keyUse, record.valueUse));
         }
         return placed;
     }

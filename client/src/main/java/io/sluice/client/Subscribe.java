@@ -31,6 +31,8 @@ public final class Subscribe {
     private SortedMap<String, Set<Integer>> topics = new TreeMap<>();
     private StartFrom from = StartFrom.latest();
     private String filter;
+    private boolean decodesKeys;
+    private boolean decodesValues;
     private Set<Field> fields = EnumSet.allOf(Field.class);
     private SlowReaderPolicy policy = SlowReaderPolicy.PAUSE;
     private Isolation isolation = Isolation.READ_COMMITTED;
@@ -44,6 +46,8 @@ public final class Subscribe {
         topics = other.topics;
         from = other.from;
         filter = other.filter;
+        decodesKeys = other.decodesKeys;
+        decodesValues = other.decodesValues;
         fields = other.fields;
         policy = other.policy;
         isolation = other.isolation;
@@ -94,6 +98,20 @@ public final class Subscribe {
         Subscribe changed = new Subscribe(this);
         changed.fields = EnumSet.noneOf(Field.class);
         changed.fields.addAll(Set.of(wanted));
+        return changed;
+    }
+
+    /** Keys with a registered schema arrive as JSON text, which the filter sees too. Others have a {@link Record#keyError}. */
+    public Subscribe decodeKeys() {
+        Subscribe changed = new Subscribe(this);
+        changed.decodesKeys = true;
+        return changed;
+    }
+
+    /** Values with a registered schema arrive as JSON text, which the filter sees too. Others have a {@link Record#valueError}. */
+    public Subscribe decodeValues() {
+        Subscribe changed = new Subscribe(this);
+        changed.decodesValues = true;
         return changed;
     }
 
@@ -183,5 +201,13 @@ public final class Subscribe {
 
     SubscriptionListener listener() {
         return listener;
+    }
+
+    boolean decodesKeys() {
+        return decodesKeys;
+    }
+
+    boolean decodesValues() {
+        return decodesValues;
     }
 }

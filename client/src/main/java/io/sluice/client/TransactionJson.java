@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.client;
 
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -43,8 +46,8 @@ final class TransactionJson {
         if (record.timestampMs() != Record.NO_TIMESTAMP) {
             json.put("timestamp", record.timestampMs());
         }
-        putBytes(json, "keyBase64", record.key());
-        putBytes(json, "valueBase64", record.value());
+        put(json, "key", record.key(), record.keyUse);
+        put(json, "value", record.value(), record.valueUse);
         if (!record.headers().isEmpty()) {
             json.put(
                     "headers",
@@ -58,6 +61,19 @@ final class TransactionJson {
         json.put("key", header.name());
         putBytes(json, "valueBase64", header.value());
         return json;
+    }
+
+    private static void put(Map<String, Object> json, String name, byte[] bytes, SchemaUse use) {
+        if (bytes == null || !use.json()) {
+            putBytes(json, name + "Base64", bytes);
+            return;
+        }
+        try {
+            json.put(name, JsonText.parseValue(StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString()));
+        } catch (IllegalArgumentException | CharacterCodingException e) {
+            throw new SluiceException("REFUSED_RECORD", "the " + name + " of a record for " + json.get("topic") + " has a schema, so it must be JSON in UTF-8");
+        }
+        use.id().ifPresent(id -> json.put(name + "Schema", id));
     }
 
     private static void putBytes(Map<String, Object> json, String name, byte[] bytes) {

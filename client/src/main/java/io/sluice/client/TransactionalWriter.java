@@ -65,8 +65,9 @@ public final class TransactionalWriter {
             throw new IllegalStateException("positions need a group: open the writer with writer(name, group)");
         }
         if (!records.isEmpty() || !consumed.isEmpty()) {
+            String query = records.stream().anyMatch(Record::needsEncoding) ? "?key=schema&value=schema" : "";
             token = token.thenCompose(current -> sender.post(
-                            "/v1/transactions", TransactionJson.transaction(current, records, group, consumed)))
+                            "/v1/transactions" + query, TransactionJson.transaction(current, records, group, consumed)))
                     .thenApply(TransactionJson::token);
         }
         return token.thenApply(next -> null);

@@ -2,9 +2,11 @@
 package io.sluice.actors.subscription;
 
 import io.sluice.log.batch.Record;
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
@@ -122,6 +124,21 @@ public final class DecodedBatch {
         return records;
     }
 
+    /** The index of the first record at or after an offset. */
+    public int indexOf(long offset) {
+        int low = 0;
+        int high = records.size();
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (records.get(middle).offset() < offset) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
+    }
+
     /** Memory of the records and of what the JVM takes for them; without encodings. */
     public int sizeInBytes() {
         return sizeInBytes;
@@ -138,7 +155,7 @@ public final class DecodedBatch {
             return type.cast(known);
         }
         E made = encoder.apply(this);
-        if (encodings.size() >= MAX_FORMATS) {
+        if (encodings.size() >= MAX_FORMATS && !(made instanceof DecodedParts)) {
             return made;
         }
         Encoding before = encodings.putIfAbsent(format, made);
@@ -152,9 +169,27 @@ public final class DecodedBatch {
         return made;
     }
 
-    /** @param listener null for nobody */
+    /** Counts a batch that is kept with this one, and the encodings that it gets. */
+    void adopt(DecodedBatch part) {
+        Growth listener = growth;
+        if (listener != null) {
+            listener.grown(part, part.sizeInBytes);
+            // A part that waits for a slow subscriber must not keep the whole batch in memory.
+            WeakReference<Growth> whole = new WeakReference<>(listener);
+            part.onGrowth((same, bytes) -> Optional.ofNullable(whole.get()).ifPresent(cache -> cache.grown(same, bytes)));
+        }
+    }
+
+    boolean isCached() {
+        return growth != null;
+    }
+
+    /** @param listener null when the batch leaves the cache. Nobody counts its parts then, so they go */
     void onGrowth(Growth listener) {
         growth = listener;
+        if (listener == null) {
+            encodings.values().removeIf(DecodedParts.class::isInstance);
+        }
     }
 
     @Override

@@ -20,6 +20,7 @@ public final class RangeReader {
 
     private final SubscriptionEngine engine;
     private final SubscribedPartition partition;
+    private final Executor executor;
     private final Executor later;
 
     /** Workers take a few records each, and their batch should be decoded only once. */
@@ -28,6 +29,7 @@ public final class RangeReader {
     RangeReader(SubscriptionEngine engine, SubscribedPartition partition, Executor executor) {
         this.engine = engine;
         this.partition = partition;
+        this.executor = executor;
         this.later = CompletableFuture.delayedExecutor(
                 SubscriptionSettings.LOOKUP_INTERVAL.toMillis(), TimeUnit.MILLISECONDS, executor);
     }
@@ -43,6 +45,13 @@ public final class RangeReader {
             }
         }
         return CompletableFuture.completedFuture(0).thenCompose(attempt -> read(offset, attempt));
+    }
+
+    /** Like {@link #batchAt}, but the records have passed a decoder, and may be only some of their batch. */
+    public CompletableFuture<DecodedBatch> decodedAt(long offset, RecordDecoder decoder) {
+        return decoder.equals(RecordDecoder.NONE)
+                ? batchAt(offset)
+                : batchAt(offset).thenCompose(batch -> DecodedParts.of(batch, decoder, partition.name().topic()).at(offset, executor));
     }
 
     /** Frees the batches that were read last. */

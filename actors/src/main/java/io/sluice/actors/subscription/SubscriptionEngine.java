@@ -21,6 +21,7 @@ public final class SubscriptionEngine implements Subscriptions {
     private final BatchDecoder decoder;
     private final SharedBatches shared;
     private final TopicGrowth growth;
+    private final RecordDecoder recordDecoder;
 
     /**
      * @param remote {@link RemoteLogs#NONE} where a subscriber is sent to the broker that leads
@@ -42,6 +43,20 @@ public final class SubscriptionEngine implements Subscriptions {
         this.decoder = new BatchDecoder(settings.maxDecompressedBytes());
         this.shared = new SharedBatches(settings.sharedBytes(), timing(settings, blocking), meters);
         this.growth = new TopicGrowth(directory);
+        this.recordDecoder = RecordDecoder.NONE;
+    }
+
+    private SubscriptionEngine(SubscriptionEngine engine, RecordDecoder recordDecoder) {
+        this.directory = engine.directory;
+        this.remote = engine.remote;
+        this.groups = engine.groups;
+        this.settings = engine.settings;
+        this.meters = engine.meters;
+        this.blocking = engine.blocking;
+        this.decoder = engine.decoder;
+        this.shared = engine.shared;
+        this.growth = engine.growth;
+        this.recordDecoder = recordDecoder;
     }
 
     private static Wakeups.Timing timing(SubscriptionSettings settings, Executor on) {
@@ -76,6 +91,15 @@ public final class SubscriptionEngine implements Subscriptions {
         return new RangeReader(this, new SubscribedPartition(topicId, partition), blocking);
     }
 
+    @Override
+    public Subscriptions decoding(RecordDecoder other) {
+        return other.equals(recordDecoder) ? this : new SubscriptionEngine(this, other);
+    }
+
+    private PartitionReader withDecoder(SubscribedPartition partition, PartitionReader stored) {
+        return recordDecoder.equals(RecordDecoder.NONE) ? stored : new DecodingReader(stored, recordDecoder, partition.name().topic(), blocking);
+    }
+
     /** One subscription more; {@link #left} gives its place back. */
     void enter() {
         if (meters.active.incrementAndGet() > settings.maxSubscriptions()) {
@@ -98,7 +122,7 @@ public final class SubscriptionEngine implements Subscriptions {
                 directory.handle(partition.topicId(), partition.name().partition());
         return handle == null || handle.isClosed()
                 ? null
-                : new LocalPartitionReader(handle, isolation, decoder, blocking, shared);
+                : withDecoder(partition, new LocalPartitionReader(handle, isolation, decoder, blocking, shared));
     }
 
     /**
@@ -110,7 +134,7 @@ public final class SubscriptionEngine implements Subscriptions {
         if (remote == RemoteLogs.NONE) {
             throw SubscriptionException.notServedHere(partition.name(), leader.broker());
         }
-        return new RemotePartitionReader(partition, isolation, leader, remote, decoder, blocking, shared);
+        return withDecoder(partition, new RemotePartitionReader(partition, isolation, leader, remote, decoder, blocking, shared));
     }
 
     GroupAccess groups() {

@@ -16,6 +16,11 @@ public interface Subscriptions {
      */
     Source<SubscriptionEvent, SubscriptionControl> subscribe(SubscriptionRequest request);
 
+    /** The same subscriptions, whose records pass a decoder before their filter. By default, nothing is decoded. */
+    default Subscriptions decoding(RecordDecoder decoder) {
+        return this;
+    }
+
     /** Reads single batches of a partition. By default, no partition can be read. */
     default RangeReader reader(UUID topicId, PartitionName partition) {
         return SubscriptionEngine.ofNothing().reader(topicId, partition);

@@ -15,6 +15,7 @@ import io.sluice.cluster.quota.QuotaType;
 import io.sluice.cluster.share.queue.Deliveries;
 import io.sluice.cluster.share.queue.Queues;
 import io.sluice.cluster.share.queue.Worker;
+import io.sluice.http.record.SchemaRecords;
 import io.sluice.http.route.Exchange;
 import io.sluice.http.route.JsonBody;
 import io.sluice.http.route.MemoryBudget;
@@ -35,6 +36,7 @@ final class Leases {
     private final ActorSystem<?> system;
     private final Queues queues;
     private final MemoryBudget memory;
+    private final SchemaRecords schemas;
     private final SharedKillSwitch end;
 
     Leases(Node node, ActorSystem<?> system, Queues queues, MemoryBudget memory, SharedKillSwitch end) {
@@ -42,6 +44,7 @@ final class Leases {
         this.system = system;
         this.queues = queues;
         this.memory = memory;
+        this.schemas = SchemaRecords.of(node, memory);
         this.end = end;
     }
 
@@ -56,7 +59,7 @@ final class Leases {
         QueueRoutes.requireRead(exchange, topics);
         exchange.caller().requireQuota(QuotaType.FETCH);
 
-        Worker worker = queues.open(exchange.path("group"), topics, false);
+        Worker worker = queues.open(exchange.path("group"), topics, false, schemas.decoder(json.key(), json.value()));
         Runnable forget = exchange.peer().onClose(worker::close);
         return worker.started()
                 .thenCompose(nothing -> take(worker, max, lockMs, waitMs))

@@ -11,6 +11,7 @@ import io.sluice.cluster.security.acl.Operation;
 import io.sluice.cluster.security.acl.Resource;
 import io.sluice.cluster.share.queue.QueueService;
 import io.sluice.cluster.share.queue.Queues;
+import io.sluice.http.record.SchemaRecords;
 import io.sluice.http.route.Bodies;
 import io.sluice.http.route.Endpoint;
 import io.sluice.http.route.Exchange;
@@ -48,7 +49,7 @@ final class QueueRoutes implements Routes {
         this.descriptions = new QueueDescriptions(node, queues);
         this.settings = new QueueSettings(node, queues, descriptions);
         this.leases = new Leases(node, http.system(), queues, http.memory(), http.streams());
-        this.streams = new QueueStreams(node, queues, http.origins(), http.heartbeat(), http.streams());
+        this.streams = new QueueStreams(node, queues, SchemaRecords.of(node, http.memory()), http.origins(), http.heartbeat(), http.streams());
         this.acks = new AckRequests(queues, streams, http.others());
         this.redrive = new Redrive(node, queues);
     }

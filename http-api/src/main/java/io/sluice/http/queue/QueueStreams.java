@@ -22,6 +22,7 @@ import io.sluice.cluster.share.queue.Deliveries;
 import io.sluice.cluster.share.queue.Queues;
 import io.sluice.cluster.share.queue.Worker;
 import io.sluice.http.auth.OriginRule;
+import io.sluice.http.record.SchemaRecords;
 import io.sluice.http.route.Exchange;
 import io.sluice.http.route.Json;
 import io.sluice.http.route.PathPrefix;
@@ -46,6 +47,7 @@ final class QueueStreams {
 
     private final Node node;
     private final Queues queues;
+    private final SchemaRecords schemas;
     private final Duration heartbeat;
     private final OriginRule origins;
     final SharedKillSwitch end;
@@ -55,9 +57,10 @@ final class QueueStreams {
      * @param heartbeat how often an idle stream sends a comment
      * @param end ends all streams when the node stops
      */
-    QueueStreams(Node node, Queues queues, OriginRule origins, Duration heartbeat, SharedKillSwitch end) {
+    QueueStreams(Node node, Queues queues, SchemaRecords schemas, OriginRule origins, Duration heartbeat, SharedKillSwitch end) {
         this.node = node;
         this.queues = queues;
+        this.schemas = schemas;
         this.heartbeat = heartbeat;
         this.end = end;
         this.origins = origins;
@@ -77,7 +80,7 @@ final class QueueStreams {
         DeliveryJson json = DeliveryJson.of(exchange);
         QueueRoutes.requireRead(exchange, topics);
 
-        Worker worker = queues.open(exchange.path("group"), topics, false);
+        Worker worker = queues.open(exchange.path("group"), topics, false, schemas.decoder(json.key(), json.value()));
         LeaseId lease = new LeaseId(worker.owner(), node.id());
         windows.put(worker.owner(), window);
         CompletableFuture<Void> over = new CompletableFuture<>();

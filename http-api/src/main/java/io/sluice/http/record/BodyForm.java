@@ -11,8 +11,9 @@ import io.sluice.http.route.ProblemKind;
  *
  * @param key how keys stand in it
  * @param value how values stand in it: text by default, and JSON where they stand alone
+ * @param encoder for the encoding {@code schema}
  */
-public record BodyForm(boolean values, Encoding key, Encoding value) {
+public record BodyForm(boolean values, Encoding key, Encoding value, SchemaEncoder encoder) {
     private enum Items {
         RECORDS,
         VALUES
@@ -25,9 +26,40 @@ public record BodyForm(boolean values, Encoding key, Encoding value) {
             throw Problem.of(ProblemKind.BAD_PARAMETER, "The parameter key has no meaning with body=values.")
                     .asException();
         }
-        return new BodyForm(
+        BodyForm form = new BodyForm(
                 values,
                 exchange.query("key", Encoding.UTF8),
-                exchange.query("value", values ? Encoding.JSON : Encoding.UTF8));
+                exchange.query("value", values ? Encoding.JSON : Encoding.UTF8), SchemaEncoder.NONE);
+        form.schemaId(exchange, Side.KEY);
+        form.schemaId(exchange, Side.VALUE);
+        return form;
+    }
+
+    Encoding encoding(Side side) {
+        return side == Side.KEY ? key : value;
+    }
+
+    public boolean usesSchemas() {
+        return key == Encoding.SCHEMA || value == Encoding.SCHEMA;
+    }
+
+    /** The same with an encoder. Records that name no schema get the one that the parameters name. */
+    public BodyForm with(Exchange exchange, SchemaEncoder other) {
+        int keyId = schemaId(exchange, Side.KEY);
+        int valueId = schemaId(exchange, Side.VALUE);
+        return new BodyForm(values, key, value, (topic, side, id, json) -> {
+            int otherwise = side == Side.KEY ? keyId : valueId;
+            return other.encode(topic, side, id == SchemaEncoder.LATEST ? otherwise : id, json);
+        });
+    }
+
+    /** @throws io.sluice.http.route.ProblemException if the parameter is invalid */
+    private int schemaId(Exchange exchange, Side side) {
+        String name = side == Side.KEY ? "key_schema" : "value_schema";
+        int id = (int) exchange.query(name, SchemaEncoder.LATEST, 0, Integer.MAX_VALUE);
+        if (id != SchemaEncoder.LATEST && encoding(side) != Encoding.SCHEMA) {
+            throw Problem.of(ProblemKind.BAD_PARAMETER, "The parameter " + name + " needs " + side.member() + "=schema.").asException();
+        }
+        return id;
     }
 }

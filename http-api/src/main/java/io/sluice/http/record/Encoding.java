@@ -13,7 +13,13 @@ public enum Encoding {
     /** A text in base64. */
     BASE64,
     /** The JSON that the bytes are. */
-    JSON;
+    JSON,
+    /** The JSON that the bytes stand for, by a schema of the registry. */
+    SCHEMA;
+
+    boolean isJson() {
+        return this == JSON || this == SCHEMA;
+    }
 
     /**
      * The bytes of a text. JSON can name half of a character ({@code "\\ud800"}), which no bytes stand for: instead of a question mark there is none.

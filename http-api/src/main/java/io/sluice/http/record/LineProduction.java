@@ -47,7 +47,10 @@ final class LineProduction {
 
     /** Makes records of lines; and finds their partitions and sends them. */
     interface Writer {
-        List<ProducerRecord> parse(byte[] lines, long linesBefore);
+        /** Asked for each piece, because schemas may change during a stream. */
+        CompletionStage<BodyForm> form();
+
+        List<ProducerRecord> parse(byte[] lines, long linesBefore, BodyForm form);
 
         ProduceRequest begin(List<ProducerRecord> records);
 
@@ -92,7 +95,7 @@ final class LineProduction {
                 .concat(Source.single(ByteString.fromString("\n")))
                 .statefulMapConcat(() -> new LineCutter(lineBytesMax, () -> lineTooLong = true))
                 .batchWeighted(PIECE_BYTES, lines -> (long) lines.size(), lines -> lines, ByteString::concat)
-                .mapAsync(1, lines -> CompletableFuture.supplyAsync(() -> parse(lines), blocking))
+                .mapAsync(1, lines -> writer.form().thenApplyAsync(form -> parse(lines, form), blocking))
                 .mapAsync(PIECES_MAX, this::send)
                 .filter(results -> !results.isEmpty());
     }
@@ -104,7 +107,7 @@ final class LineProduction {
     }
 
     /** One piece at a time. */
-    private Piece parse(ByteString lines) {
+    private Piece parse(ByteString lines, BodyForm form) {
         if (problem.get() != null) {
             discarded += lines.size();
             if (discarded > DISCARDED_MAX) {
@@ -114,7 +117,7 @@ final class LineProduction {
         }
         try {
             byte[] bytes = lines.toArray();
-            List<ProducerRecord> records = writer.parse(bytes, linesParsed);
+            List<ProducerRecord> records = writer.parse(bytes, linesParsed, form);
             linesParsed += lineEnds(bytes);
             return records.isEmpty() ? Piece.NOTHING : new Piece(writer.begin(records));
         } catch (ProblemException told) {

@@ -61,12 +61,14 @@ public final class ProduceRoutes implements Routes {
     private static final int RESULT_BYTES = 40;
 
     private final RecordProducer producer;
+    private final SchemaRecords schemas;
     private final Bodies bodies;
     private final MemoryBudget memory;
     private final Executor blocking;
 
-    public ProduceRoutes(RecordProducer producer, Bodies bodies, MemoryBudget memory, Executor blocking) {
+    public ProduceRoutes(RecordProducer producer, SchemaRecords schemas, Bodies bodies, MemoryBudget memory, Executor blocking) {
         this.producer = producer;
+        this.schemas = schemas;
         this.bodies = bodies;
         this.memory = memory;
         this.blocking = blocking;
@@ -76,7 +78,7 @@ public final class ProduceRoutes implements Routes {
     public List<Endpoint> endpoints() {
         return List.of(Endpoint.of(
                         HttpMethods.POST, "/v1/topics/{topic}/records", Right.onTopic(Operation.WRITE), this::produce)
-                .with("acks", "body", "key", "value", "timeout", "producer", "sequence", "results"));
+                .with("acks", "body", "key", "value", "key_schema", "value_schema", "timeout", "producer", "sequence", "results"));
     }
 
     /** What an answer tells. */
@@ -140,28 +142,13 @@ public final class ProduceRoutes implements Routes {
         MemoryBudget.Hold hold = memory.hold(
                 lineBytesMax + (long) BODY_FACTOR * LineProduction.PIECES_MAX * LineProduction.PIECE_BYTES,
                 exchange.peer());
+        SchemaRecords.Encoders encoders = schemas.encoders(BODY_FACTOR * LineProduction.PIECES_MAX, exchange.peer());
+        Runnable release = () -> {
+            hold.close();
+            encoders.close();
+        };
         LineProduction production = new LineProduction(
-                new LineProduction.Writer() {
-                    @Override
-                    public List<ProducerRecord> parse(byte[] lines, long linesBefore) {
-                        return RecordBodies.lines(
-                                lines,
-                                linesBefore,
-                                query.form(),
-                                topic.partitions().size());
-                    }
-
-                    @Override
-                    public ProduceRequest begin(List<ProducerRecord> records) {
-                        return producer.prepare(topic, records, query.named());
-                    }
-
-                    @Override
-                    public CompletionStage<Void> send(ProduceRequest piece) {
-                        return piece.send(query.acks(), query.timeoutMs());
-                    }
-                },
-                exchange.caller().timed(blocking),
+                writer(exchange, topic, query, encoders), exchange.caller().timed(blocking),
                 lineBytesMax);
         Source<ByteString, ?> bytes = bodies.text(exchange)
                 .via(StreamGuard.throttled(exchange.caller(), QuotaType.PRODUCE))
@@ -169,7 +156,7 @@ public final class ProduceRoutes implements Routes {
         if (query.results() == Results.SUMMARY) {
             return production
                     .summary(bytes, bodies.materializer())
-                    .whenComplete((summary, failure) -> hold.close())
+                    .whenComplete((summary, failure) -> release.run())
                     .thenApply(Answers::json);
         }
         Source<ByteString, NotUsed> lines = production
@@ -177,12 +164,42 @@ public final class ProduceRoutes implements Routes {
                 .map(ProduceRoutes::lines)
                 .concatLazy(Source.lazySource(() -> end(production.problem(), exchange)))
                 .watchTermination((none, over) -> {
-                    over.whenComplete((done, failure) -> hold.close());
+                    over.whenComplete((done, failure) -> release.run());
                     return none;
                 });
         return CompletableFuture.completedFuture(HttpResponse.create()
                 .addHeader(RawHeader.create("X-Accel-Buffering", "no"))
                 .withEntity(HttpEntities.createChunked(LINES_TYPE, lines)));
+    }
+
+    private LineProduction.Writer writer(Exchange exchange, TopicInfo topic, Query query, SchemaRecords.Encoders encoders) {
+        return new LineProduction.Writer() {
+            @Override
+            public CompletionStage<BodyForm> form() {
+                return formOf(exchange, topic, query, encoders);
+            }
+
+            @Override
+            public List<ProducerRecord> parse(byte[] lines, long linesBefore, BodyForm form) {
+                return RecordBodies.lines(lines, linesBefore, form, topic.partitions().size());
+            }
+
+            @Override
+            public ProduceRequest begin(List<ProducerRecord> records) {
+                return producer.prepare(topic, records, query.named());
+            }
+
+            @Override
+            public CompletionStage<Void> send(ProduceRequest piece) {
+                return piece.send(query.acks(), query.timeoutMs());
+            }
+        };
+    }
+
+    /** A record that names a topic only says where it came from. */
+    private static CompletionStage<BodyForm> formOf(Exchange exchange, TopicInfo topic, Query query, SchemaRecords.Encoders encoders) {
+        return encoders.next(query.form().usesSchemas())
+                .thenApply(encoder -> query.form().with(exchange, (origin, side, id, json) -> encoder.encode(topic.name(), side, id, json)));
     }
 
     private static ByteString lines(List<Map<String, Object>> results) {
@@ -203,14 +220,14 @@ public final class ProduceRoutes implements Routes {
     private CompletionStage<HttpResponse> produce(Exchange exchange, TopicInfo topic, Query query, ByteString body) {
         MemoryBudget.Hold hold = memory.hold((long) BODY_FACTOR * body.size(), exchange.peer());
         exchange.caller().charge(QuotaType.PRODUCE, body.size());
+        SchemaRecords.Encoders encoders = schemas.encoders(BODY_FACTOR, exchange.peer());
         // Parsing and building take their time, and are not for a thread that others wait for.
-        return CompletableFuture.supplyAsync(
-                        () -> producer.prepare(
+        return formOf(exchange, topic, query, encoders).thenApplyAsync(
+                        form -> producer.prepare(
                                 topic,
                                 RecordBodies.parse(
                                         TextDecoder.utf8(exchange, body),
-                                        query.lines(),
-                                        query.form(),
+                                        query.lines(), form,
                                         topic.partitions().size()),
                                 query.named()),
                         exchange.caller().timed(blocking))
@@ -220,7 +237,10 @@ public final class ProduceRoutes implements Routes {
                             ? CompletableFuture.completedFuture(Answers.nothing(ACCEPTED))
                             : sent.thenApplyAsync(all -> Answers.json(ProduceResults.answer(production)), blocking);
                 })
-                .whenComplete((response, failure) -> hold.close());
+                .whenComplete((response, failure) -> {
+                    hold.close();
+                    encoders.close();
+                });
     }
 
     /** @return null if the records have no numbers */

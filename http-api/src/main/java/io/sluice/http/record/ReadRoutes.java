@@ -9,6 +9,7 @@ import akka.http.javadsl.model.HttpResponse;
 import akka.stream.javadsl.Source;
 import akka.util.ByteString;
 import io.sluice.actors.partition.PartitionHandle;
+import io.sluice.actors.subscription.RecordDecoder;
 import io.sluice.actors.subscription.TopicIds;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
@@ -48,6 +49,7 @@ public final class ReadRoutes implements Routes {
     private final RecordReader reader;
     private final Waits waits;
     private final MemoryBudget memory;
+    private final SchemaRecords schemas;
     private final Executor blocking;
 
     public ReadRoutes(
@@ -58,6 +60,7 @@ public final class ReadRoutes implements Routes {
         this.reader = new RecordReader(limits.decompressedBytesMax());
         this.waits = waits;
         this.memory = memory;
+        this.schemas = SchemaRecords.of(node, memory);
         this.blocking = blocking;
     }
 
@@ -147,21 +150,31 @@ public final class ReadRoutes implements Routes {
 
     private CompletionStage<HttpResponse> page(
             Exchange exchange, TopicInfo topic, int partition, ReadQuery query, Supplier<LogView> view) {
-        return CompletableFuture.supplyAsync(
-                () -> {
-                    MemoryBudget.Hold hold = memory.hold((long) JSON_FACTOR * query.bytesMax(), exchange.peer());
-                    try {
-                        ReadPage page = reader.read(view.get(), query);
+        Executor timed = exchange.caller().timed(blocking);
+        return CompletableFuture.completedFuture(view).thenComposeAsync(log -> {
+            MemoryBudget.Hold hold = memory.hold((long) JSON_FACTOR * query.bytesMax(), exchange.peer());
+            return CompletableFuture.completedFuture(log)
+                    .thenCompose(same -> decoded(topic, reader.read(log.get(), query), query, timed))
+                    .thenApply(page -> {
                         byte[] json = RecordJson.page(topic.name(), TopicIds.text(topic.id()), partition, page, query);
                         hold.becomes(json.length);
                         exchange.caller().charge(QuotaType.FETCH, json.length);
                         return answer(json, hold);
-                    } catch (RuntimeException e) {
-                        hold.close();
-                        throw e;
-                    }
-                },
-                exchange.caller().timed(blocking));
+                    })
+                    .whenComplete((response, failure) -> {
+                        if (failure != null) {
+                            hold.close();
+                        }
+                    });
+        }, timed);
+    }
+
+    private CompletionStage<ReadPage> decoded(TopicInfo topic, ReadPage page, ReadQuery query, Executor executor) {
+        RecordDecoder decoder = schemas.decoder(query.key(), query.value());
+        return decoder.equals(RecordDecoder.NONE)
+                ? CompletableFuture.completedFuture(page)
+                : decoder.decode(topic.name(), page.records(), query.bytesMax(), executor)
+                        .thenApply(decoded -> RecordReader.decoded(page, decoded.records(), query));
     }
 
     /** What it takes is given back when the client has taken it. */

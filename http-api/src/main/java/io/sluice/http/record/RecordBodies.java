@@ -40,7 +40,7 @@ public final class RecordBodies {
     private static final String PARTITION = "partition";
 
     private static final Set<String> MEMBERS =
-            Set.of("key", "keyBase64", "value", "valueBase64", "headers", PARTITION, "timestamp", "topic", "offset");
+            Set.of("key", "keyBase64", "keySchema", "keyError", "value", "valueBase64", "valueSchema", "valueError", "headers", PARTITION, "timestamp", "topic", "offset");
 
     private static final Set<String> PAGE_MEMBERS = Set.of(RECORDS, PARTITION, "topic", "id", "next", "start", "end");
     private static final Set<String> HEADER_MEMBERS = Set.of("key", "value", "valueBase64");
@@ -97,10 +97,10 @@ public final class RecordBodies {
         List<TopicRecord> records = new ArrayList<>();
         while (in.nextToken() != JsonToken.END_ARRAY) {
             ObjectNode node = bodies.members(in, false);
-            ProducerRecord record = bodies.record(node);
             if (!node.path("topic").isTextual()) {
                 throw bodies.bad("it must name its topic");
             }
+            ProducerRecord record = bodies.record(node);
             records.add(new TopicRecord(node.path("topic").textValue(), record));
             bodies.records.add(record);
         }
@@ -234,8 +234,8 @@ public final class RecordBodies {
     private ProducerRecord value(JsonParser in) throws IOException {
         ObjectNode node = Json.MAPPER.createObjectNode();
         node.set("value", member(in, "value"));
-        return new ProducerRecord(
-                ProducerRecord.ANY_PARTITION, ProducerRecord.NOW, null, bytes(node, "value", form.value()), List.of());
+        ProducerRecord record = new ProducerRecord(ProducerRecord.ANY_PARTITION, ProducerRecord.NOW, null, bytes(node, "value", form.value()), List.of());
+        return encoded(record, node, Side.VALUE);
     }
 
     private ProducerRecord record(ObjectNode node) throws IOException {
@@ -244,12 +244,26 @@ public final class RecordBodies {
             throw bad("the member " + Problem.quoted(unknown)
                     + " is unknown; a record has key, value, headers, partition and timestamp");
         }
-        return new ProducerRecord(
+        ProducerRecord record = new ProducerRecord(
                 partition(node),
                 timestamp(node),
                 bytes(node, "key", form.key()),
                 bytes(node, "value", form.value()),
                 headers(node.path("headers")));
+        return encoded(encoded(record, node, Side.KEY), node, Side.VALUE);
+    }
+
+    private ProducerRecord encoded(ProducerRecord record, ObjectNode node, Side side) {
+        long id = number(node, side.schemaMember, SchemaEncoder.LATEST);
+        boolean schema = form.encoding(side) == Encoding.SCHEMA;
+        if (id != SchemaEncoder.LATEST && !schema) {
+            throw bad("it has " + side.schemaMember + ", so add ?" + side.member() + "=schema to the URL");
+        } else if (id > Integer.MAX_VALUE) {
+            throw bad(side.schemaMember + " must be at most " + Integer.MAX_VALUE);
+        }
+        return schema && node.hasNonNull(side.member())
+                ? form.encoder().encoded(node.path("topic").textValue(), side, (int) id, record, place())
+                : record;
     }
 
     /** @return null if all members are known */
@@ -263,8 +277,8 @@ public final class RecordBodies {
     }
 
     private JsonNode member(JsonParser in, String name) throws IOException {
-        boolean isJson = (name.equals("key") && form.key() == Encoding.JSON)
-                || (name.equals("value") && form.value() == Encoding.JSON);
+        boolean isJson = (name.equals("key") && form.key().isJson())
+                || (name.equals("value") && form.value().isJson());
         return isJson && in.currentToken() != JsonToken.VALUE_NULL
                 ? BinaryNode.valueOf(asItStands(in))
                 : in.readValueAsTree();
@@ -283,8 +297,11 @@ public final class RecordBodies {
     }
 
     private ProblemException bad(String what) {
-        String where = linesBefore == NO_LINES ? Integer.toString(records.size()) : "in line " + line;
-        return JsonBody.bad("Invalid record " + where + ": " + what + ".");
+        return JsonBody.bad("Invalid record " + place() + ": " + what + ".");
+    }
+
+    private String place() {
+        return linesBefore == NO_LINES ? Integer.toString(records.size()) : "in line " + line;
     }
 
     private int partition(JsonNode node) {
@@ -328,7 +345,7 @@ public final class RecordBodies {
             return base64(plain.get("base64"), name + ".base64");
         }
         return switch (encoding) {
-            case JSON -> plain.binaryValue();
+            case JSON, SCHEMA -> plain.binaryValue();
             case BASE64 -> base64(plain, name);
             case UTF8 -> {
                 if (!plain.isTextual()) {

@@ -107,6 +107,14 @@ final class RecordReader {
         return new ReadPage(page.records, page.next, view.logStartOffset(), end);
     }
 
+    /** A page of as many of the decoded records as the query allows. */
+    static ReadPage decoded(ReadPage stored, List<Record> records, ReadQuery query) {
+        Page page = new Page(query, 0);
+        records.forEach(page::add);
+        long next = page.records.size() == stored.records().size() ? stored.nextOffset() : page.next;
+        return new ReadPage(page.records, next, stored.startOffset(), stored.endOffset());
+    }
+
     private void gather(Page page, LogView view) throws IOException {
         long before = page.next;
         StoredBatches stored = StoredBatches.read(view, page.next, page.query.bytesMax(), page.query.bound());

@@ -28,9 +28,22 @@ public final class RecordWriter {
     public void write(Record record) throws IOException {
         out.writeNumberField("offset", record.offset());
         out.writeNumberField("timestamp", record.timestampMs());
-        write("key", record.key(), key);
-        write("value", record.value(), value);
+        side(record, Side.KEY, key);
+        side(record, Side.VALUE, value);
         headers(record.headers());
+    }
+
+    private void side(Record record, Side side, Encoding encoding) throws IOException {
+        DecodedHeaders.Outcome outcome = DecodedHeaders.outcome(record, side, encoding);
+        if (outcome == null) {
+            write(side.member(), side.of(record), encoding);
+        } else if (outcome.error() == null) {
+            write(side.member(), side.of(record), encoding);
+            out.writeNumberField(side.schemaMember, outcome.schemaId());
+        } else {
+            write(side.member() + "Base64", side.of(record), Encoding.BASE64);
+            out.writeStringField(side.errorMember, outcome.error());
+        }
     }
 
     private void headers(List<Record.Header> headers) throws IOException {
@@ -58,10 +71,10 @@ public final class RecordWriter {
             out.writeBinaryField(name, array);
             return;
         }
-        String text = text(array);
+        String text = encoding == Encoding.SCHEMA ? new String(array, StandardCharsets.UTF_8) : text(array);
         if (text == null || (encoding == Encoding.JSON && !isJson(array))) {
             out.writeBinaryField(name + "Base64", array);
-        } else if (encoding == Encoding.JSON) {
+        } else if (encoding.isJson()) {
             // as it stands: no number loses a digit
             out.writeFieldName(name);
             out.writeRawValue(text);

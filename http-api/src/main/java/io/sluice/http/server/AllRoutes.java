@@ -21,6 +21,7 @@ import io.sluice.http.record.PartitionFinder;
 import io.sluice.http.record.ProduceRoutes;
 import io.sluice.http.record.ProducerRoutes;
 import io.sluice.http.record.ReadRoutes;
+import io.sluice.http.record.SchemaRecords;
 import io.sluice.http.route.Endpoint;
 import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemKind;
@@ -73,11 +74,12 @@ final class AllRoutes {
         RecordProducer producer = node.producer();
         Queues queues = node.service(QueueService.class).queues();
         Supplier<Subscriptions> subscriptions = () -> new ClientSubscriptions(node.subscriptions(), node::metadata);
+        SchemaRecords schemas = SchemaRecords.of(node, services.memory());
         SocketHandshake handshake = new SocketHandshake(services.sockets(), services.origins());
         return endpoints(
                 new TopicRoutes(node, others, ends, services.bodies(), services.blocking()),
                 new ReadRoutes(node, finder, others, services.waits(), services.memory(), services.blocking()),
-                new ProduceRoutes(producer, services.bodies(), services.memory(), services.blocking()),
+                new ProduceRoutes(producer, schemas, services.bodies(), services.memory(), services.blocking()),
                 new BatchRoutes(finder, producer, services.bodies()),
                 new ProducerRoutes(producer),
                 new TransactionRoutes(
@@ -89,10 +91,10 @@ final class AllRoutes {
                         services.memory(),
                         services.blocking(),
                         services.meters()),
-                new StreamRoutes(subscriptions, others, services.system(), services.heartbeat(), services.streams()),
+                new StreamRoutes(subscriptions, schemas, others, services.system(), services.heartbeat(), services.streams()),
                 new GroupRoutes(node, finder, others, ends, services.bodies(), services.clock()),
                 new ClusterRoutes(node, others, services.blocking(), services.clock()),
-                new WebSocketRoute(handshake, services.sockets(), subscriptions, queues, producer, services.memory()));
+                new WebSocketRoute(handshake, services.sockets(), subscriptions, queues, producer, schemas, services.memory(), services.blocking()));
     }
 
     private static Stream<Endpoint> endpoints(Routes... resources) {

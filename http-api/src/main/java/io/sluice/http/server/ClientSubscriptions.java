@@ -4,6 +4,7 @@ package io.sluice.http.server;
 import akka.stream.javadsl.Source;
 import io.sluice.actors.subscription.PartitionName;
 import io.sluice.actors.subscription.RangeReader;
+import io.sluice.actors.subscription.RecordDecoder;
 import io.sluice.actors.subscription.SubscriptionControl;
 import io.sluice.actors.subscription.SubscriptionEvent;
 import io.sluice.actors.subscription.SubscriptionException;
@@ -46,5 +47,10 @@ record ClientSubscriptions(Subscriptions all, Supplier<MetadataImage> metadata) 
     @Override
     public RangeReader reader(UUID topicId, PartitionName partition) {
         return all.reader(topicId, partition);
+    }
+
+    @Override
+    public Subscriptions decoding(RecordDecoder decoder) {
+        return new ClientSubscriptions(all.decoding(decoder), metadata);
     }
 }

@@ -4,13 +4,16 @@ package io.sluice.http.socket;
 import akka.stream.FlowShape;
 import akka.stream.stage.AsyncCallback;
 import akka.util.ByteString;
+import io.sluice.cluster.produce.Acks;
 import io.sluice.cluster.produce.IdempotentProducer;
 import io.sluice.cluster.produce.ProduceException;
 import io.sluice.cluster.produce.ProduceRequest;
+import io.sluice.cluster.produce.ProducerRecord;
 import io.sluice.cluster.produce.RecordProducer;
 import io.sluice.cluster.produce.RecordResult;
 import io.sluice.cluster.quota.QuotaType;
 import io.sluice.http.record.ProduceProblems;
+import io.sluice.http.record.SchemaRecords;
 import io.sluice.http.route.Caller;
 import io.sluice.http.route.MemoryBudget;
 import io.sluice.http.route.Peer;
@@ -25,7 +28,11 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,25 +50,31 @@ final class ProduceLogic extends GuardedLogic {
     private static final Peer PARTITIONS = onClose -> () -> {};
 
     private final RecordProducer producer;
+    private final SchemaRecords schemas;
     private final MemoryBudget memory;
+    private final Executor blocking;
     private final Sockets sockets;
     private final FrameCodec codec;
     private final Queue<ProduceEffect> effects = new ArrayDeque<>();
     private final ProduceSession session;
     private AsyncCallback<Answered> answered;
+    /** Completes when all frames so far are with their partitions, or refused. */
+    private CompletableFuture<?> handedOver = CompletableFuture.completedFuture(null);
 
     private record Answered(long number, ProduceOutcome outcome) {}
 
     ProduceLogic(
             FlowShape<ByteString, ByteString> shape,
-            RecordProducer producer,
-            MemoryBudget memory,
+            RecordProducer producer, SchemaRecords schemas,
+            MemoryBudget memory, Executor blocking,
             Sockets sockets,
             FrameCodec codec,
             Caller caller) {
         super(shape, sockets, codec, sockets.options().maxProduceBytes(), caller);
         this.producer = producer;
+        this.schemas = schemas;
         this.memory = memory;
+        this.blocking = blocking;
         this.sockets = sockets;
         this.codec = codec;
         this.session = new ProduceSession(sockets.options().maxPendingBytes(), effects::add);
@@ -137,12 +150,14 @@ final class ProduceLogic extends GuardedLogic {
             IdempotentProducer named = frame.producer() == null
                     ? null
                     : frame.producer().ownedBy(caller().identity().principal());
-            ProduceRequest production = producer.prepare(
-                    producer.writable(caller().access(), caller().action(), frame.topic()), frame.records(), named);
+            TopicInfo topic = producer.writable(caller().access(), caller().action(), frame.topic());
             MemoryBudget.Hold held = hold;
-            production.send(frame.acks(), TIMEOUT_MS).whenComplete((done, failure) -> {
+            CompletionStage<ProduceOutcome> written = frame.unencoded().isEmpty() && handedOver.isDone()
+                    ? write(topic, frame.records(), named, frame.acks())
+                    : encodeAndWrite(topic, frame, named);
+            written.whenComplete((outcome, failure) -> {
                 held.close();
-                answered.invoke(new Answered(number, failure == null ? outcome(production) : failed(failure)));
+                answered.invoke(new Answered(number, failure == null ? outcome : failed(failure)));
             });
         } catch (RuntimeException e) {
             if (hold != null) {
@@ -150,6 +165,22 @@ final class ProduceLogic extends GuardedLogic {
             }
             session.onOutcome(number, failed(e));
         }
+    }
+
+    private CompletionStage<ProduceOutcome> write(TopicInfo topic, List<ProducerRecord> records, IdempotentProducer named, Acks acks) {
+        ProduceRequest production = producer.prepare(topic, records, named);
+        return production.send(acks, TIMEOUT_MS).thenApply(done -> outcome(production));
+    }
+
+    /** Encoding is too much work for the socket's thread. Later frames wait for it, so that they keep their order. */
+    private CompletionStage<ProduceOutcome> encodeAndWrite(TopicInfo topic, ProduceFrame frame, IdempotentProducer named) {
+        SchemaRecords.Encoders encoders = schemas.encoders(MESSAGE_FACTOR, PARTITIONS);
+        CompletableFuture<CompletionStage<ProduceOutcome>> writing = handedOver.thenCombineAsync(
+                encoders.next(!frame.unencoded().isEmpty()),
+                (earlier, encoder) -> write(topic, frame.encoded(encoder), named, frame.acks()),
+                caller().timed(blocking));
+        handedOver = writing.handle((written, failure) -> null);
+        return writing.thenCompose(written -> written).whenComplete((outcome, failure) -> encoders.close());
     }
 
     private static ProduceOutcome outcome(ProduceRequest production) {
@@ -181,6 +212,9 @@ final class ProduceLogic extends GuardedLogic {
         if (cause instanceof ProduceException refused) {
             Problem problem = ProduceProblems.of(refused);
             return ProduceOutcome.refused(problem.kind().name(), problem.detail());
+        }
+        if (cause instanceof RejectedExecutionException) {
+            return ProduceOutcome.refused(ProblemKind.BUSY.name(), "Too many requests wait for a thread: retry later.");
         }
         LOG.error("producing failed", cause);
         return ProduceOutcome.refused(ProblemKind.INTERNAL.name(), "internal error; see the node's log");

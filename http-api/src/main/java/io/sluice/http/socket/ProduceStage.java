@@ -9,9 +9,11 @@ import akka.stream.stage.GraphStage;
 import akka.stream.stage.GraphStageLogic;
 import akka.util.ByteString;
 import io.sluice.cluster.produce.RecordProducer;
+import io.sluice.http.record.SchemaRecords;
 import io.sluice.http.route.Caller;
 import io.sluice.http.route.MemoryBudget;
 import io.sluice.http.socket.frame.FrameCodec;
+import java.util.concurrent.Executor;
 
 /** A connection that has become a WebSocket for producing: bytes of the wire in, bytes of the wire out. */
 final class ProduceStage extends GraphStage<FlowShape<ByteString, ByteString>> {
@@ -20,14 +22,18 @@ final class ProduceStage extends GraphStage<FlowShape<ByteString, ByteString>> {
     private final FlowShape<ByteString, ByteString> shape = FlowShape.of(in, out);
 
     private final RecordProducer producer;
+    private final SchemaRecords schemas;
     private final MemoryBudget memory;
+    private final Executor blocking;
     private final Sockets sockets;
     private final FrameCodec codec;
     private final Caller caller;
 
-    ProduceStage(RecordProducer producer, MemoryBudget memory, Sockets sockets, FrameCodec codec, Caller caller) {
+    ProduceStage(RecordProducer producer, SchemaRecords schemas, MemoryBudget memory, Executor blocking, Sockets sockets, FrameCodec codec, Caller caller) {
         this.producer = producer;
+        this.schemas = schemas;
         this.memory = memory;
+        this.blocking = blocking;
         this.sockets = sockets;
         this.codec = codec;
         this.caller = caller;
@@ -40,6 +46,6 @@ final class ProduceStage extends GraphStage<FlowShape<ByteString, ByteString>> {
 
     @Override
     public GraphStageLogic createLogic(Attributes attributes) {
-        return new ProduceLogic(shape, producer, memory, sockets, codec, caller);
+        return new ProduceLogic(shape, producer, schemas, memory, blocking, sockets, codec, caller);
     }
 }

@@ -4,13 +4,14 @@ package io.sluice.http.socket;
 import io.sluice.actors.subscription.DecodedBatch;
 import io.sluice.actors.subscription.Positions;
 import io.sluice.actors.subscription.SubscriptionRequest;
+import io.sluice.http.socket.frame.Projection;
 import io.sluice.http.socket.frame.ServerFrame;
 import io.sluice.http.socket.wire.CloseCode;
 
 /** What {@link SocketSession} wants done, in this order. */
 public sealed interface SocketEffect {
     /** Run a subscription; answer with {@code onOpened} or {@code onEnded}. */
-    record Open(String id, SubscriptionRequest request) implements SocketEffect {}
+    record Open(String id, SubscriptionRequest request, Projection projection) implements SocketEffect {}
 
     /** Ask the subscription for one event more; answer with {@code onEvent} when it comes. */
     record Pull(String id) implements SocketEffect {}

@@ -6,6 +6,7 @@ import akka.stream.stage.AbstractInHandler;
 import akka.stream.stage.AsyncCallback;
 import akka.util.ByteString;
 import io.sluice.actors.subscription.Positions;
+import io.sluice.actors.subscription.RecordDecoder;
 import io.sluice.actors.subscription.SubscriptionControl;
 import io.sluice.actors.subscription.SubscriptionEvent;
 import io.sluice.actors.subscription.SubscriptionException;
@@ -15,6 +16,7 @@ import io.sluice.cluster.quota.QuotaType;
 import io.sluice.cluster.security.acl.Operation;
 import io.sluice.cluster.security.acl.Resource;
 import io.sluice.cluster.share.queue.Queues;
+import io.sluice.http.record.SchemaRecords;
 import io.sluice.http.route.Caller;
 import io.sluice.http.route.ProblemException;
 import io.sluice.http.socket.frame.ClientFrame;
@@ -22,6 +24,7 @@ import io.sluice.http.socket.frame.FrameCodec;
 import io.sluice.http.socket.frame.FrameError;
 import io.sluice.http.socket.frame.FrameException;
 import io.sluice.http.socket.frame.From;
+import io.sluice.http.socket.frame.Projection;
 import io.sluice.http.socket.frame.ServerFrame;
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -44,6 +47,7 @@ final class SocketLogic extends GuardedLogic {
     }
 
     private final Subscriptions subscriptions;
+    private final SchemaRecords schemas;
     private final Sockets sockets;
     private final FrameCodec codec;
 
@@ -69,12 +73,13 @@ final class SocketLogic extends GuardedLogic {
     SocketLogic(
             FlowShape<ByteString, ByteString> shape,
             Subscriptions subscriptions,
-            Queues queues,
+            Queues queues, SchemaRecords schemas,
             Sockets sockets,
             FrameCodec codec,
             Caller caller) {
         super(shape, sockets, codec, sockets.options().maxFrameBytes(), caller);
         this.subscriptions = subscriptions;
+        this.schemas = schemas;
         this.sockets = sockets;
         this.codec = codec;
         this.session = new SocketSession(sockets.options(), effects::add);
@@ -123,7 +128,7 @@ final class SocketLogic extends GuardedLogic {
             effects.add(new SocketEffect.Send(
                     new ServerFrame.Error(frame.id(), FrameError.FORBIDDEN.name(), denial.get(), true)));
         } else if (frame.from() instanceof From.Share share) {
-            queues.subscribe(frame, share);
+            queues.subscribe(frame, share, decoder(frame.projection()));
         } else {
             session.onFrame(frame);
         }
@@ -238,7 +243,7 @@ final class SocketLogic extends GuardedLogic {
                 }
                 send(message);
             } else if (effect instanceof SocketEffect.Open open) {
-                open(open.id(), open.request());
+                open(open.id(), open.request(), open.projection());
             } else if (effect instanceof SocketEffect.Commit commit) {
                 commit(commit.id(), commit.positions());
             } else if (effect instanceof SocketEffect.Cancel cancel) {
@@ -322,11 +327,16 @@ final class SocketLogic extends GuardedLogic {
         }
     }
 
-    private void open(String id, SubscriptionRequest request) {
+    private RecordDecoder decoder(Projection projection) {
+        return schemas.decoder(projection.keyEncoding(), projection.valueEncoding());
+    }
+
+    private void open(String id, SubscriptionRequest request, Projection projection) {
         Running subscription = new Running(id);
         running.put(id, subscription);
         try {
             subscription.control = subscriptions
+                    .decoding(decoder(projection))
                     .subscribe(request)
                     .to(subscription.inlet.sink())
                     .run(subFusingMaterializer());

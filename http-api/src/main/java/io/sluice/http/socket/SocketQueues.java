@@ -4,6 +4,7 @@ package io.sluice.http.socket;
 import io.sluice.actors.share.ShareRequest;
 import io.sluice.actors.share.ShareResponse;
 import io.sluice.actors.subscription.Positions;
+import io.sluice.actors.subscription.RecordDecoder;
 import io.sluice.actors.subscription.SlowReaderPolicy;
 import io.sluice.actors.subscription.SubscriptionException;
 import io.sluice.actors.subscription.TopicSelection;
@@ -86,7 +87,7 @@ final class SocketQueues {
         return acks.size() < MAX_PENDING_ACKS;
     }
 
-    void subscribe(ClientFrame.Subscribe frame, From.Share from) {
+    void subscribe(ClientFrame.Subscribe frame, From.Share from, RecordDecoder decoder) {
         try {
             // A record that a worker skipped would come back until its delivery count was used up.
             if (frame.filter() != null
@@ -103,7 +104,7 @@ final class SocketQueues {
                     queues.open(
                             from.group(),
                             frame.topics().stream().map(TopicSelection::topic).toList(),
-                            from.autoAccept()));
+                            from.autoAccept(), decoder));
             subscriptions.put(frame.id(), subscription);
             when(subscription, subscription.worker.started(), nothing -> {
                 subscription.started = true;

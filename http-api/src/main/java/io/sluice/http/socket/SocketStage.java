@@ -10,6 +10,7 @@ import akka.stream.stage.GraphStageLogic;
 import akka.util.ByteString;
 import io.sluice.actors.subscription.Subscriptions;
 import io.sluice.cluster.share.queue.Queues;
+import io.sluice.http.record.SchemaRecords;
 import io.sluice.http.route.Caller;
 import io.sluice.http.socket.frame.FrameCodec;
 
@@ -21,13 +22,15 @@ final class SocketStage extends GraphStage<FlowShape<ByteString, ByteString>> {
 
     private final Subscriptions subscriptions;
     private final Queues queues;
+    private final SchemaRecords schemas;
     private final Sockets sockets;
     private final FrameCodec codec;
     private final Caller caller;
 
-    SocketStage(Subscriptions subscriptions, Queues queues, Sockets sockets, FrameCodec codec, Caller caller) {
+    SocketStage(Subscriptions subscriptions, Queues queues, SchemaRecords schemas, Sockets sockets, FrameCodec codec, Caller caller) {
         this.subscriptions = subscriptions;
         this.queues = queues;
+        this.schemas = schemas;
         this.sockets = sockets;
         this.codec = codec;
         this.caller = caller;
@@ -40,6 +43,6 @@ final class SocketStage extends GraphStage<FlowShape<ByteString, ByteString>> {
 
     @Override
     public GraphStageLogic createLogic(Attributes attributes) {
-        return new SocketLogic(shape, subscriptions, queues, sockets, codec, caller);
+        return new SocketLogic(shape, subscriptions, queues, schemas, sockets, codec, caller);
     }
 }

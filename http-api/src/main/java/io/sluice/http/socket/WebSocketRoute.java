@@ -6,11 +6,13 @@ import io.sluice.actors.subscription.Subscriptions;
 import io.sluice.cluster.produce.RecordProducer;
 import io.sluice.cluster.share.queue.Queues;
 import io.sluice.http.auth.Tickets;
+import io.sluice.http.record.SchemaRecords;
 import io.sluice.http.route.Endpoint;
 import io.sluice.http.route.MemoryBudget;
 import io.sluice.http.route.Right;
 import io.sluice.http.route.Routes;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /** {@code /v1/subscribe} and {@code /v1/produce}: where WebSockets come from. */
@@ -23,7 +25,9 @@ public final class WebSocketRoute implements Routes {
     private final Supplier<Subscriptions> subscriptions;
     private final Queues queues;
     private final RecordProducer producer;
+    private final SchemaRecords schemas;
     private final MemoryBudget memory;
+    private final Executor blocking;
 
     /** @param subscriptions asked for with each connection */
     public WebSocketRoute(
@@ -31,14 +35,16 @@ public final class WebSocketRoute implements Routes {
             Sockets sockets,
             Supplier<Subscriptions> subscriptions,
             Queues queues,
-            RecordProducer producer,
-            MemoryBudget memory) {
+            RecordProducer producer, SchemaRecords schemas,
+            MemoryBudget memory, Executor blocking) {
         this.handshake = handshake;
         this.sockets = sockets;
         this.subscriptions = subscriptions;
         this.queues = queues;
         this.producer = producer;
+        this.schemas = schemas;
         this.memory = memory;
+        this.blocking = blocking;
     }
 
     @Override
@@ -47,11 +53,11 @@ public final class WebSocketRoute implements Routes {
                 endpoint(
                         SUBSCRIBE,
                         "READ on each topic, and on the group if there is one",
-                        (codec, caller) -> new SocketStage(subscriptions.get(), queues, sockets, codec, caller)),
+                        (codec, caller) -> new SocketStage(subscriptions.get(), queues, schemas, sockets, codec, caller)),
                 endpoint(
                         PRODUCE,
                         "WRITE on each topic",
-                        (codec, caller) -> new ProduceStage(producer, memory, sockets, codec, caller)));
+                        (codec, caller) -> new ProduceStage(producer, schemas, memory, blocking, sockets, codec, caller)));
     }
 
     private Endpoint endpoint(String path, String needs, SocketHandshake.Upgrade upgrade) {

@@ -22,6 +22,7 @@ import io.sluice.cluster.quota.QuotaType;
 import io.sluice.cluster.security.acl.Operation;
 import io.sluice.cluster.security.acl.Resource;
 import io.sluice.http.forward.OtherNodes;
+import io.sluice.http.record.SchemaRecords;
 import io.sluice.http.route.Answers;
 import io.sluice.http.route.Caller;
 import io.sluice.http.route.Endpoint;
@@ -44,6 +45,7 @@ import java.util.function.Supplier;
  */
 public final class StreamRoutes implements Routes {
     private final Supplier<Subscriptions> subscriptions;
+    private final SchemaRecords schemas;
     private final OtherNodes others;
     private final ActorSystem<?> system;
     private final Duration heartbeat;
@@ -54,12 +56,13 @@ public final class StreamRoutes implements Routes {
      * @param end ends all streams
      */
     public StreamRoutes(
-            Supplier<Subscriptions> subscriptions,
+            Supplier<Subscriptions> subscriptions, SchemaRecords schemas,
             OtherNodes others,
             ActorSystem<?> system,
             Duration heartbeat,
             SharedKillSwitch end) {
         this.subscriptions = subscriptions;
+        this.schemas = schemas;
         this.others = others;
         this.system = system;
         this.heartbeat = heartbeat;
@@ -82,6 +85,7 @@ public final class StreamRoutes implements Routes {
         }
         Pair<SubscriptionControl, Source<SubscriptionEvent, NotUsed>> running = subscriptions
                 .get()
+                .decoding(schemas.decoder(query.key(), query.value()))
                 .subscribe(query.request())
                 .preMaterialize(SystemMaterializer.get(system).materializer());
         // the client may go before it has asked for the first byte

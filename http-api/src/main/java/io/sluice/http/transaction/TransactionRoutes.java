@@ -9,7 +9,11 @@ import io.sluice.cluster.Node;
 import io.sluice.cluster.produce.TransactionOutcome;
 import io.sluice.cluster.produce.Transactions;
 import io.sluice.cluster.quota.QuotaType;
+import io.sluice.cluster.security.acl.Operation;
+import io.sluice.cluster.security.acl.Resource;
 import io.sluice.http.record.BodyForm;
+import io.sluice.http.record.SchemaEncoder;
+import io.sluice.http.record.SchemaRecords;
 import io.sluice.http.route.Answers;
 import io.sluice.http.route.Bodies;
 import io.sluice.http.route.Caller;
@@ -21,9 +25,11 @@ import io.sluice.http.route.Peer;
 import io.sluice.http.route.Right;
 import io.sluice.http.route.Routes;
 import io.sluice.http.route.TextDecoder;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -45,6 +51,7 @@ public final class TransactionRoutes implements Routes {
     private final Slots slots;
     private final Bodies bodies;
     private final MemoryBudget memory;
+    private final SchemaRecords schemas;
     private final Executor blocking;
 
     public TransactionRoutes(
@@ -59,6 +66,7 @@ public final class TransactionRoutes implements Routes {
         this.slots = new Slots(node.settings().intValue(Slots.SETTING), meters);
         this.bodies = bodies;
         this.memory = memory;
+        this.schemas = SchemaRecords.of(node, memory);
         this.blocking = blocking;
     }
 
@@ -78,7 +86,7 @@ public final class TransactionRoutes implements Routes {
                                 Right.inHandler(
                                         "WRITE on each topic; with `token`, WRITE on its transactional id; with `group`, READ on it and on the topics of `positions`"),
                                 exchange -> bodies.whole(exchange, body -> commit(exchange, body)))
-                        .with("key", "value", "timeout"));
+                        .with("key", "value", "key_schema", "value_schema", "timeout"));
     }
 
     private CompletionStage<HttpResponse> open(Exchange exchange, ByteString bytes) {
@@ -118,13 +126,17 @@ public final class TransactionRoutes implements Routes {
         caller.requireQuota(QuotaType.PRODUCE);
         caller.charge(QuotaType.PRODUCE, bytes.size());
         MemoryBudget.Hold hold = memory.hold((long) BODY_FACTOR * bytes.size(), NEVER_CLOSES);
+        SchemaRecords.Encoders encoders = schemas.encoders(BODY_FACTOR, NEVER_CLOSES);
         // Unlike supplyAsync, this fails the stage if the executor refuses, so the memory is released.
-        return CompletableFuture.completedFuture(bytes)
+        return encoders.next(form.usesSchemas())
                 .thenApplyAsync(
-                        text -> TransactionBody.parse(TextDecoder.utf8(exchange, text), form), caller.timed(blocking))
+                        encoder -> TransactionBody.parse(TextDecoder.utf8(exchange, bytes), form.with(exchange, guarded(caller, encoder))), caller.timed(blocking))
                 .thenCompose(body ->
                         commit(caller, body, timeoutMs).thenApply(outcome -> TransactionAnswers.of(body, outcome)))
-                .whenComplete((response, failure) -> hold.close());
+                .whenComplete((response, failure) -> {
+                    hold.close();
+                    encoders.close();
+                });
     }
 
     private CompletableFuture<TransactionOutcome> commit(Caller caller, TransactionBody body, int timeoutMs) {
@@ -140,5 +152,16 @@ public final class TransactionRoutes implements Routes {
 
     private static int timeoutMs(Exchange exchange) {
         return (int) exchange.query("timeout", Transactions.TIMEOUT_MS, 1, Transactions.TIMEOUT_MS);
+    }
+
+    /** The errors of an encoder describe the schema, so the right is checked first. */
+    private static SchemaEncoder guarded(Caller caller, SchemaEncoder encoder) {
+        Set<String> checked = new HashSet<>();
+        return (topic, side, id, json) -> {
+            if (checked.add(topic)) {
+                caller.require(Operation.WRITE, Resource.topic(topic));
+            }
+            return encoder.encode(topic, side, id, json);
+        };
     }
 }

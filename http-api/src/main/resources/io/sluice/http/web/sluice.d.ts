@@ -3,7 +3,7 @@
 /** The next offset of each partition: topic, partition, offset. */
 export type Positions = Record<string, Record<string, number>>;
 
-export type Encoding = 'utf8' | 'base64' | 'json';
+export type Encoding = 'utf8' | 'base64' | 'json' | 'schema';
 
 export type From =
   | 'earliest'
@@ -16,7 +16,7 @@ export type From =
   | { group: string; otherwise?: 'earliest' | 'latest'; commit?: 'client' | 'auto' };
 
 /**
- * A key or a value is a string with `utf8` (the default), a `Uint8Array` with `base64`, and any JSON with `json`. Bytes that are not valid UTF-8, or not valid JSON, are
+ * A key or a value is a string with `utf8` (the default), a `Uint8Array` with `base64`, and any JSON with `json` and `schema`. Bytes that are not valid UTF-8, or not valid JSON, are
  * a `Uint8Array` whatever the type says: for topics that may have both use `subscribe<string | Uint8Array>`.
  */
 export interface SluiceRecord<V = string, K = string> {
@@ -28,6 +28,12 @@ export interface SluiceRecord<V = string, K = string> {
   key: K | null;
   /** Null for a tombstone. */
   value: V | null;
+  /** With the encoding `schema`: the id of the schema that decoded it. */
+  keySchema?: number;
+  valueSchema?: number;
+  /** With the encoding `schema`: why it was not decoded, and is a `Uint8Array`. */
+  keyError?: string;
+  valueError?: string;
   headers: [name: string, value: string | Uint8Array | null][];
 }
 
@@ -106,7 +112,7 @@ export type Nodes = string | URL | (string | URL)[];
 
 /** `url` may be a list of nodes: where one is gone, the next is tried. */
 export function subscribe(url: Nodes, options: SubscribeOptions & { key?: 'utf8'; value?: 'utf8' }): Subscription<string, string, TextRecord>;
-export function subscribe<V = any, K = string>(url: Nodes, options: SubscribeOptions & { value: 'json' }): Subscription<V, K>;
+export function subscribe<V = any, K = string>(url: Nodes, options: SubscribeOptions & { value: 'json' | 'schema' }): Subscription<V, K>;
 export function subscribe<V = Uint8Array, K = string>(url: Nodes, options: SubscribeOptions & { value: 'base64' }): Subscription<V, K>;
 export function subscribe<V = string, K = string>(url: Nodes, options: SubscribeOptions): Subscription<V, K>;
 
@@ -147,7 +153,7 @@ export interface Queue<V = string, K = string> extends AsyncIterableIterator<Del
 }
 
 /** A work queue: each record goes to one worker of the group (docs/guides/queues.md). */
-export function queue<V = any, K = string>(url: Nodes, options: QueueOptions & { value: 'json' }): Queue<V, K>;
+export function queue<V = any, K = string>(url: Nodes, options: QueueOptions & { value: 'json' | 'schema' }): Queue<V, K>;
 export function queue<V = Uint8Array, K = string>(url: Nodes, options: QueueOptions & { value: 'base64' }): Queue<V, K>;
 export function queue<V = string, K = string>(url: Nodes, options: QueueOptions): Queue<V, K>;
 
@@ -162,6 +168,9 @@ export interface NewRecord {
   keyBase64?: string;
   value?: unknown;
   valueBase64?: string;
+  /** With `query: { value: 'schema' }`, or `key`: the id of the schema. The default is the subject's latest version. */
+  keySchema?: number;
+  valueSchema?: number;
   headers?: Record<string, string> | { key: string; value: string | null }[];
   partition?: number;
   /** Milliseconds since the epoch. */

@@ -579,12 +579,14 @@ function withTopics(options, usage) {
   return { ...options, topics };
 }
 
-function toRecord(topic, partition, { o, t, k, kx, v, vx, h }, { key, value }) {
+function toRecord(topic, partition, { o, t, k, kx, ks, ke, v, vx, vs, ve, h }, { key, value }) {
   return {
     topic, partition, offset: o, timestamp: t,
     key: kx !== undefined || key === 'base64' ? decode(kx ?? k) : k ?? null,
     value: vx !== undefined || value === 'base64' ? decode(vx ?? v) : v ?? null,
     headers: (h ?? []).map(([name, text, x]) => [name, x !== undefined || value === 'base64' ? decode(x ?? text) : text]),
+    ...(key === 'schema' && { keySchema: ks, keyError: ke }),
+    ...(value === 'schema' && { valueSchema: vs, valueError: ve }),
   };
 }
 

@@ -18,11 +18,11 @@ class RecordBodiesTest {
 
     private static List<ProducerRecord> lines(String lines) {
         return RecordBodies.lines(
-                lines.getBytes(UTF_8), LINES_BEFORE, new BodyForm(false, Encoding.UTF8, Encoding.UTF8), PARTITIONS);
+                lines.getBytes(UTF_8), LINES_BEFORE, new BodyForm(false, Encoding.UTF8, Encoding.UTF8, SchemaEncoder.NONE), PARTITIONS);
     }
 
     private static List<ProducerRecord> parse(String body, Encoding encoding) {
-        return RecordBodies.parse(body.getBytes(UTF_8), false, new BodyForm(false, encoding, encoding), PARTITIONS);
+        return RecordBodies.parse(body.getBytes(UTF_8), false, new BodyForm(false, encoding, encoding, SchemaEncoder.NONE), PARTITIONS);
     }
 
     private static String text(byte[] bytes) {
@@ -88,7 +88,7 @@ class RecordBodiesTest {
         List<ProducerRecord> lines = RecordBodies.parse(
                 ("{\"key\":\"a\"}\n{\"value\":" + value + "}\n").getBytes(UTF_8),
                 true,
-                new BodyForm(false, Encoding.JSON, Encoding.JSON),
+                new BodyForm(false, Encoding.JSON, Encoding.JSON, SchemaEncoder.NONE),
                 PARTITIONS);
 
         assertThat(text(one.get(0).value())).isEqualTo(value);
@@ -130,9 +130,9 @@ class RecordBodiesTest {
 
         // When
         List<ProducerRecord> json = RecordBodies.parse(
-                lines.getBytes(UTF_8), true, new BodyForm(true, Encoding.UTF8, Encoding.JSON), PARTITIONS);
+                lines.getBytes(UTF_8), true, new BodyForm(true, Encoding.UTF8, Encoding.JSON, SchemaEncoder.NONE), PARTITIONS);
         List<ProducerRecord> text = RecordBodies.parse(
-                texts.getBytes(UTF_8), false, new BodyForm(true, Encoding.UTF8, Encoding.UTF8), PARTITIONS);
+                texts.getBytes(UTF_8), false, new BodyForm(true, Encoding.UTF8, Encoding.UTF8, SchemaEncoder.NONE), PARTITIONS);
 
         // Then
         assertThat(json)

@@ -28,12 +28,12 @@ class ProduceSessionTest {
     private final ProduceSession session = new ProduceSession(300, effects::add);
 
     private static ProduceFrame frame(String id, Acks acks) {
-        return new ProduceFrame(id, "orders", acks, null, RECORDS, FRAME_BYTES);
+        return new ProduceFrame(id, "orders", acks, null, RECORDS, List.of(), FRAME_BYTES);
     }
 
     private static ProduceFrame named(String id, String producer, long sequence) {
         return new ProduceFrame(
-                id, "orders", Acks.ALL, new IdempotentProducer(producer, sequence), RECORDS, FRAME_BYTES);
+                id, "orders", Acks.ALL, new IdempotentProducer(producer, sequence), RECORDS, List.of(), FRAME_BYTES);
     }
 
     private List<String> taken() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.sluice.actors.subscription.RecordDecoder;
 import io.sluice.cluster.metadata.ClusterFeature;
 import io.sluice.cluster.share.queue.QueueService;
 import io.sluice.cluster.share.queue.Worker;
@@ -299,7 +300,7 @@ class QueuesIT {
     @Test
     void recordsThatAWorkerHasLockedButNotSentDoNotCount() throws Exception {
         NODE.queue("unsent", 2);
-        Worker worker = NODE.web.node.service(QueueService.class).queues().open("unsent", List.of("unsent"), false);
+        Worker worker = NODE.web.node.service(QueueService.class).queues().open("unsent", List.of("unsent"), false, RecordDecoder.NONE);
         worker.take(1, Worker.MAX_BYTES, 0).toCompletableFuture().get();
         worker.sent();
         worker.take(1, Worker.MAX_BYTES, 0).toCompletableFuture().get();

@@ -13,6 +13,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.actors.subscription.Subscriptions;
 import io.sluice.http.auth.OriginRule;
 import io.sluice.http.auth.Tickets;
+import io.sluice.http.record.SchemaRecords;
 import io.sluice.http.route.Answers;
 import io.sluice.http.route.Caller;
 import io.sluice.http.route.Exchange;
@@ -24,6 +25,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -79,7 +81,7 @@ final class SocketServer implements AutoCloseable {
             }
             answer = handshake.answer(
                     exchange.from(client),
-                    (codec, caller) -> new SocketStage(subscriptions, null, sockets, codec, caller));
+                    (codec, caller) -> new SocketStage(subscriptions, null, new SchemaRecords(Optional::empty, null), sockets, codec, caller));
         } catch (ProblemException e) {
             answer = CompletableFuture.failedFuture(e);
         }

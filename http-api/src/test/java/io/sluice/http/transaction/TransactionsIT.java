@@ -15,6 +15,7 @@ import io.sluice.cluster.Node;
 import io.sluice.cluster.produce.Transactions;
 import io.sluice.http.record.BodyForm;
 import io.sluice.http.record.Encoding;
+import io.sluice.http.record.SchemaEncoder;
 import io.sluice.http.route.Json;
 import io.sluice.http.testing.NodeScript;
 import io.sluice.http.testing.Web;
@@ -143,7 +144,7 @@ class TransactionsIT {
                         method.getName().equals("transactionAccess") ? freezing : method.invoke(web.node, arguments));
         TransactionBody body = TransactionBody.parse(
                 object("'token': " + previous.get("token") + ", " + WORK).getBytes(StandardCharsets.UTF_8),
-                new BodyForm(false, Encoding.UTF8, Encoding.UTF8));
+                new BodyForm(false, Encoding.UTF8, Encoding.UTF8, SchemaEncoder.NONE));
         CompletableFuture<?> attempt = new Transactions(node, InstantSource.system(), Runnable::run)
                 .commit(OpenSecurity.access(), "test", body.writer(), body.transaction(), TIMEOUT_MS)
                 .thenApply(outcome -> TransactionAnswers.of(body, outcome));

@@ -45,7 +45,7 @@ final class LockedRecords {
     /** Takes the batch that covers {@link #nextOffset}. */
     void add(DecodedBatch batch) {
         List<Record> all = batch.records();
-        for (int i = indexOf(all, nextOffset()); i < all.size() && !isComplete(); i++) {
+        for (int i = batch.indexOf(nextOffset()); i < all.size() && !isComplete(); i++) {
             Record record = all.get(i);
             advance(record.offset(), Acknowledgement.Type.GAP);
             if (!isComplete() && nextOffset() == record.offset()) {
@@ -66,21 +66,6 @@ final class LockedRecords {
     /** Counts a failed delivery of {@link #nextOffset} alone: a damaged batch does not reliably say where it ends. */
     void releaseUnreadable() {
         advance(nextOffset() + 1, Acknowledgement.Type.RELEASE);
-    }
-
-    /** The index of the first record at or after an offset. */
-    private static int indexOf(List<Record> all, long offset) {
-        int low = 0;
-        int high = all.size();
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (all.get(middle).offset() < offset) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        return low;
     }
 
     /** Passes the acquired offsets below {@code end}; a null outcome leaves them to the worker. */

@@ -7,6 +7,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.sluice.actors.share.ShareAccess;
 import io.sluice.actors.share.ShareRequest;
 import io.sluice.actors.share.ShareResponse;
+import io.sluice.actors.subscription.RecordDecoder;
 import io.sluice.actors.subscription.SubscriptionException;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.config.GroupConfig;
@@ -60,7 +61,7 @@ public final class Queues {
      * @param autoAccept whether records are accepted before the worker gets them
      * @throws SubscriptionException if a topic is missing or a limit is reached
      */
-    public Worker open(String group, List<String> topics, boolean autoAccept) {
+    public Worker open(String group, List<String> topics, boolean autoAccept, RecordDecoder decoder) {
         requireAvailable();
         List<TopicInfo> known = topics.stream().distinct().map(this::topic).toList();
         synchronized (this) {
@@ -73,7 +74,7 @@ public final class Queues {
                 SharedMember.Registration registration = member.register(known);
                 if (registration != null) {
                     workers.incrementAndGet();
-                    return new Worker(this, member, registration, autoAccept);
+                    return new Worker(this, member, registration, autoAccept, decoder);
                 }
             }
         }

@@ -5,6 +5,7 @@ import io.sluice.actors.share.AcquiredRange;
 import io.sluice.actors.share.ShareKey;
 import io.sluice.actors.share.ShareRequest;
 import io.sluice.actors.share.ShareResponse;
+import io.sluice.actors.subscription.RecordDecoder;
 import io.sluice.actors.subscription.SubscriptionException;
 import io.sluice.cluster.security.UserText;
 import io.sluice.log.ErrorCode;
@@ -34,6 +35,7 @@ public final class Worker {
     private final SharedMember member;
     private final SharedMember.Registration registration;
     private final boolean autoAccept;
+    private final RecordDecoder decoder;
     private final Set<ShareKey> partitions = ConcurrentHashMap.newKeySet();
     private PendingFetch fetch;
 
@@ -45,11 +47,12 @@ public final class Worker {
     private CompletableFuture<?> taking = CompletableFuture.completedFuture(null);
     private CompletableFuture<?> acknowledging = CompletableFuture.completedFuture(null);
 
-    Worker(Queues queues, SharedMember member, SharedMember.Registration registration, boolean autoAccept) {
+    Worker(Queues queues, SharedMember member, SharedMember.Registration registration, boolean autoAccept, RecordDecoder decoder) {
         this.queues = queues;
         this.member = member;
         this.registration = registration;
         this.autoAccept = autoAccept;
+        this.decoder = decoder;
     }
 
     public UUID owner() {
@@ -122,7 +125,7 @@ public final class Worker {
     private CompletionStage<Void> fill(LockedRecords locked, MemberTopic.Partition partition) {
         return partition
                 .reader
-                .batchAt(locked.nextOffset())
+                .decodedAt(locked.nextOffset(), decoder)
                 .thenAcceptAsync(locked::add, queues.timers)
                 .exceptionallyCompose(failure -> {
                     if (!SubscriptionException.isCorruptBatch(failure)) {

@@ -48,7 +48,7 @@ final class ClientFrameReader {
             Set.of());
 
     static final Map<String, Encoding> ENCODINGS =
-            Map.of("utf8", Encoding.UTF8, "base64", Encoding.BASE64, "json", Encoding.JSON);
+            Map.of("utf8", Encoding.UTF8, "base64", Encoding.BASE64, "json", Encoding.JSON, "schema", Encoding.SCHEMA);
     private static final Map<String, SlowReaderPolicy> POLICIES =
             Map.of("pause", SlowReaderPolicy.PAUSE, "drop", SlowReaderPolicy.DROP, "close", SlowReaderPolicy.CLOSE);
     private static final Map<String, Isolation> ISOLATIONS =

@@ -9,6 +9,8 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamWriteFeature;
 import com.fasterxml.jackson.dataformat.cbor.CBORFactory;
+import com.fasterxml.jackson.dataformat.cbor.CBORGenerator;
+import com.fasterxml.jackson.dataformat.cbor.CBORParser;
 import io.sluice.actors.subscription.DecodedBatch;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -68,6 +70,9 @@ public final class FrameCodec {
 
     private static JsonFactory cborFactory(int depth) {
         return CBORFactory.builder()
+                // RFC 8949: Jackson's own form of a negative bignum is off by one
+                .enable(CBORGenerator.Feature.ENCODE_USING_STANDARD_NEGATIVE_BIGINT_ENCODING)
+                .enable(CBORParser.Feature.DECODE_USING_STANDARD_NEGATIVE_BIGINT_ENCODING)
                 .streamReadConstraints(
                         StreamReadConstraints.builder().maxNestingDepth(depth).build())
                 .disable(StreamWriteFeature.AUTO_CLOSE_CONTENT)

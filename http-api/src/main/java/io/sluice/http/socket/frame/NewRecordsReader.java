@@ -6,6 +6,8 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.sluice.cluster.produce.ProducerRecord;
 import io.sluice.http.record.Encoding;
+import io.sluice.http.record.SchemaEncoder;
+import io.sluice.http.record.Side;
 import io.sluice.log.batch.Record;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -38,6 +40,8 @@ final class NewRecordsReader {
     private byte[] key;
     private byte[] value;
     private List<Record.Header> headers;
+    private int keySchema;
+    private int valueSchema;
     private int partition;
     private long timestampMs;
 
@@ -51,10 +55,17 @@ final class NewRecordsReader {
         this.valueEncoding = value;
     }
 
-    List<ProducerRecord> read() throws IOException, FrameTokens.Wrong {
+    /** @param unencoded gets the keys and values that a schema has yet to encode */
+    List<ProducerRecord> read(List<ProduceFrame.Unencoded> unencoded) throws IOException, FrameTokens.Wrong {
         List<ProducerRecord> records = new ArrayList<>();
         while (in.nextToken() != JsonToken.END_ARRAY) {
             records.add(record("records[" + records.size() + "]"));
+            if (keyEncoding == Encoding.SCHEMA && key != null && seen.contains("k")) {
+                unencoded.add(new ProduceFrame.Unencoded(records.size() - 1, Side.KEY, keySchema));
+            }
+            if (valueEncoding == Encoding.SCHEMA && value != null && seen.contains("v")) {
+                unencoded.add(new ProduceFrame.Unencoded(records.size() - 1, Side.VALUE, valueSchema));
+            }
         }
         if (records.isEmpty()) {
             throw tokens.wrong("records", "expected at least one");
@@ -67,6 +78,8 @@ final class NewRecordsReader {
         seen.clear();
         key = null;
         value = null;
+        keySchema = SchemaEncoder.LATEST;
+        valueSchema = SchemaEncoder.LATEST;
         headers = List.of();
         partition = ProducerRecord.ANY_PARTITION;
         timestampMs = ProducerRecord.NOW;
@@ -91,11 +104,21 @@ final class NewRecordsReader {
             case "kx" -> key = binary(path);
             case "v" -> value = bytes(path, valueEncoding);
             case "vx" -> value = binary(path);
+            case "ks" -> keySchema = schemaId(path, keyEncoding);
+            case "vs" -> valueSchema = schemaId(path, valueEncoding);
+            case "ke", "ve" -> tokens.string(path, 0, Integer.MAX_VALUE);
             case "h" -> headers = headers(path);
             case "p" -> partition = (int) tokens.number(path, Integer.MAX_VALUE);
             case "t" -> timestampMs = tokens.number(path, FrameTokens.MAX_NUMBER);
             default -> throw tokens.wrong(path, "unknown field");
         }
+    }
+
+    private int schemaId(String path, Encoding encoding) throws IOException, FrameTokens.Wrong {
+        if (encoding != Encoding.SCHEMA) {
+            throw tokens.wrong(path, "needs the encoding schema");
+        }
+        return (int) tokens.number(path, Integer.MAX_VALUE);
     }
 
     private byte[] bytes(String path, Encoding encoding) throws IOException, FrameTokens.Wrong {
@@ -106,6 +129,7 @@ final class NewRecordsReader {
             case UTF8 -> text(path);
             case BASE64 -> binary(path);
             case JSON -> json();
+            case SCHEMA -> in.currentToken() == JsonToken.VALUE_EMBEDDED_OBJECT ? binary(path) : json();
         };
     }
 
@@ -145,7 +169,7 @@ final class NewRecordsReader {
         }
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (JsonGenerator out = FrameCodec.VALUES.createGenerator(bytes)) {
-            ValueCopy.copy(in, out);
+            ValueCopy.copy(in, out, false);
         }
         return bytes.toByteArray();
     }

@@ -4,6 +4,9 @@ package io.sluice.http.socket.frame;
 import io.sluice.cluster.produce.Acks;
 import io.sluice.cluster.produce.IdempotentProducer;
 import io.sluice.cluster.produce.ProducerRecord;
+import io.sluice.http.record.SchemaEncoder;
+import io.sluice.http.record.Side;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -14,4 +17,17 @@ import java.util.List;
  * @param sizeBytes of the message
  */
 public record ProduceFrame(
-        String id, String topic, Acks acks, IdempotentProducer producer, List<ProducerRecord> records, int sizeBytes) {}
+        String id, String topic, Acks acks, IdempotentProducer producer, List<ProducerRecord> records, List<Unencoded> unencoded, int sizeBytes) {
+    /** A key or value of the encoding {@code schema}, which is still JSON in the record at this place. */
+    public record Unencoded(int place, Side side, int schemaId) {}
+
+    /** The records as they are stored. */
+    public List<ProducerRecord> encoded(SchemaEncoder encoder) {
+        List<ProducerRecord> encoded = new ArrayList<>(records);
+        for (Unencoded json : unencoded) {
+            int place = json.place();
+            encoded.set(place, encoder.encoded(topic, json.side(), json.schemaId(), encoded.get(place), Integer.toString(place)));
+        }
+        return encoded;
+    }
+}

@@ -9,6 +9,7 @@ import io.sluice.cluster.produce.IdempotentProducer;
 import io.sluice.cluster.produce.ProducerRecord;
 import io.sluice.http.record.Encoding;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,7 @@ final class ProduceFrameReader {
     private final byte[] message;
     private final Set<String> seen = new HashSet<>();
 
+    private final List<ProduceFrame.Unencoded> unencoded = new ArrayList<>();
     private String type;
     private String id;
     private String topic;
@@ -104,7 +106,7 @@ final class ProduceFrameReader {
                 topic,
                 acks,
                 producer == null ? null : new IdempotentProducer(producer, sequence),
-                records(),
+                records(), unencoded,
                 message.length);
     }
 
@@ -115,7 +117,7 @@ final class ProduceFrameReader {
                 boolean found = in.currentName().equals("records");
                 in.nextToken();
                 if (found) {
-                    return new NewRecordsReader(in, format, message, key, value).read();
+                    return new NewRecordsReader(in, format, message, key, value).read(unencoded);
                 }
                 in.skipChildren();
             }

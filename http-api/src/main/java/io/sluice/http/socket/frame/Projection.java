@@ -7,7 +7,7 @@ import io.sluice.http.record.Encoding;
  * What of a record is sent, and how. Offsets always are.
  *
  * @param keyEncoding how keys are written
- * @param valueEncoding how values are written; header values too, but for {@code json}, which leaves them text
+ * @param valueEncoding how values are written; header values too, but for {@code json} and {@code schema}, which leave them text
  */
 public record Projection(
         boolean key, boolean value, boolean headers, boolean timestamp, Encoding keyEncoding, Encoding valueEncoding) {

@@ -6,7 +6,9 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.sluice.cluster.share.queue.Deliveries;
+import io.sluice.http.record.DecodedHeaders;
 import io.sluice.http.record.Encoding;
+import io.sluice.http.record.Side;
 import io.sluice.log.batch.Record;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -65,10 +67,14 @@ final class RecordsWriter {
     private void write(Record record, int count) throws IOException {
         ByteBuffer key = projection.key() ? record.key() : null;
         boolean headers = projection.headers() && !record.headers().isEmpty();
+        DecodedHeaders.Outcome ofKey = projection.key() ? DecodedHeaders.outcome(record, Side.KEY, projection.keyEncoding()) : null;
+        DecodedHeaders.Outcome ofValue = projection.value() ? DecodedHeaders.outcome(record, Side.VALUE, projection.valueEncoding()) : null;
         int fields = (count > 0 ? 2 : 1)
                 + (projection.timestamp() ? 1 : 0)
                 + (key == null ? 0 : 1)
                 + (projection.value() ? 1 : 0)
+                + (ofKey == null ? 0 : 1)
+                + (ofValue == null ? 0 : 1)
                 + (headers ? 1 : 0);
         out.writeStartObject(null, fields);
         out.writeNumberField("o", record.offset());
@@ -78,16 +84,32 @@ final class RecordsWriter {
         if (projection.timestamp()) {
             out.writeNumberField("t", record.timestampMs());
         }
-        if (key != null) {
+        if (ofKey != null) {
+            decoded("k", key, ofKey);
+        } else if (key != null) {
             field("k", "kx", key, projection.keyEncoding());
         }
-        if (projection.value()) {
+        if (ofValue != null) {
+            decoded("v", record.value(), ofValue);
+        } else if (projection.value()) {
             field("v", "vx", record.value(), projection.valueEncoding());
         }
         if (headers) {
             headers(record.headers());
         }
         out.writeEndObject();
+    }
+
+    private void decoded(String name, ByteBuffer bytes, DecodedHeaders.Outcome outcome) throws IOException {
+        if (outcome.error() == null) {
+            // JSON that is too deep for CBOR goes as its text, in a byte string.
+            field(name, name, bytes, Encoding.SCHEMA);
+            out.writeNumberField(name + "s", outcome.schemaId());
+        } else {
+            field(name + "x", name, bytes, Encoding.BASE64);
+            out.writeFieldName(name + "e");
+            ValueCopy.text(outcome.error(), out);
+        }
     }
 
     private void headers(List<Record.Header> headers) throws IOException {
@@ -132,6 +154,7 @@ final class RecordsWriter {
                     case BASE64 -> true;
                     case UTF8 -> Utf8.isValid(array, from, length);
                     case JSON -> isJson(array, from, length);
+                    case SCHEMA -> format == FrameFormat.JSON || isJson(array, from, length);
                 };
         out.writeFieldName(fits ? name : rawName);
         if (!fits || encoding == Encoding.BASE64) {
@@ -139,11 +162,11 @@ final class RecordsWriter {
         } else if (encoding == Encoding.UTF8) {
             out.writeUTF8String(array, from, length);
         } else {
-            json(array, from, length);
+            json(array, from, length, encoding == Encoding.SCHEMA);
         }
     }
 
-    private void json(byte[] array, int from, int length) throws IOException {
+    private void json(byte[] array, int from, int length, boolean exact) throws IOException {
         if (format == FrameFormat.JSON) {
             // as it stands: no number loses a digit
             out.writeRawValue(new String(array, from, length, StandardCharsets.UTF_8));
@@ -151,7 +174,7 @@ final class RecordsWriter {
         }
         try (JsonParser in = FrameCodec.VALUES.createParser(array, from, length)) {
             in.nextToken();
-            ValueCopy.copy(in, out);
+            ValueCopy.copy(in, out, exact);
         }
     }
 

@@ -4,9 +4,11 @@ package io.sluice.http.socket.frame;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.io.NumberOutput;
 import com.fasterxml.jackson.core.io.SerializedString;
 import com.fasterxml.jackson.dataformat.cbor.CBORParser;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -16,14 +18,36 @@ import java.nio.charset.StandardCharsets;
 final class ValueCopy {
     private ValueCopy() {}
 
-    /** @param in at the first token of the value; behind, at its last one */
-    static void copy(JsonParser in, JsonGenerator out) throws IOException {
+    /**
+     * @param in at the first token of the value; behind, at its last one
+     * @param exact whether a number of JSON that a double would round becomes a decimal fraction
+     */
+    static void copy(JsonParser in, JsonGenerator out, boolean exact) throws IOException {
         int depth = 0;
         do {
             JsonToken token = in.currentToken();
             depth += token.isStructStart() ? 1 : token.isStructEnd() ? -1 : 0;
-            token(in, token, out);
+            if (exact && token == JsonToken.VALUE_NUMBER_FLOAT) {
+                fraction(in.getText(), out);
+            } else {
+                token(in, token, out);
+            }
         } while (depth > 0 && in.nextToken() != null);
+    }
+
+    private static void fraction(String text, JsonGenerator out) throws IOException {
+        double near = Double.parseDouble(text);
+        try {
+            BigDecimal exact = new BigDecimal(text);
+            // Before Java 19, Double.toString does not always find the shortest digits.
+            if (Double.isInfinite(near) || exact.compareTo(new BigDecimal(NumberOutput.toString(near, true))) != 0) {
+                out.writeNumber(exact);
+                return;
+            }
+        } catch (NumberFormatException hugeExponent) {
+            // It is zero or infinite.
+        }
+        out.writeNumber(near);
     }
 
     private static void token(JsonParser in, JsonToken token, JsonGenerator out) throws IOException {

@@ -130,7 +130,7 @@ class ClientFrameReaderTest {
             {"type":"subscribe","id":"a","topics":["a"],"fields":["key","key"]} | fields[1]: 'key' is given twice
             {"type":"subscribe","id":"a","topics":["a"],"fields":["all"]}    | fields[0]: expected one of headers, key, timestamp, value, got 'all'
             {"type":"subscribe","id":"a","topics":["a"],"policy":"wait"}     | policy: expected one of close, drop, pause, got 'wait'
-            {"type":"subscribe","id":"a","topics":["a"],"value":true}        | value: expected one of base64, json, utf8, got true
+            {"type":"subscribe","id":"a","topics":["a"],"value":true}        | value: expected one of base64, json, schema, utf8, got true
             {"type":"subscribe","id":"a","topics":["a"],"isolation":"none"}  | isolation: expected one of read_committed, read_uncommitted, got 'none'
             {"type":"subscribe","id":"a","topics":["a"],"credit":5}          | credit: expected an object, got 5
             {"type":"subscribe","id":"a","topics":["a"],"credit":{"n":5}}    | credit.n: unknown field
