@@ -120,10 +120,11 @@ final class Wakeups implements DataWaiter {
         long pause = 0;
         synchronized (lock) {
             waiting.put(waiter, offset);
-            if (due || registered) {
+            // The replica calls only for what is new to all, and a waiter may have missed a round.
+            if (due || (registered && offset >= askedFrom)) {
                 return;
             }
-            if (offset < end || replica.isClosed()) {
+            if (registered || offset < end || replica.isClosed()) {
                 due = true;
                 pause = pauseNanos();
             } else {

@@ -356,4 +356,16 @@ class WakeupsTest {
         // Then
         assertThat(replica.waiter).isNull();
     }
+
+    @Test
+    void whoMissedARoundIsWokenThoughOthersWaitAtTheEnd() {
+        // Given
+        wakeups.await(named("quick"), 10);
+
+        // When
+        wakeups.await(named("late"), 9);
+
+        // Then
+        assertThat(woken).containsExactly("late");
+    }
 }
