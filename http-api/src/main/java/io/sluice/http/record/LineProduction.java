@@ -146,7 +146,7 @@ final class LineProduction {
             if (failure != null) {
                 throw new CompletionException(failure);
             }
-            piece.production().failure().ifPresent(first -> problem.compareAndSet(null, ProduceProblems.of(first)));
+            piece.production().failure().ifPresent(first -> problem.compareAndSet(null, ProduceProblems.ofPartition(piece.production(), first)));
             return ProduceResults.of(piece.production());
         });
     }

@@ -2,6 +2,7 @@
 package io.sluice.http.record;
 
 import io.sluice.cluster.produce.ProduceException;
+import io.sluice.cluster.produce.ProduceRequest;
 import io.sluice.cluster.produce.UnknownPartitionException;
 import io.sluice.http.route.ErrorProblems;
 import io.sluice.http.route.Problem;
@@ -14,6 +15,19 @@ public final class ProduceProblems {
 
     public static Problem of(ProduceException failure) {
         return Problem.of(kind(failure), ErrorProblems.sentence(failure.getMessage()));
+    }
+
+    /** For a failure of one of the request's partitions, which counts only its own records when it names one. */
+    public static Problem ofPartition(ProduceRequest request, ProduceException failure) {
+        Problem problem = of(failure);
+        if (problem.kind() != ProblemKind.REFUSED_RECORD || request.partitions().size() == 1) {
+            return problem;
+        }
+        return request.results().stream()
+                .filter(result -> failure.equals(result.failure()))
+                .findFirst()
+                .map(result -> Problem.of(problem.kind(), "Among the records for partition " + result.partition() + ": " + problem.detail()))
+                .orElse(problem);
     }
 
     public static ProblemKind kind(ProduceException failure) {

@@ -4,6 +4,7 @@ package io.sluice.http.socket;
 import akka.stream.FlowShape;
 import akka.stream.stage.AsyncCallback;
 import akka.util.ByteString;
+import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.cluster.produce.Acks;
 import io.sluice.cluster.produce.IdempotentProducer;
 import io.sluice.cluster.produce.ProduceException;
@@ -198,7 +199,7 @@ final class ProduceLogic extends GuardedLogic {
         if (first == null) {
             return ProduceOutcome.written(records);
         }
-        Problem problem = ProduceProblems.of(first);
+        Problem problem = ProduceProblems.ofPartition(production, first);
         return new ProduceOutcome(problem.kind().name(), problem.detail(), records);
     }
 

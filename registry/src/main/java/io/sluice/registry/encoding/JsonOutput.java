@@ -14,7 +14,7 @@ import java.nio.ByteBuffer;
 /** Turns payloads into JSON texts, all with one generator. Not thread-safe. */
 final class JsonOutput {
     /** Filters compare bytes, so no character is escaped without need. */
-    private static final ObjectWriter JSON = Json.MAPPER.writer().with(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8).withRootValueSeparator("");
+    private static final ObjectWriter JSON = Json.MAPPER.writer().with(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8.mappedFeature()).withRootValueSeparator("");
 
     private final ByteArrayOutputStream text = new ByteArrayOutputStream();
     private JsonGenerator out;

@@ -3,6 +3,7 @@ package io.sluice.registry.encoding;
 
 import io.sluice.actors.subscription.RecordDecoder;
 import io.sluice.cluster.Node;
+import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.cluster.service.ServiceContext;
 import io.sluice.http.record.SchemaCodec;
 import io.sluice.http.record.SchemaEncoder;
