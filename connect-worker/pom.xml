@@ -15,6 +15,7 @@
   <dependencies>
     <!-- only for io.sluice.engine.child, which needs nothing but the JDK -->
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-engine</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+    <dependency><groupId>io.sluice</groupId><artifactId>sluice-schemas</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>connect-runtime</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>connect-mirror</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>connect-mirror-client</artifactId></dependency>

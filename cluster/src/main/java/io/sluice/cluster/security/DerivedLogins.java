@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.security;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.sluice.cluster.config.ClientAuth;
 import io.sluice.cluster.config.SecuritySettings;
 import io.sluice.cluster.metadata.MetadataImage;
@@ -111,7 +113,7 @@ public final class DerivedLogins {
      * even one that asks for no login. It is not the SASL password, because HTTP sends it as it is.
      */
     public String authorization(DerivedLogin login) {
-        return "Bearer " + TOKEN_PREFIX + sign(TOKEN, login.name()) + "." + login.name();
+        return "Bearer " + TOKEN_PREFIX + tokenSignature(login.name()) + "." + login.name();
     }
 
     /** The certificates, in PEM format, with which an engine checks the HTTPS of nodes. Empty without HTTPS. */
@@ -127,7 +129,7 @@ public final class DerivedLogins {
     /** A forwarded request carries only the user, so on HTTP a connector has no rights of its own. */
     Optional<Identity> checkToken(Secret token) {
         String[] parts = token.text().substring(TOKEN_PREFIX.length()).split("\\.", 2);
-        return parts.length == 2 && Secret.of(sign(TOKEN, parts[1])).matches(Secret.of(parts[0]))
+        return parts.length == 2 && Secret.of(tokenSignature(parts[1])).matches(Secret.of(parts[0]))
                 ? identity(parts[1]).map(Identity::withoutConnector)
                 : Optional.empty();
     }
@@ -166,6 +168,13 @@ public final class DerivedLogins {
                         .anyMatch(listener -> listener.clientAuth() != ClientAuth.NONE
                                 || settings.tokens(listener.name()).isPresent()
                                 || settings.passwords(listener.name()).containsKey(user.name()));
+    }
+
+    /** A connector's is a hash of its password, so the worker's {@code NodeRegistry} gets it from the stored login. */
+    private String tokenSignature(String name) {
+        return name.contains(".")
+                ? HexFormat.of().formatHex(ScramMechanism.SHA_256.hash((TOKEN + sign(PASSWORD, name)).getBytes(UTF_8)))
+                : sign(TOKEN, name);
     }
 
     private String sign(String purpose, String name) {

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.connect.worker;
 
+import io.sluice.connect.worker.converter.NodeRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -11,6 +12,7 @@ import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.zip.ZipFile;
+import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.connect.runtime.isolation.ClassLoaderFactory;
 import org.apache.kafka.connect.runtime.isolation.PluginDiscoveryMode;
 import org.apache.kafka.connect.runtime.isolation.PluginScanResult;
@@ -18,6 +20,7 @@ import org.apache.kafka.connect.runtime.isolation.PluginSource;
 import org.apache.kafka.connect.runtime.isolation.PluginType;
 import org.apache.kafka.connect.runtime.isolation.PluginUtils;
 import org.apache.kafka.connect.runtime.isolation.Plugins;
+import org.apache.kafka.connect.storage.Converter;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,7 +34,13 @@ final class PluginScan {
     private PluginScan() {}
 
     static Plugins load(List<Path> installed, Map<String, String> settings) {
+        NodeRegistry registry = new NodeRegistry(settings);
         return new Plugins(settings) {
+            @Override
+            public Converter newConverter(AbstractConfig config, String setting, String versionSetting) {
+                return registry.logIn(super.newConverter(config, setting, versionSetting), setting, config.originals());
+            }
+
             /** The constructor calls this, with only the class path. */
             @Override
             public PluginScanResult initLoaders(Set<PluginSource> classPath, PluginDiscoveryMode mode) {

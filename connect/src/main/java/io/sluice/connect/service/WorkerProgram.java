@@ -2,6 +2,7 @@
 package io.sluice.connect.service;
 
 import io.sluice.cluster.Node;
+import io.sluice.cluster.config.ClusterSettings;
 import io.sluice.cluster.config.SecuritySettings;
 import io.sluice.cluster.metadata.InternalTopic;
 import io.sluice.cluster.metadata.MetadataLevels;
@@ -123,6 +124,7 @@ public final class WorkerProgram implements EngineProgram {
         Optional<String> httpsTrust = logins().httpsTrust();
         Map<String, String> all = settings.with(client, http, httpsTrust.isPresent());
         all.put("sluice.node.authorization", logins().authorization(login));
+        all.put("sluice.node.url", (httpsTrust.isPresent() ? "https://" : "http://") + listener(http.getPort()));
         all.put("sluice.cluster.id", node.metadata().clusterId());
         all.put("sluice.secret.key", Base64.getEncoder().encodeToString(CipherKey.of(node.security())));
         all.put("sluice.secret.folders", node.settings().string("sluice.connect.secret.folders"));
@@ -137,6 +139,14 @@ public final class WorkerProgram implements EngineProgram {
         }
         httpsTrust.ifPresent(pem -> all.putAll(https(pem, client)));
         return all;
+    }
+
+    /** Not the advertised address, which may be a proxy, or a mapped port that a container can't reach. */
+    private String listener(int chosenPort) {
+        ClusterSettings.HostPort listen = node.settings().http().orElseThrow();
+        return WorkerId.of(InetSocketAddress.createUnresolved(
+                ClusterSettings.isWildcard(listen.host()) ? "127.0.0.1" : listen.host(),
+                listen.port() == 0 ? chosenPort : listen.port()));
     }
 
     private Map<String, String> https(String trustedPem, Map<String, String> client) {

@@ -76,6 +76,7 @@ class ConnectorLoginIT {
         Map<String, String> settings = Map.of(
                 "listeners", "SASL_SSL://127.0.0.1:0",
                 "sluice.http.listen", "https://127.0.0.1:0",
+                "sluice.connect.worker.key.converter", "SchemaConverter",
                 "sluice.connect.restart.delay.ms", "0",
                 "sluice.connect.worker.offset.flush.interval.ms", "200");
         node = new ConnectNode(
@@ -121,10 +122,20 @@ class ConnectorLoginIT {
     @Test
     @Order(2)
     void aSourceIsRefusedATopicThatItsCreatorMayNotWrite() {
-        create("forbidden", TestPlugin.source("payroll"));
+        create("forbidden", TestPlugin.source("payroll", "key.converter", "StringConverter"));
 
         await().untilAsserted(() -> assertThat(status("ann:" + PASSWORD, "forbidden"))
                 .contains("FAILED", "Not authorized to access topics: [payroll]"));
+    }
+
+    @Test
+    @Order(2)
+    void aConverterHasTheRightsOfItsConnector() {
+        create("avro", TestPlugin.source("payroll", "key.converter", "SchemaConverter", "errors.tolerance", "all"));
+
+        await().untilAsserted(() -> assertThat(status("ann:" + PASSWORD, "avro"))
+                .contains("FAILED", "The schema registry can't be used", "payroll"));
+        await().untilAsserted(() -> assertThat(ann("/subjects", null).ok()).hasToString("[\"numbers-key\"]"));
     }
 
     @Test

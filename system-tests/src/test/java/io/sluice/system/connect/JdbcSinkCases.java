@@ -67,6 +67,29 @@ abstract class JdbcSinkCases {
     }
 
     @Test
+    void aTableIsCopiedThroughAvro() {
+        copyThroughRegistry("avro", "by_avro");
+    }
+
+    @Test
+    @Tag("soak")
+    void aTableIsCopiedThroughJsonSchema() {
+        copyThroughRegistry("json-schema", "by_json");
+    }
+
+    private void copyThroughRegistry(String format, String name) {
+        String topic = name + "." + schema() + ".types";
+        sluice.create(name, "--from", url("shop"), "--tables=types", "--format", format);
+
+        sluice.create(
+                "to_" + name, "--to", url("copy"), "--topics", topic, "--format", format, "table=" + name, "errors.tolerance=none");
+
+        awaitRows("SELECT count(*) FROM sluice_offsets WHERE topic = '" + topic + "' AND next_offset > 0", "1");
+        awaitEqual(comparableRows("types"), comparableRows(name));
+        assertThat(sluice.node.get("/subjects").body()).contains(topic + "-key", topic + "-value");
+    }
+
+    @Test
     void aRefusedRecordGoesToTheDeadLettersAndTheOthersAreWritten() {
         sql("copy", "CREATE TABLE stock (id int PRIMARY KEY, item varchar(9) UNIQUE, n int NOT NULL CHECK (n > 0))");
 

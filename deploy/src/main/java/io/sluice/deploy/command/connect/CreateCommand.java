@@ -69,6 +69,13 @@ final class CreateCommand implements Callable<Integer> {
     private Path file;
 
     @Option(
+            names = "--format",
+            paramLabel = "FORMAT",
+            description = "Keys and values are json (the default), or avro or json-schema with the schema registry."
+                    + " With either of these, a sink reads Avro, JSON Schema and Protobuf.")
+    private String format;
+
+    @Option(
             names = "--secret",
             paramLabel = "KEY",
             description = "Ask for the value of this setting, as for a password.")
@@ -165,6 +172,9 @@ final class CreateCommand implements Callable<Integer> {
 
     private Map<String, String> settings(Preset preset) {
         Map<String, String> settings = new LinkedHashMap<>(preset.settings());
+        if (format != null) {
+            RecordFormat.apply(format, settings, file == null);
+        }
         settings.putAll(overrides);
         settings.put("name", name);
         String type = settings.getOrDefault(KnownConnector.CLASS, "").strip();

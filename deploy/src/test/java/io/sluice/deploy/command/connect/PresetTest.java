@@ -16,6 +16,24 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class PresetTest {
     @ParameterizedTest
+    @CsvSource({"avro, SchemaConverter, precise", "json-schema, SchemaConverter, precise", "json, JsonConverter, string"})
+    void aFormatSelectsTheConvertersAndTheDecimals(String format, String converter, String decimals) {
+        Map<String, String> settings = source("shop", "postgres://ann@db/shop");
+
+        RecordFormat.apply(format, settings, true);
+
+        assertThat(settings.get("key.converter")).endsWith(converter).isEqualTo(settings.get("value.converter"));
+        assertThat(settings).containsEntry("decimal.handling.mode", decimals);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"avro, have no schema", "protobuf, a sink reads it", "xml, is not json"})
+    void aFormatThatASourceCannotWriteIsRefused(String format, String reason) {
+        assertThatThrownBy(() -> RecordFormat.apply(format, source("shop", "mongodb://a/shop"), true))
+                .hasMessageContaining(reason);
+    }
+
+    @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             value = {

@@ -1,0 +1,68 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.connect.worker.converter;
+
+import io.sluice.schemas.client.RegistryClient;
+import io.sluice.schemas.client.RegistryClientException;
+import io.sluice.schemas.lookup.RegisteredSchema;
+import io.sluice.schemas.lookup.SchemaId;
+import io.sluice.schemas.lookup.SchemaSource;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.apache.kafka.common.utils.Utils;
+import org.apache.kafka.connect.errors.DataException;
+
+/** Waits for a registry that is away, and tells the faults of a record from those of the task. Not thread-safe. */
+final class RegistryCalls {
+    private static final long PAUSE_MAX_MS = 1000;
+
+    /** Any producer can write an id that the sink may not read, and that must not stop the sink. */
+    private static final Set<Integer> REFUSED_ID = Set.of(40301);
+
+    /** Incompatible, invalid, under an invalid subject, or too large. */
+    private static final Set<Integer> REFUSED_SCHEMA = Set.of(409, 40901, 42201, 42208, 42209);
+
+    private final Supplier<RegistryClient> connection;
+    private final Duration timeout;
+    private RegistryClient client;
+
+    RegistryCalls(Supplier<RegistryClient> connection, Duration timeout) {
+        this.connection = connection;
+        this.timeout = timeout;
+    }
+
+    RegisteredSchema find(SchemaId id) {
+        return call(registry -> registry.find(id), REFUSED_ID)
+                .orElseThrow(() -> new DataException("The registry has no schema with the " + id));
+    }
+
+    RegisteredSchema register(String subject, SchemaSource source) {
+        return call(registry -> registry.register(subject, source), REFUSED_SCHEMA);
+    }
+
+    private <T> T call(Function<RegistryClient, T> request, Set<Integer> faultsOfRecord) {
+        long start = System.nanoTime();
+        for (long pauseMs = 50; ; pauseMs = Math.min(2 * pauseMs, PAUSE_MAX_MS)) {
+            try {
+                if (client == null) {
+                    client = connection.get();
+                }
+                return request.apply(client);
+            } catch (RegistryClientException e) {
+                if (faultsOfRecord.contains(e.code())) {
+                    throw e;
+                } else if (!e.isRetriable()) {
+                    throw new TaskFailure("The schema registry can't be used: " + e.getMessage());
+                } else if (System.nanoTime() - start >= timeout.toNanos()) {
+                    throw new TaskFailure("The schema registry was unavailable for " + timeout.toMillis() + " ms ("
+                            + ConverterSettings.RETRY_TIMEOUT + "): " + e.getMessage());
+                }
+                Utils.sleep(pauseMs);
+            } catch (IllegalArgumentException | UncheckedIOException e) {
+                throw new TaskFailure("The schema registry can't be used: " + e.getMessage());
+            }
+        }
+    }
+}
