@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.registry.route;
 
+import io.sluice.cluster.metadata.InternalTopic;
 import io.sluice.cluster.metadata.Controller;
 import io.sluice.http.route.Right;
 import io.sluice.cluster.Node;
@@ -61,11 +62,8 @@ record TakeOver(Dispatch dispatch, Registry registry, Node node) implements Rout
     }
 
     private CompletionStage<Void> changeOwner() {
-        Map<String, String> configs = new HashMap<>(SchemasTopic.TOPIC.configs());
-        configs.put(SchemasTopic.OWNER, "sluice");
-        List<Controller.ConfigOp> changes = configs.entrySet().stream()
-                .map(config -> new Controller.ConfigOp(config.getKey(), Controller.Operation.SET, config.getValue())).toList();
-        var change = new Controller.ConfigChange(Controller.ResourceType.TOPIC, SchemasTopic.NAME, false, changes);
+        var owner = new Controller.ConfigOp(SchemasTopic.OWNER, Controller.Operation.SET, InternalTopic.OWNER);
+        var change = new Controller.ConfigChange(Controller.ResourceType.TOPIC, SchemasTopic.NAME, false, List.of(owner));
         return node.controller().alterConfigs(List.of(change), false).thenAccept(results -> {
             if (results.get(0).error() != ErrorCode.NONE) {
                 throw new RegistryException(RegistryError.WRITE_FAILED, "The owner could not be changed: " + results.get(0).message());

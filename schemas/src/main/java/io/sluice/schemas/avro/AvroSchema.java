@@ -45,11 +45,12 @@ public final class AvroSchema implements ParsedSchema, Codec {
     @SuppressWarnings("deprecation") // Nothing else prints a schema without the types that it imports.
     public static AvroSchema parse(String text, Map<String, String> imports, SchemaLimits limits, boolean strict) {
         return guarded(() -> {
-            Json.readSchema(text, limits);
+            // The library refuses a comment after the schema.
+            String plain = Json.readSchema(text, limits).toString();
             Schema.Parser parser = new Schema.Parser(strict ? NameValidator.UTF_VALIDATOR : NameValidator.NO_VALIDATION).setValidateDefaults(false);
             imports.values().stream().distinct().forEach(parser::parse);
             Map<String, Schema> imported = Map.copyOf(parser.getTypes());
-            Schema schema = parser.parse(text);
+            Schema schema = parser.parse(plain);
             if (strict) {
                 Defaults defaults = new Defaults(limits);
                 parser.getTypes().values().stream().filter(type -> !imported.containsKey(type.getFullName())).forEach(defaults::requireValid);
