@@ -124,7 +124,7 @@ final class Candidate {
         List<String> all = newestFirst(versions).limit(config.level().versions()).map(this::problemsWith)
                 .filter(problems -> !problems.isEmpty()).findFirst().orElse(List.of());
         return all.size() <= PROBLEMS_MAX ? all : Stream.concat(
-                all.stream().limit(PROBLEMS_MAX), Stream.of("There are " + (all.size() - PROBLEMS_MAX) + " more problems.")).toList();
+                all.stream().limit(PROBLEMS_MAX), Stream.of("There are more problems.")).toList();
     }
 
     private List<String> problemsWith(Version version) {
