@@ -36,8 +36,16 @@ final class Evaluation extends ExecutionContext {
         }
         if (hasFailed()) {
             var error = getErrors().get(0);
-            throw new SchemaException(Values.brief(error.getInstanceLocation()) + ": " + error.getMessage());
+            throw new SchemaException(Values.brief(path(error.getInstanceLocation())) + ": " + error.getMessage());
         }
+    }
+
+    private static String path(NodePath at) {
+        if (at.getParent() == null) {
+            return "$";
+        }
+        Object last = at.getElement(-1);
+        return path(at.getParent()) + (last instanceof String ? "." + Values.brief(last) : "[" + last + "]");
     }
 
     void apply(Check check, JsonNode value, NodePath at) {

@@ -15,7 +15,6 @@ import com.networknt.schema.dialect.Dialects;
 import com.networknt.schema.keyword.AbstractKeywordValidator;
 import com.networknt.schema.keyword.KeywordValidator;
 import com.networknt.schema.path.NodePath;
-import com.networknt.schema.path.PathType;
 import io.sluice.schemas.SchemaException;
 import io.sluice.schemas.SchemaLimits;
 import java.util.HashMap;
@@ -42,7 +41,6 @@ final class Validator {
         compiling = new Steps(limits);
         root.all().forEach(schema -> schema.get("patternProperties").fieldNames().forEachRemaining(this::regex));
         SchemaRegistryConfig config = SchemaRegistryConfig.builder()
-                .pathType(PathType.JSON_PATH)
                 .regularExpressionFactory(pattern -> regex(pattern)::isFoundIn)
                 .build();
         Compilation compilation = new Compilation(
@@ -92,7 +90,7 @@ final class Validator {
         public Schema newSchema(SchemaLocation location, JsonNode source, Schema parent) {
             Subschema schema = root.child(source);
             if (!compiled.containsKey(schema)) {
-                JsonNode node = source.isBoolean() ? source : withIntCounts(schema.keywords);
+                JsonNode node = source.isBoolean() ? source : forLibrary(schema.keywords);
                 origins.put(node, schema);
                 compiled.put(schema, super.newSchema(location, node, parent));
             }
@@ -139,8 +137,11 @@ final class Validator {
         }
     }
 
-    /** The library would let a count such as 4294967295 overflow. */
-    private static JsonNode withIntCounts(ObjectNode keywords) {
+    /** The library would refuse an empty tuple, and let a count such as 4294967295 overflow. */
+    private static JsonNode forLibrary(ObjectNode keywords) {
+        if (keywords.path("prefixItems").isEmpty()) {
+            keywords.remove("prefixItems");
+        }
         for (Map.Entry<String, JsonNode> keyword : keywords.properties()) {
             if (Keyword.named(keyword.getKey()).syntax() == Syntax.COUNT) {
                 JsonNode count = keyword.getValue();
