@@ -22,6 +22,9 @@ import java.util.regex.Pattern;
 
 /** All that a {@code $ref} can name: the schema, its references and the built-in drafts. An address is only a key. */
 final class Documents {
+    /** Each may become a {@link Subschema}, which takes far more memory than its text. */
+    private static final int STEPS_PER_OBJECT = 5;
+
     private static final Pattern BUILT_IN = Pattern.compile(
             "https?://json-schema\\.org(/draft-0[467]/schema|/draft/(2019-09|2020-12)/(schema|meta/[a-z-]+))");
     private static final Set<String> DATA = Set.of("const", "enum", "default", "examples");
@@ -104,7 +107,7 @@ final class Documents {
             node.forEach(item -> indexNested(item, resource));
             return;
         }
-        steps.take(1);
+        steps.take(STEPS_PER_OBJECT);
         byNode.put(node, resource);
         addAnchors(node, resource);
         node.forEachEntry((name, member) -> {
@@ -132,7 +135,7 @@ final class Documents {
     /** A pointer can lead into data, but ids mean nothing there. */
     private void indexData(JsonNode node, Resource resource) {
         if (node.isContainerNode()) {
-            steps.take(1);
+            steps.take(STEPS_PER_OBJECT);
             byNode.put(node, resource);
             node.forEach(child -> indexData(child, resource));
         }

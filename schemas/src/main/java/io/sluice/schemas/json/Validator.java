@@ -28,6 +28,9 @@ import java.util.Optional;
  * keyword runs inside an {@link Evaluation}, which counts its work. Thread-safe.
  */
 final class Validator {
+    /** A compiled schema stays in memory. */
+    private static final int STEPS_PER_SCHEMA = 10;
+
     private final Subschema root;
     private final SchemaLimits limits;
     private final Map<Subschema, Schema> compiled = new HashMap<>();
@@ -92,7 +95,9 @@ final class Validator {
             if (!compiled.containsKey(schema)) {
                 JsonNode node = source.isBoolean() ? source : forLibrary(schema.keywords);
                 origins.put(node, schema);
-                compiled.put(schema, super.newSchema(location, node, parent));
+                compiling.take(STEPS_PER_SCHEMA);
+                // The library tells the schemas of patternProperties apart by the last name in their locations.
+                compiled.put(schema, super.newSchema(location.append(origins.size()), node, parent));
             }
             return compiled.get(schema);
         }
