@@ -256,7 +256,7 @@ class SchemaEncodingIT {
 
         result(result(node.client.writer(topic)).commit(read(decoded().limit(2))));
 
-        List<Record> records = read(decoded().decodeKeys().filter("key = \"k\" and value contains \"😀\" or headers.t = \"x\"").limit(4));
+        List<Record> records = read(decoded().decodeKeys().filter(json("value contains '😀' || headers.t")).limit(4));
         assertThat(List.of(records.get(0), records.get(2))).allSatisfy(record -> {
             assertThat(record.valueAsString()).isEqualTo(value);
             assertThat(record.valueSchema()).hasValue(any);
