@@ -250,7 +250,7 @@ class WakeupsTest {
         wakeups.await(named("a"), 15);
         wakeups.await(named("lags"), 12);
         wakeups.await(named("b"), 15);
-        assertThat(pauses).as("there is something for one of them").hasSize(0);
+        assertThat(pauses).as("there is something for one of them").containsExactly(LINGER);
 
         // When
         replica.append(1);
