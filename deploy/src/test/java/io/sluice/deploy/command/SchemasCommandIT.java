@@ -152,6 +152,18 @@ class SchemasCommandIT {
     }
 
     @Test
+    void withoutARegistryConsumeFailsAfterTheRecordsThatNeedNone() {
+        out("hi\n\0\0\0\0\0\n", "produce cut");
+        String wrong = "--http=https://" + broker.http().orElseThrow() + "/wrong";
+
+        Said said = new Cli(broker.bootstrap()).run("", "consume", "cut", "--value=schema", wrong, login());
+
+        assertThat(said.out()).isEqualTo("aGk=\n");
+        assertThat(said.err()).contains("cannot get a schema");
+        assertThat(said.exitCode()).isEqualTo(1);
+    }
+
+    @Test
     void checkFollowsTheLevel() {
         String check = "schemas check level - --type avro";
         assertThat(Cli.succeeded(run("\"long\"", check)).err()).contains("level does not exist");

@@ -3,6 +3,7 @@ package io.sluice.system.readme;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.system.connect.ConnectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,6 +43,7 @@ class GuidesIT {
         follow(steps("rest.md"));
         user.type("./sluice topics delete orders").awaitEnd(); // the next guide creates it again
         follow(steps("clients.md"));
+        user.export("SLUICE_JAVA_OPTS", ConnectNode.QUICK_JVM);
         follow(Step.of(SchemasGuideIT.part("# Schemas", "## Connectors")));
     }
 
