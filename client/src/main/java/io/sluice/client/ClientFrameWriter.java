@@ -140,7 +140,7 @@ final class ClientFrameWriter {
         out.text("value").text(valueSchemas ? "schema" : "base64");
     }
 
-    /** @param schemas whether the frame has the encoding {@code schema}, in which other bytes have names of their own */
+    /** @param schemas whether the frame has the encoding "schema", in which other bytes have names of their own */
     private static void record(CborWriter out, Record record, boolean schemas) {
         boolean timed = record.timestampMs() >= 0;
         List<Header> headers = record.headers();

@@ -41,7 +41,8 @@ public final class Json {
         JsonLocation at = cause.getLocation();
         return new SchemaException("It is not valid JSON"
                 + (at == null ? "" : " (line " + at.getLineNr() + ", column " + at.getColumnNr() + ")") + ": "
-                + cause.getOriginalMessage());
+                // The rest is advice for programmers.
+                + cause.getOriginalMessage().replaceFirst("(?s)(: enable `| \\(start marker| \\(bound as| \\(for \\w+ starting).*", ""));
     }
 
     public static int depth(JsonNode node) {

@@ -14,7 +14,8 @@ public class SchemaException extends RuntimeException {
 
     /** Libraries quote whole schemas in their messages. */
     private static String oneLine(String message) {
-        String start = message.length() > LENGTH_MAX ? message.substring(0, LENGTH_MAX) + "..." : message;
-        return start.lines().map(String::strip).collect(Collectors.joining(" "));
+        String start = message.length() > LENGTH_MAX ? message.substring(0, LENGTH_MAX) + " [...]" : message;
+        String line = start.lines().map(String::strip).collect(Collectors.joining(" "));
+        return line.endsWith(".") ? line.substring(0, line.length() - 1) : line;
     }
 }

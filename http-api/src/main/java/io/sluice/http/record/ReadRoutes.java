@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.record;
 
+import io.sluice.http.route.Answers;
 import akka.NotUsed;
 import akka.http.javadsl.model.ContentTypes;
 import akka.http.javadsl.model.HttpEntities;
@@ -159,7 +160,7 @@ public final class ReadRoutes implements Routes {
                         byte[] json = RecordJson.page(topic.name(), TopicIds.text(topic.id()), partition, page, query);
                         hold.becomes(json.length);
                         exchange.caller().charge(QuotaType.FETCH, json.length);
-                        return answer(json, hold);
+                        return Answers.held(ContentTypes.APPLICATION_JSON, json, hold);
                     })
                     .whenComplete((response, failure) -> {
                         if (failure != null) {
@@ -175,15 +176,5 @@ public final class ReadRoutes implements Routes {
                 ? CompletableFuture.completedFuture(page)
                 : decoder.decode(topic.name(), page.records(), query.bytesMax(), executor)
                         .thenApply(decoded -> RecordReader.decoded(page, decoded.records(), query));
-    }
-
-    /** What it takes is given back when the client has taken it. */
-    private static HttpResponse answer(byte[] json, MemoryBudget.Hold hold) {
-        Source<ByteString, NotUsed> bytes = Source.single(ByteString.fromArrayUnsafe(json))
-                .watchTermination((none, taken) -> {
-                    taken.whenComplete((done, failure) -> hold.close());
-                    return none;
-                });
-        return HttpResponse.create().withEntity(HttpEntities.create(ContentTypes.APPLICATION_JSON, json.length, bytes));
     }
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.registry.store;
 
+import java.util.Set;
 import io.sluice.actors.subscription.StartPosition;
 import io.sluice.actors.subscription.SubscriptionRequest;
 import io.sluice.cluster.Node;
@@ -30,11 +31,13 @@ import akka.stream.SharedKillSwitch;
 final class TopicReplay {
     private static final Logger LOG = LoggerFactory.getLogger(TopicReplay.class);
 
+    private record Waiter(long offset, CompletableFuture<Boolean> reached) {}
+
     private final Node node;
     private final UUID topicId;
     private final RegistryLimits limits;
     private final SharedKillSwitch stop = KillSwitches.shared(SchemasTopic.NAME);
-    private final Map<CompletableFuture<Boolean>, Long> waiters = new ConcurrentHashMap<>();
+    private final Set<Waiter> waiters = ConcurrentHashMap.newKeySet();
     private final AtomicLong skipped = new AtomicLong();
 
     private volatile RegistryImage image = RegistryImage.EMPTY;
@@ -76,17 +79,17 @@ final class TopicReplay {
     }
 
     CompletableFuture<Boolean> reach(long offset) {
-        var reached = new CompletableFuture<Boolean>();
-        waiters.put(reached, offset);
+        Waiter waiter = new Waiter(offset, new CompletableFuture<>());
+        waiters.add(waiter);
         wake();
-        return reached.completeOnTimeout(false, ImageFollower.WAIT_MS, TimeUnit.MILLISECONDS)
-                .whenComplete((done, failure) -> waiters.remove(reached));
+        return waiter.reached().completeOnTimeout(false, ImageFollower.WAIT_MS, TimeUnit.MILLISECONDS)
+                .whenComplete((done, failure) -> waiters.remove(waiter));
     }
 
     private void wake() {
-        waiters.forEach((waiter, offset) -> {
-            if (offset <= nextOffset || stopped) {
-                waiter.complete(!stopped);
+        waiters.forEach(waiter -> {
+            if (waiter.offset() <= nextOffset || stopped) {
+                waiter.reached().complete(!stopped);
             }
         });
     }

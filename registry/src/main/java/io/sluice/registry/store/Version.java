@@ -34,7 +34,7 @@ public record Version(String subject, int version, int id, UUID guid, SchemaSour
 
         @Override
         public String toString() {
-            return "version " + version + " of " + UserText.quoted(subject);
+            return (version == -1 ? "the latest version" : "version " + version) + " of " + UserText.quoted(subject);
         }
     }
 
