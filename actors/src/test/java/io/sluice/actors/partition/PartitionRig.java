@@ -3,6 +3,7 @@ package io.sluice.actors.partition;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
 import akka.actor.typed.MailboxSelector;
 import io.sluice.actors.Limits;
 import io.sluice.actors.replication.ReplicaKey;
@@ -20,6 +21,7 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -53,6 +55,7 @@ final class PartitionRig implements PartitionObserver, AutoCloseable {
     volatile CountDownLatch storing = new CountDownLatch(0);
 
     volatile LeaderService services = LeaderService.NONE;
+    volatile AppendValidator validator;
     volatile ReplicaLink link = ReplicaLink.NONE;
     volatile Enroller enroller = Enroller.NONE;
     volatile InstantSource clock = InstantSource.system();
@@ -83,7 +86,7 @@ final class PartitionRig implements PartitionObserver, AutoCloseable {
                         states,
                         link,
                         this,
-                        handle -> services.at(handle),
+                        new Services(),
                         limits,
                         meters,
                         background,
@@ -195,6 +198,18 @@ final class PartitionRig implements PartitionObserver, AutoCloseable {
             latch.await();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    private final class Services implements LeaderService {
+        @Override
+        public Optional<Behavior<Void>> at(PartitionHandle leader) {
+            return services.at(leader);
+        }
+
+        @Override
+        public Optional<AppendValidator> validator(TopicPartition partition) {
+            return Optional.ofNullable(validator);
         }
     }
 

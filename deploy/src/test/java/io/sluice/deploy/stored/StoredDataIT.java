@@ -8,7 +8,11 @@ import io.sluice.cluster.security.EngineResources;
 import io.sluice.cluster.security.Principal;
 import io.sluice.cluster.security.Security;
 import io.sluice.deploy.testing.SluiceBroker;
+import io.sluice.schemas.client.RegistryClient;
+import io.sluice.schemas.lookup.SchemaSource;
+import io.sluice.schemas.lookup.SchemaType;
 import io.sluice.testing.Patience;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -17,6 +21,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -164,6 +170,31 @@ class StoredDataIT {
             assertThat(logins.authorization(logins.ofConnector(Principal.user("ann"), "shop")))
                     .isEqualTo(derived.get(2));
             assertThat(security.permanentKey("sample").bytes()).asHexString().isEqualToIgnoringCase(derived.get(3));
+        }
+    }
+
+    @Test
+    void storedSchemasKeepTheirIdsAndStillValidate(@TempDir Path data) throws Exception {
+        // Given the ids 1 to 3, and the permanently deleted id 4
+        StoredVersion.unpack("version-1-level-8", data);
+
+        // When
+        try (SluiceBroker broker = start(data)) {
+            URI base = broker.http().orElseThrow();
+            HttpClient http = HttpClient.newHttpClient();
+            RegistryClient registry = new RegistryClient(http, base, Optional.empty());
+            HttpRequest plain = HttpRequest.newBuilder(base.resolve("/v1/topics/orders/records"))
+                    .header("Content-Type", "application/json")
+                    .POST(HttpRequest.BodyPublishers.ofString("{\"value\": \"text\"}"))
+                    .build();
+
+            // Then
+            assertThat(registry.register("new", new SchemaSource(SchemaType.AVRO, "\"long\"", List.of())).id()).isEqualTo(5);
+            assertThat(Stream.of("orders-value", "clicks-value", "events-value")
+                            .map(subject -> registry.latest(subject).orElseThrow())
+                            .map(schema -> schema.id() + " " + schema.type()))
+                    .containsExactly("1 AVRO", "2 JSON", "3 PROTOBUF");
+            assertThat(http.send(plain, BodyHandlers.ofString()).body()).contains("fails schema validation");
         }
     }
 

@@ -110,8 +110,11 @@ final class AddPartitionsToTxnHandler
             AddPartitionsToTxnTopicResult ofTopic =
                     ResponseEntries.addPartitionsToTxnTopicResult().setName(topic.name());
             results.add(ofTopic);
+            boolean isOwned = image.topic(topic.name()).filter(node.internalTopics()::owns).isPresent();
             for (int index : new LinkedHashSet<>(topic.partitions())) {
-                NamedPartition named = NamedPartition.resolve(image, topic.name(), index);
+                NamedPartition named = isOwned
+                        ? new NamedPartition(null, ErrorCode.INVALID_TOPIC_EXCEPTION)
+                        : NamedPartition.resolve(image, topic.name(), index);
                 ErrorCode error = named.isUsable() ? ErrorCode.OPERATION_NOT_ATTEMPTED : named.error();
                 AddPartitionsToTxnPartitionResult result = ResponseEntries.addPartitionsToTxnPartitionResult()
                         .setPartitionIndex(index)
