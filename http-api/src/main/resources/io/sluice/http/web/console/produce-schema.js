@@ -49,11 +49,6 @@ export class SchemaInput {
     return this.#input.value === this.#original?.json && this.#id.value === this.#original.id;
   }
 
-  /** The node puts the id in front of the bytes, which a header with an id would contradict. @param {string} header */
-  replaces(header) {
-    return header === `__${this.part}_schema_id` && !this.#isUnchanged;
-  }
-
   /** Its members of the record, as text, so that numbers keep their digits. */
   members() {
     if (this.#isUnchanged) return `"${this.part}Base64":"${toBase64(this.#original.bytes)}"`;

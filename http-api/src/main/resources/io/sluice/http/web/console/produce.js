@@ -111,7 +111,7 @@ export function produce(name) {
       made.headers = [...pairs.children].map((row) => {
         const [first, second] = row.children;
         return { key: first.value, [row.dataset.kind === 'base64' ? 'valueBase64' : 'value']: row.dataset.kind === 'null' ? null : second.value };
-      }).filter((header) => !encoded.some((schema) => schema.replaces(header.key)));
+      });
     }
     for (const { part } of encoded) delete made[part];
     return `{${[JSON.stringify(made).slice(1, -1), ...encoded.map((schema) => schema.members())].filter(Boolean).join()}}`;
