@@ -184,7 +184,9 @@ final class Linker {
         if (declaration instanceof FieldDescriptorProto.Builder field) {
             countName(field.getExtendee());
             boolean text = field.getType() == FieldDescriptorProto.Type.TYPE_STRING || field.getType() == FieldDescriptorProto.Type.TYPE_BYTES;
-            if (field.getNumber() > ProtoReader.FIELD_NUMBER_MAX) {
+            if (!field.hasType() && !field.hasTypeName()) {
+                throw new SchemaException(name + ": the field has no type");
+            } else if (field.getNumber() > ProtoReader.FIELD_NUMBER_MAX) {
                 throw new SchemaException(name + ": the highest number of a field is " + ProtoReader.FIELD_NUMBER_MAX);
             } else if (!text && field.getDefaultValue().length() > ProtoText.NUMBER_LENGTH_MAX) {
                 throw new SchemaException(name + ": the default is too long for its type");

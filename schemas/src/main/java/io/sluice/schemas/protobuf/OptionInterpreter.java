@@ -2,6 +2,7 @@
 package io.sluice.schemas.protobuf;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.DescriptorProtos;
 import com.google.protobuf.DescriptorProtos.UninterpretedOption;
 import com.google.protobuf.DescriptorProtos.UninterpretedOption.NamePart;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
@@ -72,7 +73,13 @@ final class OptionInterpreter {
             } catch (InvalidProtocolBufferException e) {
                 throw new SchemaException("The options of " + scope + " are damaged: " + e.getMessage());
             }
+            options.getAllFields().keySet().stream().filter(OptionInterpreter::isForSourceOnly).toList().forEach(options::clearField);
         });
+    }
+
+    /** The descriptors in generated code lack these options, so the normal form must too. */
+    private static boolean isForSourceOnly(FieldDescriptor option) {
+        return option.getOptions().getRetention() == DescriptorProtos.FieldOptions.OptionRetention.RETENTION_SOURCE;
     }
 
     /** In a descriptor, two bytes can stand for a name of any length. */

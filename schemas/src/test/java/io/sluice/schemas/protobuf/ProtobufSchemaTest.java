@@ -78,7 +78,7 @@ class ProtobufSchemaTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"google/protobuf/struct.proto", "google/protobuf/api.proto", "google/type/datetime.proto"})
+    @ValueSource(strings = {"google/protobuf/struct.proto", "google/protobuf/descriptor.proto", "google/type/datetime.proto"})
     void agreesWithProtoc(String path) throws IOException {
         String compiled = Base64.getEncoder().encodeToString(BuiltInFiles.get(path).toProto().toByteArray());
 
