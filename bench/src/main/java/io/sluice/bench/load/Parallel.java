@@ -10,15 +10,15 @@ import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 
 /** Runs the clients of a load program, each on its own thread. */
-final class Parallel {
-    interface Task {
+public final class Parallel {
+    public interface Task {
         void run(int index) throws Exception;
     }
 
     private Parallel() {}
 
     /** Returns when all have finished, and throws if one has failed. */
-    static void run(int count, Task task) throws InterruptedException, ExecutionException {
+    public static void run(int count, Task task) throws InterruptedException, ExecutionException {
         List<Callable<Integer>> tasks = IntStream.range(0, count)
                 .<Callable<Integer>>mapToObj(index -> () -> {
                     task.run(index);

@@ -16,7 +16,7 @@ import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.TopicPartition;
 
 /** A running broker with a plain listener for preparations, and the listener that is measured. */
-record MeasuredBroker(String label, ServerProcess process, Admin admin, int port) {
+public record MeasuredBroker(String label, ServerProcess process, Admin admin, int port) {
     static final String TOPIC_PREFIX = "load-";
     private static final int PARTITIONS = 3;
 
@@ -31,9 +31,9 @@ record MeasuredBroker(String label, ServerProcess process, Admin admin, int port
     }
 
     /** Runs a workload on the partitions of a new topic, and deletes it afterwards. */
-    void withTopic(Consumer<List<TopicPartition>> workload) throws Exception {
+    public void withTopic(Map<String, String> settings, Consumer<List<TopicPartition>> workload) throws Exception {
         String name = TOPIC_PREFIX + System.nanoTime();
-        admin.createTopics(List.of(new NewTopic(name, PARTITIONS, (short) 1)))
+        admin.createTopics(List.of(new NewTopic(name, PARTITIONS, (short) 1).configs(settings)))
                 .all()
                 .get();
         TopicTool.awaitLeaders(admin, name, PARTITIONS);
@@ -58,7 +58,7 @@ record MeasuredBroker(String label, ServerProcess process, Admin admin, int port
         }
     }
 
-    void measure(String what, int round, long bytes, Runnable work) {
+    public void measure(String what, int round, long bytes, Runnable work) {
         double cpuBefore = process.cpuSeconds();
         long startNanos = System.nanoTime();
         work.run();

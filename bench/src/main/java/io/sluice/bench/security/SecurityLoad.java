@@ -2,12 +2,9 @@
 package io.sluice.bench.security;
 
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import io.sluice.bench.measure.Figures;
 import io.sluice.bench.measure.Histogram;
 import io.sluice.bench.measure.Options;
@@ -37,9 +34,7 @@ import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
-import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
@@ -61,8 +56,8 @@ public final class SecurityLoad {
     private static final int ACLS = 10_000;
     private static final String SUITE = "TLS_AES_128_GCM_SHA256";
 
-    private final EventLoopGroup loops = loops(2);
-    private final EventLoopGroup newcomers = loops(1);
+    private final EventLoopGroup loops = WireClient.loops(2);
+    private final EventLoopGroup newcomers = WireClient.loops(1);
     private final byte[] value = new byte[RECORD_BYTES];
     private final String certificate;
     private final Optional<SslContext> tls;
@@ -82,11 +77,6 @@ public final class SecurityLoad {
         new Random(0).nextBytes(value);
     }
 
-    private static EventLoopGroup loops(int threads) {
-        return new MultiThreadIoEventLoopGroup(
-                threads, new DefaultThreadFactory("load", true), EpollIoHandler.newFactory());
-    }
-
     /** Entry point. */
     public static void main(String[] args) throws Exception {
         Options options = new Options(args);
@@ -100,7 +90,7 @@ public final class SecurityLoad {
         }
         for (load.round = -options.number("warmup", 1); load.round < options.number("rounds", 3); load.round++) {
             for (MeasuredBroker broker : brokers) {
-                broker.withTopic(partitions -> load.run(options.text("what"), broker, partitions));
+                broker.withTopic(Map.of(), partitions -> load.run(options.text("what"), broker, partitions));
             }
             Collections.rotate(brokers, 1);
         }
@@ -139,7 +129,7 @@ public final class SecurityLoad {
                         partitions,
                         count,
                         IN_FLIGHT,
-                        partition -> Collections.nCopies(count, WireClient.produce(partition, batch(1))));
+                        partition -> Collections.nCopies(count, WireClient.produce(partition, WireClient.batch(1, value))));
             }
             default -> throw new IllegalArgumentException("unknown workload " + what);
         }
@@ -149,15 +139,8 @@ public final class SecurityLoad {
         return Math.max(1, (int) (count * scale));
     }
 
-    private MemoryRecords batch(int records) {
-        return MemoryRecords.withRecords(
-                Compression.NONE,
-                Collections.nCopies(records, new SimpleRecord(System.currentTimeMillis(), value))
-                        .toArray(SimpleRecord[]::new));
-    }
-
     private void throughput(String what, MeasuredBroker broker, List<TopicPartition> partitions, int fetches) {
-        MemoryRecords batch = batch(BATCH_RECORDS);
+        MemoryRecords batch = WireClient.batch(BATCH_RECORDS, value);
         long perFetch = (long) BATCHES_PER_FETCH * BATCH_RECORDS;
         measure(
                 what + " produce",
@@ -234,8 +217,8 @@ public final class SecurityLoad {
 
     /** Sends 1,000 records a second, each timed from when it was due. Meanwhile other clients connect, send one record and leave. */
     private void latency(MeasuredBroker broker, List<TopicPartition> partitions, int connectionsPerMinute) {
-        List<Request> own = List.of(WireClient.produce(partitions.get(0), batch(1)));
-        List<Request> theirs = List.of(WireClient.produce(partitions.get(1), batch(1)));
+        List<Request> own = List.of(WireClient.produce(partitions.get(0), WireClient.batch(1, value)));
+        List<Request> theirs = List.of(WireClient.produce(partitions.get(1), WireClient.batch(1, value)));
         int durationMs = scaled(3_000);
         Histogram times = new Histogram();
         try (WireClient client = new WireClient(loops, broker.port(), tls)) {

@@ -7,27 +7,33 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.handler.ssl.SslContext;
+import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.MessageUtil;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 
 /**
  * One connection that sends prepared requests and checks only the error code and size of each response. It uses BoringSSL, so that on a
  * small machine the broker sets the pace and not the client.
  */
-final class WireClient extends SimpleChannelInboundHandler<ByteBuf> implements AutoCloseable {
+public final class WireClient extends SimpleChannelInboundHandler<ByteBuf> implements AutoCloseable {
     private static final int HEAD_BYTES = 128;
     private static final short PRODUCE_VERSION = 7;
     private static final short FETCH_VERSION = 4;
@@ -36,7 +42,7 @@ final class WireClient extends SimpleChannelInboundHandler<ByteBuf> implements A
      * @param errorAt the position of the error code in the response
      * @param responseBytesMin a shorter response fails the run
      */
-    record Request(ByteBuf frame, int errorAt, int responseBytesMin) {}
+    public record Request(ByteBuf frame, int errorAt, int responseBytesMin) {}
 
     private final ByteBuf head = Unpooled.buffer(HEAD_BYTES, HEAD_BYTES);
     private final Channel channel;
@@ -46,7 +52,7 @@ final class WireClient extends SimpleChannelInboundHandler<ByteBuf> implements A
     private int answered;
     private CompletableFuture<Void> done = new CompletableFuture<>();
 
-    WireClient(EventLoopGroup loops, int port, Optional<SslContext> tls) {
+    public WireClient(EventLoopGroup loops, int port, Optional<SslContext> tls) {
         channel = new Bootstrap()
                 .group(loops)
                 .channel(EpollSocketChannel.class)
@@ -59,7 +65,19 @@ final class WireClient extends SimpleChannelInboundHandler<ByteBuf> implements A
                 channel.eventLoop().execute(() -> channel.pipeline().addFirst(context.newHandler(channel.alloc()))));
     }
 
-    static Request produce(TopicPartition partition, MemoryRecords batch) {
+    public static EventLoopGroup loops(int threads) {
+        return new MultiThreadIoEventLoopGroup(
+                threads, new DefaultThreadFactory("load", true), EpollIoHandler.newFactory());
+    }
+
+    public static MemoryRecords batch(int records, byte[] value) {
+        return MemoryRecords.withRecords(
+                Compression.NONE,
+                Collections.nCopies(records, new SimpleRecord(System.currentTimeMillis(), value))
+                        .toArray(SimpleRecord[]::new));
+    }
+
+    public static Request produce(TopicPartition partition, MemoryRecords batch) {
         var data = new ProduceRequestData.PartitionProduceData()
                 .setIndex(partition.partition())
                 .setRecords(batch);
@@ -103,7 +121,7 @@ final class WireClient extends SimpleChannelInboundHandler<ByteBuf> implements A
     }
 
     /** Sends all requests, with at most {@code inFlight} unanswered. */
-    CompletableFuture<Void> run(List<Request> all, int inFlight) {
+    public CompletableFuture<Void> run(List<Request> all, int inFlight) {
         CompletableFuture<Void> result = new CompletableFuture<>();
         channel.eventLoop().execute(() -> {
             requests = all;

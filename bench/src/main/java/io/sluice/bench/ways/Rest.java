@@ -9,18 +9,18 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 
 /** What is needed of Sluice's REST to prepare a run. */
-final class Rest {
+public final class Rest {
     private static final int CREATED = 201;
 
     private Rest() {}
 
-    static InetSocketAddress address(String hostAndPort) {
+    public static InetSocketAddress address(String hostAndPort) {
         int colon = hostAndPort.lastIndexOf(':');
         return new InetSocketAddress(
                 hostAndPort.substring(0, colon), Integer.parseInt(hostAndPort.substring(colon + 1)));
     }
 
-    static void createTopic(String hostAndPort, String name, int partitions) throws IOException, InterruptedException {
+    public static void createTopic(String hostAndPort, String name, int partitions) throws IOException, InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + hostAndPort + "/v1/topics"))
                 .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofString(

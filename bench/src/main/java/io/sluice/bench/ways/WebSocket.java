@@ -17,9 +17,9 @@ import java.util.concurrent.locks.LockSupport;
  *
  * <p>A message that comes in fragments is handed on by the fragment: Sluice does not send any, and NATS' messages are pieces of a stream anyway.
  */
-final class WebSocket implements AutoCloseable {
+public final class WebSocket implements AutoCloseable {
     /** What arrives; called by the loop's thread. */
-    interface Listener {
+    public interface Listener {
         /** A whole message, or a fragment of one: {@code bytes[from, to)}, good until this returns. */
         void message(WebSocket socket, byte[] bytes, int from, int to);
 
@@ -27,7 +27,7 @@ final class WebSocket implements AutoCloseable {
         void lost(WebSocket socket, String why);
     }
 
-    static final int TEXT = 1;
+    public static final int TEXT = 1;
     static final int BINARY = 2;
     private static final int CLOSE = 8;
     private static final int PING = 9;
@@ -58,7 +58,7 @@ final class WebSocket implements AutoCloseable {
     }
 
     /** @param protocol the subprotocol to ask for; null for none */
-    static WebSocket connect(InetSocketAddress to, String path, String protocol, Listener listener) throws IOException {
+    public static WebSocket connect(InetSocketAddress to, String path, String protocol, Listener listener) throws IOException {
         SocketChannel channel = SocketChannel.open(to);
         channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
         String request = "GET " + path + " HTTP/1.1\r\nHost: " + to.getHostString() + ":" + to.getPort()
@@ -86,7 +86,7 @@ final class WebSocket implements AutoCloseable {
     }
 
     /** A whole message as it goes over the wire, masked. */
-    static byte[] frame(int opcode, byte[] payload) {
+    public static byte[] frame(int opcode, byte[] payload) {
         int length = payload.length;
         int head = length < LENGTH_16 ? 2 : length < 1 << 16 ? 4 : 10;
         byte[] frame = new byte[head + MASK.length + length];
@@ -114,7 +114,7 @@ final class WebSocket implements AutoCloseable {
     }
 
     /** Sends what {@link #frame} has made. Blocks until the socket has taken it. */
-    synchronized void send(byte[] frame) {
+    public synchronized void send(byte[] frame) {
         ByteBuffer out = ByteBuffer.wrap(frame);
         long end = System.nanoTime() + SEND_WITHIN_NS;
         try {

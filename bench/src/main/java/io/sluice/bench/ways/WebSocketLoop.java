@@ -15,7 +15,7 @@ import java.util.concurrent.locks.LockSupport;
  * that get a record each millisecond, reading each record by itself would take the processor from the server on the same machine. What is measured
  * as delivery includes this rest.
  */
-final class WebSocketLoop implements AutoCloseable {
+public final class WebSocketLoop implements AutoCloseable {
     private static final int BUFFER_BYTES = 1 << 20;
     private static final long SELECT_MS = 100;
 
@@ -27,7 +27,7 @@ final class WebSocketLoop implements AutoCloseable {
     private volatile boolean stopped;
     private volatile Throwable failure;
 
-    WebSocketLoop(long pauseNs) throws IOException {
+    public WebSocketLoop(long pauseNs) throws IOException {
         this.pauseNs = pauseNs;
         selector = Selector.open();
         thread = new Thread(this::run, "sockets");
@@ -36,7 +36,7 @@ final class WebSocketLoop implements AutoCloseable {
     }
 
     /** Reads it from now on. */
-    void add(WebSocket socket) {
+    public void add(WebSocket socket) {
         added.add(socket);
         selector.wakeup();
     }
