@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs the clients of the matrix (profile `clients`): Debian packages, npm modules, librdkafka from conda-forge, and from Maven Kafka's clients, tools, Streams and Connect, and Debezium.
+# Installs the clients of the matrix (profile `clients`): Debian packages, npm modules, librdkafka and its Python client from conda-forge, and from Maven Kafka's clients, tools, Streams and Connect, and Debezium.
 # Usage: system-tests/install-clients.sh [DIR]     DIR (default system-tests/target/clients) gets what is not a Debian package
 # Needs apt (as root), npm, micromamba and Maven. Anything that can't be installed fails the script: the matrix has no optional client.
 set -euo pipefail
@@ -52,12 +52,14 @@ node_modules() { # NAME
 }
 once "$dir/kafkajs" node_modules kafkajs
 once "$dir/ws" node_modules ws
-# Debian's librdkafka is too old for group.protocol=consumer. kcat loads this one instead.
-librdkafka() { # VERSION
-  rmdir "$dir/librdkafka-$1" # micromamba creates the folder itself
-  micromamba create -q -y -p "$dir/librdkafka-$1" --override-channels -c conda-forge "librdkafka=$1"
+once "$dir/schema-registry" node_modules schema-registry
+conda_forge() { # FOLDER PACKAGE..
+  rmdir "$1" # micromamba creates the folder itself
+  micromamba create -q -y --no-pyc -p "$1" --override-channels -c conda-forge "${@:2}"
 }
-once "$dir/librdkafka-2.14.1" librdkafka 2.14.1
+# Debian's librdkafka is too old for group.protocol=consumer, so kcat loads this one. The rest is Python's client of the schema registry.
+once "$dir/confluent-kafka-2.14" conda_forge "$dir/confluent-kafka-2.14" librdkafka=2.14.1 python-confluent-kafka=2.14.0 python=3.13 \
+  fastavro=1.12.1 httpx=0.28.1 authlib=1.6.9 cachetools=7.2.1 jsonschema=4.26.0 orjson=3.12.0 googleapis-common-protos=1.75.5 protobuf=7.34.2
 
 kcat -V | grep Version
 /usr/bin/python3 -c 'import kafka, confluent_kafka as c; print("python3-kafka", kafka.__version__); print("python3-confluent-kafka", c.version()[0], "librdkafka", c.libversion()[0])'

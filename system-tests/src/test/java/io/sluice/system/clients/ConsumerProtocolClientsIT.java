@@ -65,7 +65,7 @@ class ConsumerProtocolClientsIT {
                             .with("-X", "group.protocol=consumer", "^migrating-.*")
                             .withEnvironment(
                                     "LD_LIBRARY_PATH",
-                                    Installed.folder("librdkafka-2.14.1")
+                                    Installed.folder("confluent-kafka-2.14")
                                             .resolve("lib")
                                             .toString()))) {
                 awaitBalance(recent, GroupType.CONSUMER, 2);
