@@ -50,11 +50,16 @@ final class FieldRule {
         return record.header(headerName);
     }
 
+    boolean hasOneSubject() {
+        return fixedSubject != null;
+    }
+
     String subject(Supplier<Optional<String>> recordName) {
         return fixedSubject != null
                 ? fixedSubject
                 : strategy.subject(topic, isKey, recordName)
-                        .orElseThrow(() -> new SchemaException("Its schema has no name or title, which the topic's naming strategy needs"));
+                        .orElseThrow(() -> new SchemaException(
+                                "Its schema has no name or title, which the topic's naming strategy needs"));
     }
 
     /** Null if only the parsed schema can tell. */
@@ -77,7 +82,8 @@ final class FieldRule {
             subjectsByPrefix.clear();
         }
         if (prefix.remaining() <= PREFIX_BYTES_MAX) {
-            subjectsByPrefix.put(ByteBuffer.allocate(prefix.remaining()).put(prefix).flip(), subject);
+            subjectsByPrefix.put(
+                    ByteBuffer.allocate(prefix.remaining()).put(prefix).flip(), subject);
         }
     }
 }

@@ -80,7 +80,7 @@ final class FullCheck implements RecordValidator {
     }
 
     private WireFormat.Payload payload(SchemaId id, ByteBuffer data, ByteBuffer header) {
-        return WireFormat.payload(data, header, parsed.computeIfAbsent(id, this::find));
+        return WireFormat.strictPayload(data, header, parsed.computeIfAbsent(id, this::find));
     }
 
     private RegisteredSchema find(SchemaId id) {

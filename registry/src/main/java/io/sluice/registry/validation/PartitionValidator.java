@@ -17,7 +17,13 @@ import java.util.function.Supplier;
  */
 final class PartitionValidator implements AppendValidator {
     /** What all partitions of a node share. */
-    record Shared(NodeSchemas schemas, Executor pool, int timeoutMs, LongAdder invalid, LongAdder waits, LongAdder undecided) {}
+    record Shared(
+            NodeSchemas schemas,
+            Executor pool,
+            int timeoutMs,
+            LongAdder invalid,
+            LongAdder waits,
+            LongAdder undecided) {}
 
     private final Shared node;
     private final List<FieldRule> rules;

@@ -28,8 +28,14 @@ public final class SchemaValidation implements TopicValidation {
                 schemas, pool(), node.settings().intValue(TIMEOUT), new LongAdder(), new LongAdder(), new LongAdder());
         Meters meters = context.meters();
         meters.counter("schemas.validation.invalid", "records that failed validation", shared.invalid());
-        meters.counter("schemas.validation.waits", "appends that waited for the node to catch up with the registry", shared.waits());
-        meters.counter("schemas.validation.undecided", "appends that got a retriable error instead of a verdict", shared.undecided());
+        meters.counter(
+                "schemas.validation.waits",
+                "appends that waited for the node to catch up with the registry",
+                shared.waits());
+        meters.counter(
+                "schemas.validation.undecided",
+                "appends that got a retriable error instead of a verdict",
+                shared.undecided());
     }
 
     /** Producers must not delay registrations, so this is not the registry's pool. A partition queues one task at a time. */

@@ -2,12 +2,12 @@
 package io.sluice.schemas.lookup;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.sluice.schemas.Codec;
+import io.sluice.schemas.SchemaException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.UUID;
 import java.util.List;
-import io.sluice.schemas.SchemaException;
-import io.sluice.schemas.Codec;
+import java.util.UUID;
 
 /**
  * A key or value as the registry's serializers write it. The prefix is in a header, or else in front of the payload.
@@ -25,6 +25,7 @@ public final class WireFormat {
 
     private static final int WITH_ID = 5;
     private static final int WITH_GUID = 17;
+    private static final int LOWEST_TAG = 8;
 
     public record Payload(Codec codec, ByteBuffer bytes) {}
 
@@ -40,11 +41,37 @@ public final class WireFormat {
             return new SchemaId.Guid(new UUID(prefix.getLong(at + 1), prefix.getLong(at + 9)));
         }
         throw new SchemaException(
-                header == null ? "It does not begin with the id of a schema" : "Its header has no valid id of a schema");
+                header == null
+                        ? "It does not begin with the id of a schema"
+                        : "Its header has no valid id of a schema");
     }
 
-    /** @param schema the one that {@link #id} names */
+    public static boolean beginsWith(ByteBuffer data, long id) {
+        return data.remaining() >= WITH_ID && data.get(data.position()) == 0 && data.getInt(data.position() + 1) == id;
+    }
+
+    /**
+     * Also reads the Protobuf of the KafkaJS client, which has no indexes. A field's tag then stands in place of the count.
+     *
+     * @param schema the one that {@link #id} names
+     */
     public static Payload payload(ByteBuffer data, ByteBuffer header, RegisteredSchema schema) {
+        try {
+            return strictPayload(data, header, schema);
+        } catch (SchemaException noSuchMessage) {
+            int start = data.position() + WITH_ID;
+            if (header != null
+                    || data.get(data.position()) != 0
+                    || (start < data.limit() && Byte.toUnsignedInt(data.get(start)) < LOWEST_TAG)) {
+                throw noSuchMessage;
+            }
+            return new Payload(
+                    schema.parsed().codec(List.of()), data.duplicate().position(start));
+        }
+    }
+
+    /** Accepts only what every client can read. */
+    public static Payload strictPayload(ByteBuffer data, ByteBuffer header, RegisteredSchema schema) {
         ByteBuffer rest = (header == null ? data : header).slice();
         rest.position(rest.get(0) == 0 ? WITH_ID : WITH_GUID);
         List<Integer> message = schema.type() == SchemaType.PROTOBUF ? indexes(rest) : List.of();
@@ -55,7 +82,10 @@ public final class WireFormat {
     public static byte[] encode(RegisteredSchema schema, JsonNode value) {
         byte[] payload = schema.parsed().codec(List.of()).encode(value);
         int start = schema.type() == SchemaType.PROTOBUF ? WITH_ID + 1 : WITH_ID;
-        return ByteBuffer.wrap(new byte[start + payload.length]).putInt(1, schema.id()).put(start, payload).array();
+        return ByteBuffer.wrap(new byte[start + payload.length])
+                .putInt(1, schema.id())
+                .put(start, payload)
+                .array();
     }
 
     private static List<Integer> indexes(ByteBuffer in) {

@@ -117,14 +117,17 @@ class SchemaClientsIT {
 
     /** This client leaves out the position of the message. */
     @Test
-    void onlyKafkaJsReadsItsOwnProtobuf() throws Exception {
+    void onlyKafkaJsAndTheNodeReadItsProtobuf() throws Exception {
         ObjectNode order = newTopic("PROTOBUF", Map.of("confluent.value.schema.validation", "true"));
 
         produce(clients.run(SchemaClient.KAFKAJS, WRITER, "write", order));
 
-        assertRead(List.of(SchemaClient.KAFKAJS), order);
-        for (SchemaClient reader : ALL_BUT_KAFKAJS) {
-            assertThat(clients.attempt(reader, READER, "read", withRecord(order)).has("error")).as("%s fails", reader).isTrue();
+        assertRead(List.of(SchemaClient.KAFKAJS, SchemaClient.SLUICE_JS), order);
+        for (SchemaClient reader : List.of(SchemaClient.CONFLUENT_JS, SchemaClient.CONFLUENT_PYTHON)) {
+            assertThat(clients.attempt(reader, READER, "read", withRecord(order))
+                            .has("error"))
+                    .as("%s fails", reader)
+                    .isTrue();
         }
     }
 
@@ -192,7 +195,8 @@ class SchemaClientsIT {
         JsonNode written = clients.run(SchemaClient.KAFKAJS, WRITER, "write", newTopic("AVRO", VALIDATION));
         byte[] cutOff = Arrays.copyOf(written.get("bytes").binaryValue(), 8);
 
-        assertThatThrownBy(() -> producer.send(new ProducerRecord<>(topic, cutOff)).get())
+        assertThatThrownBy(
+                        () -> producer.send(new ProducerRecord<>(topic, cutOff)).get())
                 .hasCauseInstanceOf(InvalidRecordException.class);
     }
 
@@ -237,7 +241,10 @@ class SchemaClientsIT {
     private static void assertCalls(SchemaClient client, String calls) throws IOException {
         for (String call : calls.lines().toList()) {
             String[] cells = call.split(" \\| ?", -1);
-            ObjectNode request = SchemaClients.JSON.createObjectNode().put("url", broker.http()).put("method", cells[0]);
+            ObjectNode request = SchemaClients.JSON
+                    .createObjectNode()
+                    .put("url", broker.http())
+                    .put("method", cells[0]);
             request.set("arguments", SchemaClients.JSON.readTree("[" + cells[1] + "]"));
             if (cells[2].isEmpty()) {
                 clients.run(client, ADMIN, "call", request);
@@ -252,7 +259,9 @@ class SchemaClientsIT {
 
     private ObjectNode newTopic(String type, Map<String, String> settings) throws Exception {
         topic = "shop-" + topics++;
-        admin.createTopics(List.of(new NewTopic(topic, 1, (short) 1).configs(settings))).all().get();
+        admin.createTopics(List.of(new NewTopic(topic, 1, (short) 1).configs(settings)))
+                .all()
+                .get();
         return SchemaClients.order(type).put("url", broker.http()).put("topic", topic);
     }
 
@@ -261,7 +270,8 @@ class SchemaClientsIT {
     }
 
     private void produce(JsonNode written) throws Exception {
-        var record = new ProducerRecord<byte[], byte[]>(topic, written.get("bytes").binaryValue());
+        var record =
+                new ProducerRecord<byte[], byte[]>(topic, written.get("bytes").binaryValue());
         if (written.hasNonNull("header")) {
             record.headers().add(HEADER, written.get("header").binaryValue());
         }
@@ -271,7 +281,9 @@ class SchemaClientsIT {
     private void assertRead(List<SchemaClient> readers, ObjectNode request) throws IOException {
         ObjectNode stored = withRecord(request);
         for (SchemaClient reader : readers) {
-            assertThat(clients.run(reader, READER, "read", stored)).as("read by %s", reader).isEqualTo(request.get("value"));
+            assertThat(clients.run(reader, READER, "read", stored))
+                    .as("read by %s", reader)
+                    .isEqualTo(request.get("value"));
         }
     }
 
@@ -293,7 +305,8 @@ class SchemaClientsIT {
                 "bootstrap.servers", broker.bootstrap(),
                 "security.protocol", "SASL_PLAINTEXT",
                 "sasl.mechanism", "PLAIN",
-                "sasl.jaas.config", "%s username=\"%s\" password=\"%s\";".formatted(PLAIN, user, SchemaClients.password(user)),
+                "sasl.jaas.config",
+                        "%s username=\"%s\" password=\"%s\";".formatted(PLAIN, user, SchemaClients.password(user)),
                 "retry.backoff.ms", "10",
                 "fetch.max.wait.ms", "10");
     }
