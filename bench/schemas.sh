@@ -62,7 +62,7 @@ reset() {
 check() {
   [[ $scale == 0.* ]] || fill_page_cache "$out/cache"
   start
-  load IdCheck "port=$PORT" "pid=$(cat "$(pid_file 1)")" "warmup=$(n 3)" "rounds=$((rounds * 5))" "batches=$(n 2400)"
+  load IdCheck "port=$PORT" "pid=$(cat "$(pid_file 1)")" "warmup=$(n 5)" "rounds=$((rounds * 5))" "batches=$(n 2400)"
 }
 
 decode() {

@@ -62,7 +62,8 @@ final class CborJson {
             throw new CborException("a decimal fraction must have an exponent and a mantissa");
         }
         int scale = (int) -in.number();
-        return new BigDecimal(in.major() == CborReader.TAG ? bignum(in, in.tag()) : BigInteger.valueOf(in.number()), scale);
+        return new BigDecimal(
+                in.major() == CborReader.TAG ? bignum(in, in.tag()) : BigInteger.valueOf(in.number()), scale);
     }
 
     private static BigInteger bignum(CborReader in, long tag) throws CborException {

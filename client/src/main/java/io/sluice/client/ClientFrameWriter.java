@@ -145,8 +145,14 @@ final class ClientFrameWriter {
         boolean timed = record.timestampMs() >= 0;
         List<Header> headers = record.headers();
         boolean placed = record.partition() >= 0;
-        int ids = (record.keySchema().isPresent() ? 1 : 0) + (record.valueSchema().isPresent() ? 1 : 0);
-        out.map(1 + ids + (placed ? 1 : 0) + (timed ? 1 : 0) + (record.key() == null ? 0 : 1) + (headers.isEmpty() ? 0 : 1));
+        int ids =
+                (record.keySchema().isPresent() ? 1 : 0) + (record.valueSchema().isPresent() ? 1 : 0);
+        out.map(1
+                + ids
+                + (placed ? 1 : 0)
+                + (timed ? 1 : 0)
+                + (record.key() == null ? 0 : 1)
+                + (headers.isEmpty() ? 0 : 1));
         if (placed) {
             out.text("p").number(record.partition());
         }
@@ -156,7 +162,8 @@ final class ClientFrameWriter {
         if (record.key() != null) {
             out.text(schemas && !record.keyUse.json() ? "kx" : "k").bytes(record.key());
         }
-        out.text(schemas && !record.valueUse.json() && record.value() != null ? "vx" : "v").bytes(record.value());
+        out.text(schemas && !record.valueUse.json() && record.value() != null ? "vx" : "v")
+                .bytes(record.value());
         if (ids > 0) {
             record.keySchema().ifPresent(id -> out.text("ks").number(id));
             record.valueSchema().ifPresent(id -> out.text("vs").number(id));

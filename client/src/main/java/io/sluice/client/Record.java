@@ -51,7 +51,16 @@ public final class Record {
         this(topic, partition, offset, timestampMs, key, value, headers, SchemaUse.NONE, SchemaUse.NONE);
     }
 
-    Record(String topic, int partition, long offset, long timestampMs, byte[] key, byte[] value, List<Header> headers, SchemaUse keyUse, SchemaUse valueUse) {
+    Record(
+            String topic,
+            int partition,
+            long offset,
+            long timestampMs,
+            byte[] key,
+            byte[] value,
+            List<Header> headers,
+            SchemaUse keyUse,
+            SchemaUse valueUse) {
         this.topic = Objects.requireNonNull(topic, "topic");
         this.partition = partition;
         this.offset = offset;

@@ -189,7 +189,9 @@ final class ServerFrameReader {
                         timestamp,
                         key,
                         value,
-                        headers, keyUse, valueUse),
+                        headers,
+                        keyUse,
+                        valueUse),
                 at,
                 duplicate,
                 error,
@@ -215,7 +217,8 @@ final class ServerFrameReader {
             if (!in.hasNext(inside - 1)) {
                 throw new CborException("header '" + name + "' has no value");
             }
-            byte[] value = in.major() == CborReader.TEXT ? in.text().getBytes(StandardCharsets.UTF_8) : in.bytesOrNull();
+            byte[] value =
+                    in.major() == CborReader.TEXT ? in.text().getBytes(StandardCharsets.UTF_8) : in.bytesOrNull();
             for (int more = inside - 2; in.hasNext(more); more--) {
                 if (value == null && in.major() == CborReader.BYTES) {
                     value = in.bytesOrNull();
@@ -297,7 +300,9 @@ final class ServerFrameReader {
                                     record.timestampMs(),
                                     record.key(),
                                     record.value(),
-                                    record.headers(), record.keyUse, record.valueUse));
+                                    record.headers(),
+                                    record.keyUse,
+                                    record.valueUse));
         }
         return placed;
     }

@@ -69,9 +69,17 @@ final class TransactionJson {
             return;
         }
         try {
-            json.put(name, JsonText.parseValue(StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString()));
+            json.put(
+                    name,
+                    JsonText.parseValue(StandardCharsets.UTF_8
+                            .newDecoder()
+                            .decode(ByteBuffer.wrap(bytes))
+                            .toString()));
         } catch (IllegalArgumentException | CharacterCodingException e) {
-            throw new SluiceException("REFUSED_RECORD", "the " + name + " of a record for " + json.get("topic") + " has a schema, so it must be JSON in UTF-8");
+            throw new SluiceException(
+                    "REFUSED_RECORD",
+                    "the " + name + " of a record for " + json.get("topic")
+                            + " has a schema, so it must be JSON in UTF-8");
         }
         use.id().ifPresent(id -> json.put(name + "Schema", id));
     }

@@ -120,7 +120,8 @@ public interface Node {
      */
     default <T> T service(Class<T> type) {
         return findService(type)
-                .orElseThrow(() -> new IllegalStateException("this node was opened without a service for " + type.getSimpleName()));
+                .orElseThrow(() -> new IllegalStateException(
+                        "this node was opened without a service for " + type.getSimpleName()));
     }
 
     /** The first part of a running service that has this type. */

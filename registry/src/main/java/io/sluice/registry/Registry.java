@@ -1,22 +1,23 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.registry;
 
-import io.sluice.registry.change.Changes;
-import io.sluice.registry.store.ImageFollower;
-import io.sluice.cluster.service.ServiceContext;
-import io.sluice.registry.store.NodeSchemas;
 import io.sluice.cluster.Node;
-import io.sluice.registry.store.SchemasTopic;
-import io.sluice.registry.store.RegistryLimits;
 import io.sluice.cluster.metadata.InternalTopic;
 import io.sluice.cluster.service.Service;
-import java.util.stream.Stream;
-import java.util.List;
-import io.sluice.registry.validation.SchemaValidation;
+import io.sluice.cluster.service.ServiceContext;
+import io.sluice.registry.change.Changes;
 import io.sluice.registry.encoding.SchemaEncoding;
+import io.sluice.registry.store.ImageFollower;
+import io.sluice.registry.store.NodeSchemas;
+import io.sluice.registry.store.RegistryLimits;
+import io.sluice.registry.store.SchemasTopic;
+import io.sluice.registry.validation.SchemaValidation;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** The schema registry on one node. Until it is used, it has no thread, no timer and no subscription. */
-public record Registry(ImageFollower follower, NodeSchemas schemas, Changes changes, RegistryLimits limits, List<Object> forRecords)
+public record Registry(
+        ImageFollower follower, NodeSchemas schemas, Changes changes, RegistryLimits limits, List<Object> forRecords)
         implements Service.Instance {
     public static final Service SERVICE = new Service() {
         @Override
@@ -30,7 +31,11 @@ public record Registry(ImageFollower follower, NodeSchemas schemas, Changes chan
             var follower = new ImageFollower(node, context, limits);
             var changes = new Changes(node, context, follower, limits);
             var schemas = new NodeSchemas(follower, changes::catchUp, limits);
-            return new Registry(follower, schemas, changes, limits,
+            return new Registry(
+                    follower,
+                    schemas,
+                    changes,
+                    limits,
                     List.of(new SchemaEncoding(node, context, schemas), new SchemaValidation(node, context, schemas)));
         }
     };

@@ -3,9 +3,9 @@ package io.sluice.schemas;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.Optional;
-import java.nio.ByteBuffer;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Optional;
 
 /**
  * Converts the payloads of one schema to and from JSON's data model. Jackson's generator is the visitor, so a value can

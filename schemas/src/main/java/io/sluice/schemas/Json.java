@@ -1,17 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.schemas;
 
+import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import java.util.TreeMap;
+import com.fasterxml.jackson.core.StreamWriteFeature;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import java.util.Map;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.core.JsonLocation;
-import com.fasterxml.jackson.core.json.JsonReadFeature;
-import com.fasterxml.jackson.core.StreamWriteFeature;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** Reads and writes JSON without changing a digit of a number. */
 public final class Json {
@@ -26,7 +26,8 @@ public final class Json {
     /** Reads the text of a schema, which may have comments. Each object or array counts as a level of nesting. */
     public static JsonNode readSchema(String text, SchemaLimits limits) {
         try {
-            JsonNode tree = MAPPER.reader().with(JsonReadFeature.ALLOW_JAVA_COMMENTS).readTree(text);
+            JsonNode tree =
+                    MAPPER.reader().with(JsonReadFeature.ALLOW_JAVA_COMMENTS).readTree(text);
             if (tree.isMissingNode()) {
                 throw new SchemaException("It is empty");
             }
@@ -42,7 +43,8 @@ public final class Json {
         return new SchemaException("It is not valid JSON"
                 + (at == null ? "" : " (line " + at.getLineNr() + ", column " + at.getColumnNr() + ")") + ": "
                 // The rest is advice for programmers.
-                + cause.getOriginalMessage().replaceFirst("(?s)(: enable `| \\(start marker| \\(bound as| \\(for \\w+ starting).*", ""));
+                + cause.getOriginalMessage()
+                        .replaceFirst("(?s)(: enable `| \\(start marker| \\(bound as| \\(for \\w+ starting).*", ""));
     }
 
     public static int depth(JsonNode node) {
@@ -60,6 +62,9 @@ public final class Json {
             node.forEachEntry((name, value) -> members.put(name, sorted(value)));
             return MAPPER.createObjectNode().setAll(members);
         }
-        return node.isArray() ? MAPPER.createArrayNode().addAll(node.valueStream().map(Json::sorted).toList()) : node;
+        return node.isArray()
+                ? MAPPER.createArrayNode()
+                        .addAll(node.valueStream().map(Json::sorted).toList())
+                : node;
     }
 }

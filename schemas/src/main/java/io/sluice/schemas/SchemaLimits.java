@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.schemas;
 
-
 /**
  * Bounds the time and memory that one schema or record can cost.
  *

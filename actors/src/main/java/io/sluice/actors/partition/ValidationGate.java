@@ -62,7 +62,9 @@ final class ValidationGate {
         if (waiting.verdict().isDone() && !waitingByProducer.containsKey(producerId)) {
             release(waiting);
         } else {
-            waitingByProducer.computeIfAbsent(producerId, id -> new ArrayDeque<>()).add(waiting);
+            waitingByProducer
+                    .computeIfAbsent(producerId, id -> new ArrayDeque<>())
+                    .add(waiting);
             var unused = waiting.verdict().thenRun(() -> handle.send(new PartitionEvent.Validated(producerId), true));
         }
     }

@@ -176,7 +176,8 @@ public final class DecodedBatch {
             listener.grown(part, part.sizeInBytes);
             // A part that waits for a slow subscriber must not keep the whole batch in memory.
             WeakReference<Growth> whole = new WeakReference<>(listener);
-            part.onGrowth((same, bytes) -> Optional.ofNullable(whole.get()).ifPresent(cache -> cache.grown(same, bytes)));
+            part.onGrowth(
+                    (same, bytes) -> Optional.ofNullable(whole.get()).ifPresent(cache -> cache.grown(same, bytes)));
         }
     }
 

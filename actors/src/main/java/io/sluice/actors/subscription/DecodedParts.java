@@ -42,7 +42,8 @@ final class DecodedParts implements DecodedBatch.Encoding {
     CompletableFuture<DecodedBatch> at(long offset, Executor executor) {
         int index = stored.indexOf(offset);
         if (index == stored.records().size()) {
-            return CompletableFuture.completedFuture(new DecodedBatch(offset, stored.nextOffset(), List.of(), stored.sizeInBytes()));
+            return CompletableFuture.completedFuture(
+                    new DecodedBatch(offset, stored.nextOffset(), List.of(), stored.sizeInBytes()));
         }
         CompletableFuture<Part> made = new CompletableFuture<>();
         synchronized (this) {
@@ -72,7 +73,8 @@ final class DecodedParts implements DecodedBatch.Encoding {
     }
 
     private Part part(int first, RecordDecoder.Decoded decoded) {
-        DecodedBatch batch = new DecodedBatch(boundary(first), boundary(first + decoded.records().size()), decoded.records(), decoded.bytes());
+        DecodedBatch batch = new DecodedBatch(
+                boundary(first), boundary(first + decoded.records().size()), decoded.records(), decoded.bytes());
         stored.adopt(batch);
         return new Part(batch, decoded.isCurrent());
     }
@@ -82,6 +84,8 @@ final class DecodedParts implements DecodedBatch.Encoding {
         if (index == 0) {
             return stored.fromOffset();
         }
-        return index == stored.records().size() ? stored.nextOffset() : stored.records().get(index - 1).offset() + 1;
+        return index == stored.records().size()
+                ? stored.nextOffset()
+                : stored.records().get(index - 1).offset() + 1;
     }
 }

@@ -48,7 +48,8 @@ final class DecodingReader implements PartitionReader {
                 long end = read.batches().get(read.batches().size() - 1).nextOffset();
                 return Optional.of(DecodedParts.of(batch, decoder, topic)
                         .at(offset, blocking)
-                        .thenApply(part -> new PartitionRead.Batches(List.of(part), read.endReached() && part.nextOffset() == end)));
+                        .thenApply(part -> new PartitionRead.Batches(
+                                List.of(part), read.endReached() && part.nextOffset() == end)));
             }
         }
         return Optional.empty();

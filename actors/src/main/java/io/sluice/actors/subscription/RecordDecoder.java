@@ -11,7 +11,8 @@ import java.util.function.BooleanSupplier;
 /** Replaces stored keys and values with what readers and their filters see. Equal decoders share their results. Thread-safe. */
 public interface RecordDecoder {
     /** Leaves the records as they are stored. */
-    RecordDecoder NONE = (topic, records, maxBytes, executor) -> CompletableFuture.completedFuture(new Decoded(records, 0, () -> true));
+    RecordDecoder NONE = (topic, records, maxBytes, executor) ->
+            CompletableFuture.completedFuture(new Decoded(records, 0, () -> true));
 
     /**
      * The first records of a list, in their new form.

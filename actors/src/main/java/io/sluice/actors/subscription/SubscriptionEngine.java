@@ -97,7 +97,9 @@ public final class SubscriptionEngine implements Subscriptions {
     }
 
     private PartitionReader withDecoder(SubscribedPartition partition, PartitionReader stored) {
-        return recordDecoder.equals(RecordDecoder.NONE) ? stored : new DecodingReader(stored, recordDecoder, partition.name().topic(), blocking);
+        return recordDecoder.equals(RecordDecoder.NONE)
+                ? stored
+                : new DecodingReader(stored, recordDecoder, partition.name().topic(), blocking);
     }
 
     /** One subscription more; {@link #left} gives its place back. */
@@ -134,7 +136,8 @@ public final class SubscriptionEngine implements Subscriptions {
         if (remote == RemoteLogs.NONE) {
             throw SubscriptionException.notServedHere(partition.name(), leader.broker());
         }
-        return withDecoder(partition, new RemotePartitionReader(partition, isolation, leader, remote, decoder, blocking, shared));
+        return withDecoder(
+                partition, new RemotePartitionReader(partition, isolation, leader, remote, decoder, blocking, shared));
     }
 
     GroupAccess groups() {

@@ -53,6 +53,7 @@ class PartitionCommandsTest {
             PartitionEvent.ConfirmEpoch.class,
             PartitionEvent.Flush.class,
             PartitionEvent.Enrolled.class,
+            PartitionEvent.Validated.class,
             PartitionEvent.ForceDue.class,
             PartitionEvent.ExpireCommits.class,
             PartitionEvent.Compacted.class,
@@ -124,6 +125,7 @@ class PartitionCommandsTest {
                         new Enrolments.Question(new Enrolment("t", 1, (short) 0, Enrolment.Mode.ADD), 0),
                         Enroller.Verdict.enrolled(new TransactionNumber(0, 0)),
                         false));
+        all.put(PartitionEvent.Validated.class, () -> new PartitionEvent.Validated(1));
         all.put(PartitionEvent.Seek.class, () -> PartitionEvent.Seek.INSTANCE);
         all.put(PartitionEvent.Retry.class, () -> PartitionEvent.Retry.INSTANCE);
         all.put(PartitionEvent.SpreadHighWatermark.class, () -> PartitionEvent.SpreadHighWatermark.INSTANCE);

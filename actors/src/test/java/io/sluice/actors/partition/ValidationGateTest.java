@@ -81,7 +81,10 @@ class ValidationGateTest {
 
     private CompletableFuture<AppendResult> append(long producerId, AppendOrigin origin) {
         CompletableFuture<AppendResult> result = new CompletableFuture<>();
-        ByteBuffer batch = BatchBuilder.create().producer(producerId, (short) 0, 0).add(0, null, null).build();
+        ByteBuffer batch = BatchBuilder.create()
+                .producer(producerId, (short) 0, 0)
+                .add(0, null, null)
+                .build();
         leader.append(batch, origin, (short) 1, 1_000, result::complete);
         return result;
     }

@@ -18,13 +18,20 @@ class DecodedPartsTest {
 
     private final SubscriptionMeters meters = new SubscriptionMeters();
     private final SharedBatches shared = new SharedBatches(25_000, Wakeups.Timing.AT_ONCE, meters);
-    private final DecodedBatch stored = new DecodedBatch(0, 20, Stream.of(1, 3, 6, 7, 12).map(offset -> new Record(offset, 0, null, null, List.of())).toList(), 0);
+    private final DecodedBatch stored = new DecodedBatch(
+            0,
+            20,
+            Stream.of(1, 3, 6, 7, 12)
+                    .map(offset -> new Record(offset, 0, null, null, List.of()))
+                    .toList(),
+            0);
     private final List<Long> decodedFrom = new ArrayList<>();
     private CompletableFuture<Void> ready = CompletableFuture.completedFuture(null);
     private boolean current = true;
     private final RecordDecoder twoAtATime = (topic, records, maxBytes, executor) -> {
         decodedFrom.add(records.get(0).offset());
-        return ready.thenApply(now -> new RecordDecoder.Decoded(records.subList(0, Math.min(2, records.size())), PART_BYTES, () -> current));
+        return ready.thenApply(now ->
+                new RecordDecoder.Decoded(records.subList(0, Math.min(2, records.size())), PART_BYTES, () -> current));
     };
 
     private record Frame(int sizeInBytes) implements DecodedBatch.Encoding {}
@@ -33,7 +40,8 @@ class DecodedPartsTest {
     void cacheTheBatch() {
         TopicPartition orders = new TopicPartition(new UUID(1, 1), "orders", 0);
         shared.join(orders, 1, Isolation.READ_COMMITTED);
-        shared.join(orders, 1, Isolation.READ_COMMITTED).read(0, () -> CompletableFuture.completedFuture(new PartitionRead.Batches(List.of(stored), true)));
+        shared.join(orders, 1, Isolation.READ_COMMITTED)
+                .read(0, () -> CompletableFuture.completedFuture(new PartitionRead.Batches(List.of(stored), true)));
     }
 
     private CompletableFuture<DecodedBatch> at(long offset) {
@@ -43,7 +51,11 @@ class DecodedPartsTest {
     @Test
     void partsCoverEveryOffsetOfACompactedBatch() {
         assertThat(Stream.of(0, 4, 8, 15).map(offset -> at(offset).join().toString()))
-                .containsExactly("batch [0, 4) of 2 records", "batch [4, 8) of 2 records", "batch [8, 20) of 1 records", "batch [15, 20) of 0 records");
+                .containsExactly(
+                        "batch [0, 4) of 2 records",
+                        "batch [4, 8) of 2 records",
+                        "batch [8, 20) of 1 records",
+                        "batch [15, 20) of 0 records");
     }
 
     @Test

@@ -31,7 +31,8 @@ public final class Decoding {
     public static void main(String[] args) throws IOException {
         Options options = new Options(args);
         int records = options.number("batches", 20_000) * BATCH_RECORDS;
-        Codec codec = AvroSchema.parse(Orders.schema(0), Map.of(), SchemaLimits.DEFAULTS, true).codec(List.of());
+        Codec codec = AvroSchema.parse(Orders.schema(0), Map.of(), SchemaLimits.DEFAULTS, true)
+                .codec(List.of());
         Random random = new Random(0);
         List<ByteBuffer> payloads = Stream.generate(() -> ByteBuffer.wrap(codec.encode(Orders.value(random))))
                 .limit(DIFFERENT_RECORDS)

@@ -14,12 +14,15 @@ import java.net.http.HttpResponse;
 /** The HTTP port of the measured node. An error fails the run. */
 record HttpPort(HttpClient client, String address) {
     static HttpPort of(Options options) {
-        return new HttpPort(HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build(), options.text("address"));
+        return new HttpPort(
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build(), options.text("address"));
     }
 
     /** Returns the id. */
     int register(String subject, String schema) {
-        String answer = post("/subjects/" + subject + "/versions", Json.MAPPER.createObjectNode().put("schema", schema));
+        String answer = post(
+                "/subjects/" + subject + "/versions",
+                Json.MAPPER.createObjectNode().put("schema", schema));
         try {
             return Json.MAPPER.readTree(answer).required("id").asInt();
         } catch (IOException e) {
@@ -32,9 +35,11 @@ record HttpPort(HttpClient client, String address) {
     }
 
     String post(String path, JsonNode body) {
-        return send(path, HttpRequest.newBuilder()
-                .header("Content-Type", "application/json")
-                .POST(HttpRequest.BodyPublishers.ofString(body.toString())));
+        return send(
+                path,
+                HttpRequest.newBuilder()
+                        .header("Content-Type", "application/json")
+                        .POST(HttpRequest.BodyPublishers.ofString(body.toString())));
     }
 
     /** The sum over all labels. */

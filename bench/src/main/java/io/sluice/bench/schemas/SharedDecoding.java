@@ -68,7 +68,8 @@ public final class SharedDecoding implements WebSocket.Listener {
 
     private void expect(Semaphore events, int count) throws InterruptedException {
         if (!events.tryAcquire(count, 60, TimeUnit.SECONDS)) {
-            throw new IllegalStateException("only " + events.availablePermits() + " of " + count + "; last: " + lastEvent);
+            throw new IllegalStateException(
+                    "only " + events.availablePermits() + " of " + count + "; last: " + lastEvent);
         }
     }
 

@@ -129,7 +129,8 @@ public final class SecurityLoad {
                         partitions,
                         count,
                         IN_FLIGHT,
-                        partition -> Collections.nCopies(count, WireClient.produce(partition, WireClient.batch(1, value))));
+                        partition ->
+                                Collections.nCopies(count, WireClient.produce(partition, WireClient.batch(1, value))));
             }
             default -> throw new IllegalArgumentException("unknown workload " + what);
         }

@@ -20,7 +20,8 @@ public final class Rest {
                 hostAndPort.substring(0, colon), Integer.parseInt(hostAndPort.substring(colon + 1)));
     }
 
-    public static void createTopic(String hostAndPort, String name, int partitions) throws IOException, InterruptedException {
+    public static void createTopic(String hostAndPort, String name, int partitions)
+            throws IOException, InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + hostAndPort + "/v1/topics"))
                 .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofString(

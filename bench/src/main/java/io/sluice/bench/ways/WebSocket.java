@@ -58,7 +58,8 @@ public final class WebSocket implements AutoCloseable {
     }
 
     /** @param protocol the subprotocol to ask for; null for none */
-    public static WebSocket connect(InetSocketAddress to, String path, String protocol, Listener listener) throws IOException {
+    public static WebSocket connect(InetSocketAddress to, String path, String protocol, Listener listener)
+            throws IOException {
         SocketChannel channel = SocketChannel.open(to);
         channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
         String request = "GET " + path + " HTTP/1.1\r\nHost: " + to.getHostString() + ":" + to.getPort()

@@ -32,7 +32,10 @@ public final class ConfigChanges {
 
     /** Knows only what the broker was started with; see {@link #in}. */
     public ConfigChanges(BrokerSettings settings) {
-        this(settings, List.of(new ConfigLayer(ConfigSource.STATIC_BROKER, settings.values())), MetadataLevels.KNOWN.max());
+        this(
+                settings,
+                List.of(new ConfigLayer(ConfigSource.STATIC_BROKER, settings.values())),
+                MetadataLevels.KNOWN.max());
     }
 
     private ConfigChanges(BrokerSettings settings, List<ConfigLayer> broker, short level) {
@@ -127,7 +130,8 @@ public final class ConfigChanges {
             if (level < key.get().firstLevel()) {
                 return Outcome.refused(
                         ErrorCode.INVALID_CONFIG,
-                        MetadataLevels.required("Settings such as " + op.key(), key.get().firstLevel()));
+                        MetadataLevels.required(
+                                "Settings such as " + op.key(), key.get().firstLevel()));
             }
             if (!key.get().dynamic() && !repeats(key.get(), op)) {
                 return Outcome.refused(

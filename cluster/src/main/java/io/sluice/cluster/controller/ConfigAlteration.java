@@ -93,7 +93,8 @@ final class ConfigAlteration {
     }
 
     /** Only a change that names the owner setting changes it. While the node owns a topic, its fixed settings apply. */
-    private Map<String, String> withOwnership(ConfigChange change, Map<String, String> current, Map<String, String> changed) throws Refusal {
+    private Map<String, String> withOwnership(
+            ConfigChange change, Map<String, String> current, Map<String, String> changed) throws Refusal {
         InternalTopic internal = rules.internalTopics().unreserved().get(change.name());
         if (change.type() != ResourceType.TOPIC || internal == null) {
             return changed;
@@ -109,7 +110,8 @@ final class ConfigAlteration {
                 if (fixed != null && !fixed.equals(configs.get(key))) {
                     throw new Refusal(
                             ErrorCode.INVALID_CONFIG,
-                            key + ": must stay " + fixed + " while " + internal.ownerSetting() + " is " + InternalTopic.OWNER);
+                            key + ": must stay " + fixed + " while " + internal.ownerSetting() + " is "
+                                    + InternalTopic.OWNER);
                 }
             }
             configs.putAll(internal.configs());

@@ -74,7 +74,8 @@ final class TopicCreation {
     Decision<TopicResult> decide(ClusterImage image, ControllerRequest.CreateInternalTopic request, Set<Integer> live) {
         InternalTopic internal = rules.internalTopics()
                 .named(request.topic())
-                .or(() -> Optional.ofNullable(rules.internalTopics().unreserved().get(request.topic())))
+                .or(() ->
+                        Optional.ofNullable(rules.internalTopics().unreserved().get(request.topic())))
                 .or(() -> EngineResources.topicNamed(request.topic()).filter(topic -> topic.isInUse(image)))
                 .orElse(null);
         if (internal == null) {
@@ -100,8 +101,14 @@ final class TopicCreation {
         try {
             checkName(image, collisionKeys(image), wanted.name());
             Groups groups = new Groups(image);
-            MetadataRecord.TopicCreated created =
-                    create(image, groups, wanted, internal.isReserved(), checked(image, wanted.configs()), partitions(wanted), live);
+            MetadataRecord.TopicCreated created = create(
+                    image,
+                    groups,
+                    wanted,
+                    internal.isReserved(),
+                    checked(image, wanted.configs()),
+                    partitions(wanted),
+                    live);
             List<MetadataRecord> records = new ArrayList<>();
             groups.change().ifPresent(records::add);
             records.add(created);

@@ -14,7 +14,12 @@ import java.util.Map;
  * @param ownerSetting see {@link #ownedBy}; null if the name is reserved
  */
 public record InternalTopic(
-        String topic, short firstLevel, String settingsPrefix, Map<String, String> configs, int partitions, String ownerSetting) {
+        String topic,
+        short firstLevel,
+        String settingsPrefix,
+        Map<String, String> configs,
+        int partitions,
+        String ownerSetting) {
     /** The value of the owner setting while the topic is the node's. */
     public static final String OWNER = "sluice";
 
@@ -42,7 +47,8 @@ public record InternalTopic(
     }
 
     /** A topic whose name is reserved. */
-    public InternalTopic(String topic, short firstLevel, String settingsPrefix, Map<String, String> configs, int partitions) {
+    public InternalTopic(
+            String topic, short firstLevel, String settingsPrefix, Map<String, String> configs, int partitions) {
         this(topic, firstLevel, settingsPrefix, configs, partitions, null);
     }
 

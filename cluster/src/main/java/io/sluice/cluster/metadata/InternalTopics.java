@@ -17,10 +17,12 @@ import java.util.stream.Stream;
  */
 public record InternalTopics(List<InternalTopic> all, Map<String, InternalTopic> unreserved) {
     public static InternalTopics with(List<InternalTopic> ofServices) {
-        return new InternalTopics(Stream.concat(
-                        Stream.of(InternalTopic.CONSUMER_OFFSETS, InternalTopic.TRANSACTION_STATE), ofServices.stream())
-                .filter(InternalTopic::isReserved)
-                .toList(),
+        return new InternalTopics(
+                Stream.concat(
+                                Stream.of(InternalTopic.CONSUMER_OFFSETS, InternalTopic.TRANSACTION_STATE),
+                                ofServices.stream())
+                        .filter(InternalTopic::isReserved)
+                        .toList(),
                 ofServices.stream()
                         .filter(one -> !one.isReserved())
                         .collect(Collectors.toUnmodifiableMap(InternalTopic::topic, one -> one)));

@@ -178,7 +178,8 @@ final class NodeParts {
                 background);
         this.transactions = new NodeTransactions(context, new LocalMarkers(partitions, this::groupCoordinators));
         this.groups = new NodeGroups(
-                context, transactions.enroller, new DeferredShareStates(() -> services.find(ShareStates.class).orElseThrow()));
+                context, transactions.enroller, new DeferredShareStates(() -> services.find(ShareStates.class)
+                        .orElseThrow()));
         this.logs = LogContext.of(new NioLogFiles(reserve), options.clock(), background, logLimits(settings));
         this.snapshots = MetadataSnapshots.open(logs.files(), metadataFolder());
         this.partitionContext = partitionContext();

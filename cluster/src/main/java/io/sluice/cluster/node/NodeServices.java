@@ -77,7 +77,8 @@ final class NodeServices implements LeaderService {
     /** The owner of a topic can change while a producer runs, so the leader decides. */
     private Optional<AppendValidator> validatorOf(TopicInfo topic) {
         if (node.internalTopics().owns(topic)) {
-            var refusal = new Rejected(ErrorCode.INVALID_TOPIC_EXCEPTION, "only the broker may write to " + topic.name());
+            var refusal =
+                    new Rejected(ErrorCode.INVALID_TOPIC_EXCEPTION, "only the broker may write to " + topic.name());
             return Optional.of(batches -> CompletableFuture.completedFuture(refusal));
         }
         return find(TopicValidation.class).flatMap(validation -> validation.validator(topic));

@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.deploy.broker;
 
-import io.sluice.registry.route.RegistryApi;
-import io.sluice.registry.Registry;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.sluice.cluster.NodeOptions;
@@ -19,13 +17,17 @@ import io.sluice.http.service.HttpApi;
 import io.sluice.kafka.replica.ReplicaFetchLimits;
 import io.sluice.kafka.replica.ReplicaFetcher;
 import io.sluice.kafka.server.ListenerOptions;
+import io.sluice.registry.Registry;
+import io.sluice.registry.route.RegistryApi;
 import java.time.InstantSource;
 import java.util.List;
 
 /** What a broker consists of. A new service is one line in {@link #STANDARD}, and a new protocol one in {@link #protocols}. */
 record Wiring(List<Part> parts) {
-    static final Wiring STANDARD = new Wiring(
-            List.of(new Part(ShareGroups.SERVICE, new QueueApi()), new Part(ConnectService.SERVICE, new ConnectApi()), new Part(Registry.SERVICE, new RegistryApi())));
+    static final Wiring STANDARD = new Wiring(List.of(
+            new Part(ShareGroups.SERVICE, new QueueApi()),
+            new Part(ConnectService.SERVICE, new ConnectApi()),
+            new Part(Registry.SERVICE, new RegistryApi())));
 
     /** A service and its routes. */
     record Part(Service service, HttpApi api) {}

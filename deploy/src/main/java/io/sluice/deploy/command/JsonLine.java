@@ -214,7 +214,9 @@ final class JsonLine {
             String reason = e.getOriginalMessage().split(":?\\s*\n|: | \\(bound as", 2)[0]; // the rest is about Jackson
             int column = e.getLocation() == null ? 0 : e.getLocation().getColumnNr();
             throw new IllegalArgumentException(
-                    "not valid JSON" + (column > 0 ? " at column " + column : "") + ": " + reason + remedy(line, otherwise), e);
+                    "not valid JSON" + (column > 0 ? " at column " + column : "") + ": " + reason
+                            + remedy(line, otherwise),
+                    e);
         } catch (IOException e) {
             throw new IllegalArgumentException("not text in UTF-8", e);
         }

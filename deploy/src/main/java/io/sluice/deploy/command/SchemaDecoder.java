@@ -41,7 +41,10 @@ final class SchemaDecoder {
 
     RecordFormat asJson() {
         return (record, out) -> JsonLine.writeWith(
-                record, members(record, RecordPart.KEY, record.key()), members(record, RecordPart.VALUE, record.value()), out);
+                record,
+                members(record, RecordPart.KEY, record.key()),
+                members(record, RecordPart.VALUE, record.value()),
+                out);
     }
 
     RecordFormat before(RecordFormat format) {
@@ -73,7 +76,9 @@ final class SchemaDecoder {
     }
 
     private byte[] text(ConsumerRecord<?, ?> record, RecordPart part, byte[] bytes) {
-        return bytes == null || !parts.contains(part) ? bytes : decode(record, part, bytes).text().getBytes(UTF_8);
+        return bytes == null || !parts.contains(part)
+                ? bytes
+                : decode(record, part, bytes).text().getBytes(UTF_8);
     }
 
     private Decoded decode(ConsumerRecord<?, ?> record, RecordPart part, byte[] bytes) {
@@ -90,8 +95,8 @@ final class SchemaDecoder {
         } catch (SchemaException | IOException e) {
             failures++;
             if (failures <= WARNINGS_MAX) {
-                warnings.accept("partition " + record.partition() + ", offset " + record.offset() + ": the " + part.word()
-                        + " is printed as base64: " + e.getMessage());
+                warnings.accept("partition " + record.partition() + ", offset " + record.offset() + ": the "
+                        + part.word() + " is printed as base64: " + e.getMessage());
             } else if (failures == WARNINGS_MAX + 1) {
                 warnings.accept("more records cannot be decoded; --json shows the reason for each");
             }

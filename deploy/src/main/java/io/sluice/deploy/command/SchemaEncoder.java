@@ -59,11 +59,20 @@ final class SchemaEncoder {
     NewRecord encodeText(NewRecord line) {
         if (!isUsed()) {
             return line;
-        } else if (encodes(RecordPart.VALUE) && line.key() == null && line.value() != null && JsonLine.isBlank(line.value())) {
+        } else if (encodes(RecordPart.VALUE)
+                && line.key() == null
+                && line.value() != null
+                && JsonLine.isBlank(line.value())) {
             return null;
         }
         return new NewRecord(
-                null, null, null, null, fromText(RecordPart.KEY, line.key()), fromText(RecordPart.VALUE, line.value()), line.headers());
+                null,
+                null,
+                null,
+                null,
+                fromText(RecordPart.KEY, line.key()),
+                fromText(RecordPart.VALUE, line.value()),
+                line.headers());
     }
 
     /** For a line of JSON: puts bytes in place of its key and value. */

@@ -26,6 +26,8 @@ class EffectTest {
             "../cluster/src/main/java",
             "../kafka-api/src/main/java",
             "../http-api/src/main/java",
+            "../schemas/src/main/java",
+            "../registry/src/main/java",
             "../connect/src/main/java",
             "../deploy/src/main/java/io/sluice/deploy/broker");
 

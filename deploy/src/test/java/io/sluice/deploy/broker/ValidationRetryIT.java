@@ -2,7 +2,6 @@
 package io.sluice.deploy.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.sluice.actors.partition.AppendValidator;
 import io.sluice.actors.partition.PartitionHandle;
@@ -91,9 +90,11 @@ class ValidationRetryIT {
 
     @Test
     void kafkasProducerWritesEachRecordOnceAndInOrder() throws Exception {
-        Map<String, Object> settings = Map.of("bootstrap.servers", broker.bootstrap(), "batch.size", 1, "retry.backoff.ms", 1);
+        Map<String, Object> settings =
+                Map.of("bootstrap.servers", broker.bootstrap(), "batch.size", 1, "retry.backoff.ms", 1);
         try (var producer = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
-            List<Future<RecordMetadata>> sent = Stream.generate(() -> producer.send(new ProducerRecord<>("t", 0, null, new byte[100])))
+            List<Future<RecordMetadata>> sent = Stream.generate(
+                            () -> producer.send(new ProducerRecord<>("t", 0, null, new byte[100])))
                     .limit(20)
                     .toList();
 
@@ -105,9 +106,11 @@ class ValidationRetryIT {
 
     @Test
     void theSecondBatchOfANewProducerDoesNotOvertakeTheFirst() {
-        PartitionHandle leader = broker.node().leader(broker.node().metadata().topic("t").orElseThrow().id(), 1);
+        PartitionHandle leader = broker.node()
+                .leader(broker.node().metadata().topic("t").orElseThrow().id(), 1);
 
-        List<AppendResult> results = IntStream.range(0, 10).mapToObj(i -> append(leader, i % 2)).toList();
+        List<AppendResult> results =
+                IntStream.range(0, 10).mapToObj(i -> append(leader, i % 2)).toList();
 
         assertThat(results.subList(0, 8)).hasOnlyElementsOfType(Rejected.class);
         assertThat(results.subList(8, 10)).hasOnlyElementsOfType(AppendResult.Appended.class);
@@ -115,7 +118,10 @@ class ValidationRetryIT {
 
     private static AppendResult append(PartitionHandle leader, int sequence) {
         CompletableFuture<AppendResult> result = new CompletableFuture<>();
-        ByteBuffer batch = BatchBuilder.create().producer(7, (short) 0, sequence).add(0, null, null).build();
+        ByteBuffer batch = BatchBuilder.create()
+                .producer(7, (short) 0, sequence)
+                .add(0, null, null)
+                .build();
         leader.append(batch, AppendOrigin.CLIENT, (short) 1, 1_000, result::complete);
         return Nodes.await(result);
     }

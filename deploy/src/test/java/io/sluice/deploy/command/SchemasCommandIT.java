@@ -50,7 +50,8 @@ class SchemasCommandIT {
     @BeforeAll
     static void start() {
         Cli.succeeded(Cli.offline("", "security", "init", folder + "/secure"));
-        Map<String, String> settings = new HashMap<>(PropertiesFile.read("", folder.resolve("secure/broker.properties")));
+        Map<String, String> settings =
+                new HashMap<>(PropertiesFile.read("", folder.resolve("secure/broker.properties")));
         settings.putAll(Map.of(
                 "listeners", "SASL_SSL://127.0.0.1:0",
                 "sluice.http.listen", "https://127.0.0.1:0",
@@ -87,7 +88,10 @@ class SchemasCommandIT {
                 text.replace('\n', '\r').getBytes(UTF_16),
                 text.getBytes(ISO_8859_1),
                 out("", "schemas show --raw " + subject).getBytes(UTF_8))) {
-            assertThat(out("", "schemas register " + subject, Files.write(file, saved).toString()))
+            assertThat(out(
+                            "",
+                            "schemas register " + subject,
+                            Files.write(file, saved).toString()))
                     .startsWith(subject + " has this schema already: version 1");
         }
     }
@@ -96,7 +100,8 @@ class SchemasCommandIT {
     void importsAreFoundByTheirPathOrAReference() {
         out("syntax = 'proto3'; message A { int32 n = 1; }", "schemas register shop/a.proto - --type protobuf");
         out("syntax = 'proto3'; message B { bool b = 1; }", "schemas register other - --type protobuf");
-        out("syntax = 'proto3'; import 'shop/a.proto'; import 'b.proto'; message C { A a = 1; B b = 2; }",
+        out(
+                "syntax = 'proto3'; import 'shop/a.proto'; import 'b.proto'; message C { A a = 1; B b = 2; }",
                 "schemas register nested-value - --type protobuf -r b.proto=other:1");
         String line = "{\"a\":{\"n\":1},\"b\":{\"b\":true}}\n";
 
@@ -111,7 +116,8 @@ class SchemasCommandIT {
         register("bad-value", AVRO);
 
         Map.of("{\"count\": true}", "$.count", "pen", "text needs quotes", "{", "jq -c", "k|", "is empty")
-                .forEach((line, cause) -> assertThat(run(ITEM + "\n" + line, "produce bad --value schema -k |").err())
+                .forEach((line, cause) -> assertThat(run(ITEM + "\n" + line, "produce bad --value schema -k |")
+                                .err())
                         .hasLineCount(1)
                         .contains("line 2: ", cause, "nothing was written"));
 
@@ -135,7 +141,8 @@ class SchemasCommandIT {
         // Then
         assertThat(export.out()).contains(ITEM + ",\"valueSchema\":" + id, "\"valueBase64\":\"aGk=\",\"valueError\":");
         assertThat(export.err()).hasLineCount(1).contains("offset 2: the value is printed as base64");
-        assertThat(out("", "consume copy --key schema --value schema --format {key}|{value}").lines())
+        assertThat(out("", "consume copy --key schema --value schema --format {key}|{value}")
+                        .lines())
                 .containsExactly("0.12345678901234567890|" + ITEM, "2|", "|aGk=");
         assertThat(run(export.out(), "produce copy --format json").err()).contains("keySchema needs --key schema");
     }
@@ -143,8 +150,10 @@ class SchemasCommandIT {
     @Test
     void aSchemaInAHeaderIsReadAndNotWrittenTwice() {
         byte[] header = {0, 0, 0, 0, (byte) register("headed-value", "\"int\"")};
-        out("{\"valueBase64\":\"Dg==\",\"headers\":[{\"key\":\"__value_schema_id\",\"valueBase64\":\""
-                + Base64.getEncoder().encodeToString(header) + "\"}]}", "produce headed --format json");
+        out(
+                "{\"valueBase64\":\"Dg==\",\"headers\":[{\"key\":\"__value_schema_id\",\"valueBase64\":\""
+                        + Base64.getEncoder().encodeToString(header) + "\"}]}",
+                "produce headed --format json");
 
         out(out("", "consume headed --value schema --json"), "produce headed --value schema --format json");
 
@@ -170,10 +179,12 @@ class SchemasCommandIT {
         assertThat(run("\"lung\"", check).exitCode()).isEqualTo(1);
         register("level", "\"long\"");
 
-        assertThat(out("", "schemas configure level --compatibility forward --mode readonly")).contains("= FORWARD", "= READONLY");
+        assertThat(out("", "schemas configure level --compatibility forward --mode readonly"))
+                .contains("= FORWARD", "= READONLY");
         assertThat(out("\"int\"", check)).isEqualTo("compatible with level\n");
 
-        assertThat(out("", "schemas configure level --default mode,compatibility")).contains("= BACKWARD", "= READWRITE");
+        assertThat(out("", "schemas configure level --default mode,compatibility"))
+                .contains("= BACKWARD", "= READWRITE");
         Said refused = run("\"int\"", check + " --json");
         assertThat(refused.exitCode()).isEqualTo(1);
         assertThat(refused.out()).containsIgnoringWhitespaces("\"compatible\": false, \"messages\": [\"");
@@ -189,7 +200,8 @@ class SchemasCommandIT {
         assertThat(out("", "schemas list --deleted")).isEqualTo("SUBJECT\ngone-value\n");
         assertThat(out("", "schemas show --raw --id " + id)).isEqualTo("\"boolean\"\n");
 
-        assertThat(out("", "schemas delete gone-value --permanent --yes")).isEqualTo("deleted version 1 of gone-value permanently\n");
+        assertThat(out("", "schemas delete gone-value --permanent --yes"))
+                .isEqualTo("deleted version 1 of gone-value permanently\n");
         assertThat(run("", "schemas show --id " + id).exitCode()).isEqualTo(1);
     }
 
@@ -216,7 +228,9 @@ class SchemasCommandIT {
     }
 
     private static int register(String subject, String avro) {
-        return Integer.parseInt(out(avro, "schemas register " + subject + " - --type avro").strip().replaceFirst(".* id ", ""));
+        return Integer.parseInt(out(avro, "schemas register " + subject + " - --type avro")
+                .strip()
+                .replaceFirst(".* id ", ""));
     }
 
     private static String out(String stdin, String words, String... more) {
@@ -226,7 +240,8 @@ class SchemasCommandIT {
     private static Said run(String stdin, String words, String... more) {
         List<String> all = new ArrayList<>(List.of(words.split(" ", -1)));
         all.addAll(List.of(more));
-        all.addAll(List.of(login(), "--timeout=90", "--http=https://" + broker.http().orElseThrow()));
+        all.addAll(List.of(
+                login(), "--timeout=90", "--http=https://" + broker.http().orElseThrow()));
         return new Cli(broker.bootstrap()).run(stdin, all.toArray(String[]::new));
     }
 

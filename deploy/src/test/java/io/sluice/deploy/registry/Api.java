@@ -1,32 +1,36 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.deploy.registry;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.sluice.deploy.testing.SluiceBroker;
-import java.util.Map;
-import static org.assertj.core.api.Assertions.assertThat;
-import java.util.Base64;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import java.net.http.HttpRequest;
 import static java.nio.charset.StandardCharsets.UTF_8;
-import io.sluice.testing.NodeSettings;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.core.json.JsonReadFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.sluice.deploy.testing.SluiceBroker;
+import io.sluice.testing.NodeSettings;
 import io.sluice.testing.Patience;
 import java.net.http.HttpClient;
-import java.nio.file.Path;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import com.fasterxml.jackson.core.json.JsonReadFeature;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.Map;
 
 /** The registry's API as a dialogue: each line has a request, an arrow, and an error code or a part of the response. */
 record Api(SluiceBroker broker, String user) {
     static final ObjectMapper JSON = JsonMapper.builder()
-            .enable(JsonReadFeature.ALLOW_SINGLE_QUOTES, JsonReadFeature.ALLOW_UNQUOTED_FIELD_NAMES).build();
+            .enable(JsonReadFeature.ALLOW_SINGLE_QUOTES, JsonReadFeature.ALLOW_UNQUOTED_FIELD_NAMES)
+            .build();
 
-    private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private static final HttpClient HTTP =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     static SluiceBroker start(Path data, Map<String, String> settings) {
-        SluiceBroker.Builder builder = SluiceBroker.builder().dataDirectory(data).config("sluice.http.listen", "127.0.0.1:0");
+        SluiceBroker.Builder builder =
+                SluiceBroker.builder().dataDirectory(data).config("sluice.http.listen", "127.0.0.1:0");
         NodeSettings.of(settings).forEach(builder::config);
         return builder.start();
     }
@@ -38,9 +42,12 @@ record Api(SluiceBroker broker, String user) {
             JsonNode actual = send(request[0], request[1], request.length > 2 ? request[2] : null);
             if (expected.isObject()) {
                 assertThat(actual.has("error_code")).as("%s: %s", line, actual).isFalse();
-                expected.forEachEntry((name, value) -> assertThat(actual.get(name)).as("%s: %s", line, actual).isEqualTo(value));
+                expected.forEachEntry((name, value) ->
+                        assertThat(actual.get(name)).as("%s: %s", line, actual).isEqualTo(value));
             } else {
-                assertThat(actual.has("error_code") ? actual.get("error_code") : actual).as("%s: %s", line, actual).isEqualTo(expected);
+                assertThat(actual.has("error_code") ? actual.get("error_code") : actual)
+                        .as("%s: %s", line, actual)
+                        .isEqualTo(expected);
             }
         }
     }
@@ -54,20 +61,30 @@ record Api(SluiceBroker broker, String user) {
                 object.put("schema", object.get("schema").toString());
             }
             request.method(method, HttpRequest.BodyPublishers.ofString(json.toString()))
-                    .header("Content-Type", path.startsWith("/v1") ? "application/json" : "application/vnd.schemaregistry.v1+json");
+                    .header(
+                            "Content-Type",
+                            path.startsWith("/v1") ? "application/json" : "application/vnd.schemaregistry.v1+json");
         }
         HttpResponse<String> response = HTTP.send(request.build(), HttpResponse.BodyHandlers.ofString());
         JsonNode json = JSON.readTree(response.body());
-        assertThat(response.statusCode()).as(response.body()).isEqualTo(json.path("status").asInt(json.path("error_code").asInt(20000) / 100));
+        assertThat(response.statusCode())
+                .as(response.body())
+                .isEqualTo(json.path("status").asInt(json.path("error_code").asInt(20000) / 100));
         return json;
     }
 
     String metrics() throws Exception {
-        return HTTP.send(request("/metrics").build(), HttpResponse.BodyHandlers.ofString()).body();
+        return HTTP.send(request("/metrics").build(), HttpResponse.BodyHandlers.ofString())
+                .body();
     }
 
     private HttpRequest.Builder request(String path) {
-        HttpRequest.Builder request = HttpRequest.newBuilder(broker.http().orElseThrow().resolve(path)).timeout(Patience.WITHIN);
-        return user == null ? request : request.header("Authorization", "Basic " + Base64.getEncoder().encodeToString((user + ":pw").getBytes(UTF_8)));
+        HttpRequest.Builder request = HttpRequest.newBuilder(
+                        broker.http().orElseThrow().resolve(path))
+                .timeout(Patience.WITHIN);
+        return user == null
+                ? request
+                : request.header(
+                        "Authorization", "Basic " + Base64.getEncoder().encodeToString((user + ":pw").getBytes(UTF_8)));
     }
 }

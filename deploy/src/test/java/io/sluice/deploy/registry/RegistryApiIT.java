@@ -1,25 +1,26 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.deploy.registry;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.Map;
-import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.AfterAll;
-import org.apache.kafka.clients.admin.Admin;
-import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
+
+import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
-import org.apache.kafka.common.resource.PatternType;
-import org.apache.kafka.common.resource.ResourceType;
-import org.apache.kafka.common.resource.ResourcePattern;
-import org.apache.kafka.common.acl.AclPermissionType;
-import org.apache.kafka.common.acl.AclOperation;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** One node with logins and ACLs. Each test has subjects of its own. */
 class RegistryApiIT {
@@ -29,16 +30,30 @@ class RegistryApiIT {
 
     @BeforeAll
     static void start(@TempDir Path data) throws Exception {
-        api = new Api(Api.start(data, Map.of(
-                "listener.security.protocol.map", "PLAINTEXT:SASL_PLAINTEXT",
-                "sasl.enabled.mechanisms", "PLAIN",
-                "sasl.jaas.config", PLAIN + "user_root=\"pw\" user_app=\"pw\";",
-                "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
-                "super.users", "User:root")), "root");
-        try (Admin admin = Admin.create(Map.of("bootstrap.servers", api.broker().bootstrap(), "security.protocol", "SASL_PLAINTEXT",
-                "sasl.mechanism", "PLAIN", "sasl.jaas.config", PLAIN + "username=\"root\" password=\"pw\";"))) {
-            admin.createAcls(List.of(new AclBinding(new ResourcePattern(ResourceType.TOPIC, "mine", PatternType.LITERAL),
-                    new AccessControlEntry("User:app", "*", AclOperation.WRITE, AclPermissionType.ALLOW)))).all().get();
+        api = new Api(
+                Api.start(
+                        data,
+                        Map.of(
+                                "listener.security.protocol.map", "PLAINTEXT:SASL_PLAINTEXT",
+                                "sasl.enabled.mechanisms", "PLAIN",
+                                "sasl.jaas.config", PLAIN + "user_root=\"pw\" user_app=\"pw\";",
+                                "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+                                "super.users", "User:root")),
+                "root");
+        try (Admin admin = Admin.create(Map.of(
+                "bootstrap.servers",
+                api.broker().bootstrap(),
+                "security.protocol",
+                "SASL_PLAINTEXT",
+                "sasl.mechanism",
+                "PLAIN",
+                "sasl.jaas.config",
+                PLAIN + "username=\"root\" password=\"pw\";"))) {
+            admin.createAcls(List.of(new AclBinding(
+                            new ResourcePattern(ResourceType.TOPIC, "mine", PatternType.LITERAL),
+                            new AccessControlEntry("User:app", "*", AclOperation.WRITE, AclPermissionType.ALLOW))))
+                    .all()
+                    .get();
         }
     }
 
@@ -62,7 +77,9 @@ class RegistryApiIT {
                 GET /v1/subjects?search=A%2FB => {total: 1, owner: 'sluice'}
                 GET /associations/resources/-/orders => []
                 """);
-        assertThat(api.send("GET", "/schemas?subjectPrefix=a%2F&latestOnly=true", null).findValuesAsText("version")).containsExactly("2");
+        assertThat(api.send("GET", "/schemas?subjectPrefix=a%2F&latestOnly=true", null)
+                        .findValuesAsText("version"))
+                .containsExactly("2");
     }
 
     @Test
@@ -97,7 +114,15 @@ class RegistryApiIT {
 
     /** A union reads another if it has all its branches. Version 1 is [null, int], and version 2 is [null, string]. */
     @ParameterizedTest
-    @CsvSource({"NONE, 11111", "BACKWARD, 10100", "BACKWARD_TRANSITIVE, 00100", "FORWARD, 11000", "FORWARD_TRANSITIVE, 01000", "FULL, 10000", "full_transitive, 00000"})
+    @CsvSource({
+        "NONE, 11111",
+        "BACKWARD, 10100",
+        "BACKWARD_TRANSITIVE, 00100",
+        "FORWARD, 11000",
+        "FORWARD_TRANSITIVE, 01000",
+        "FULL, 10000",
+        "full_transitive, 00000"
+    })
     void eachLevelChecksItsVersionsInItsDirections(String level, String verdicts) throws Exception {
         api.expect("""
                 PUT /config/@ {compatibility: 'NONE'} => {compatibility: 'NONE'}
@@ -107,7 +132,8 @@ class RegistryApiIT {
                 DELETE /subjects/@/versions/latest => 3
                 PUT /config/@ {compatibility: '@'} => {}
                 """.replace("@", level));
-        List<String> candidates = List.of("'string', 'null'", "'null'", "'null', 'int', 'string'", "'int', 'null'", "'boolean'");
+        List<String> candidates =
+                List.of("'string', 'null'", "'null'", "'null', 'int', 'string'", "'int', 'null'", "'boolean'");
 
         for (int i = 0; i < candidates.size(); i++) {
             api.expect("POST /compatibility/subjects/%s/versions {schema: [%s]} => {is_compatible: %s}"
@@ -170,12 +196,15 @@ class RegistryApiIT {
 
     @Test
     void bothFormsOfAProtobufFileAreOneVersion() throws Exception {
-        api.expect("POST /subjects/proto/versions {schemaType: 'PROTOBUF', schema: 'message A { optional A b = 2; }'} => {}");
+        api.expect(
+                "POST /subjects/proto/versions {schemaType: 'PROTOBUF', schema: 'message A { optional A b = 2; }'} => {}");
 
-        JsonNode serialized = api.send("GET", "/subjects/proto/versions/1?format=serialized", null).get("schema");
+        JsonNode serialized = api.send("GET", "/subjects/proto/versions/1?format=serialized", null)
+                .get("schema");
 
         assertThat(serialized.asText()).isBase64();
-        api.expect("POST /subjects/proto/versions {schemaType: 'PROTOBUF', schema: " + serialized + "} => {version: 1}");
+        api.expect(
+                "POST /subjects/proto/versions {schemaType: 'PROTOBUF', schema: " + serialized + "} => {version: 1}");
     }
 
     @Test
@@ -200,9 +229,12 @@ class RegistryApiIT {
 
     @Test
     void aSubjectHasTheRightsOfItsTopic() throws Exception {
-        JsonNode hidden = api.send("POST", "/subjects/hidden/versions", "{schema: {type: 'fixed', name: 'H', size: 1}}");
-        JsonNode shared = api.send("POST", "/subjects/shared/versions", "{schema: {type: 'fixed', name: 'S', size: 1}}");
-        api.expect("POST /subjects/mine-value/versions {schema: ['S'], references: [{name: 'S', subject: 'shared', version: 1}]} => {}");
+        JsonNode hidden =
+                api.send("POST", "/subjects/hidden/versions", "{schema: {type: 'fixed', name: 'H', size: 1}}");
+        JsonNode shared =
+                api.send("POST", "/subjects/shared/versions", "{schema: {type: 'fixed', name: 'S', size: 1}}");
+        api.expect(
+                "POST /subjects/mine-value/versions {schema: ['S'], references: [{name: 'S', subject: 'shared', version: 1}]} => {}");
 
         new Api(api.broker(), null).expect("GET /subjects => 40101");
         new Api(api.broker(), "app").expect("""

@@ -1,20 +1,21 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.deploy.registry;
 
-import io.sluice.deploy.testing.SluiceBroker;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
-import org.apache.kafka.clients.producer.ProducerRecord;
-import java.util.List;
-import org.junit.jupiter.api.Tag;
-import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
 import static org.awaitility.Awaitility.await;
-import org.apache.kafka.clients.producer.KafkaProducer;
+
+import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.deploy.http.ThreeBrokers;
+import io.sluice.deploy.testing.SluiceBroker;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The life of the topic {@code _schemas}. */
 class RegistryTopicIT {
@@ -23,7 +24,8 @@ class RegistryTopicIT {
 
     @Test
     void anotherRegistrysTopicIsFollowedUntilItIsTakenOver() throws Exception {
-        try (SluiceBroker broker = Api.start(data, Map.of("sluice.schemas.versions.max", "4")); KafkaProducer<String, String> other = producer(broker)) {
+        try (SluiceBroker broker = Api.start(data, Map.of("sluice.schemas.versions.max", "4"));
+                KafkaProducer<String, String> other = producer(broker)) {
             Api api = new Api(broker, null);
             api.expect("GET /subjects => []\nDELETE /subjects/s => 40401\nGET /v1/topics/_schemas => {status: 404}");
             other.initTransactions();
@@ -35,10 +37,12 @@ class RegistryTopicIT {
             write(other, ":.eu:s", 1, "");
             write(other, "ruled", 8, ", ruleSet: {domainRules: [{name: 'encrypt'}]}");
             other.send(new ProducerRecord<>("_schemas", "rubbish", "x")).get();
-            other.send(new ProducerRecord<>("_schemas", "{\"keytype\":\"MODE\",\"subject\":null}", "{\"mode\":\"READONLY\"}")).get();
+            other.send(new ProducerRecord<>(
+                            "_schemas", "{\"keytype\":\"MODE\",\"subject\":null}", "{\"mode\":\"READONLY\"}"))
+                    .get();
             other.commitTransaction();
             await().untilAsserted(() -> api.expect("GET /mode => {mode: 'READONLY'}"));
-        api.expect("""
+            api.expect("""
                 GET /subjects => ['ruled', 's']
                 GET /schemas/ids/1 => 40403
                 GET /schemas/ids/8 => {ruleSet: {domainRules: [{name: 'encrypt'}]}}
@@ -49,8 +53,9 @@ class RegistryTopicIT {
 
             JsonNode report = api.send("POST", "/v1/schemas/take-over", null);
 
-            assertThat(report.get("warnings").toString()).contains("skipped: 1", "in a context", "has rules", "has a GUID");
-        api.expect("""
+            assertThat(report.get("warnings").toString())
+                    .contains("skipped: 1", "in a context", "has rules", "has a GUID");
+            api.expect("""
                 POST /subjects/ruled/versions {schema: '"long"'} => 42205
                 POST /subjects/s/versions {schema: '"long"'} => {id: 9, version: 2}
                 POST /subjects/beyond-the-limit/versions {schema: '"long"'} => 42205
@@ -65,7 +70,8 @@ class RegistryTopicIT {
 
     @Test
     void aForeignTopicAboveTheLimitsNeverGivesA404AndCanBeReplaced() throws Exception {
-        try (SluiceBroker broker = Api.start(data, Map.of("sluice.schemas.total.max.bytes", "200")); KafkaProducer<String, String> other = producer(broker)) {
+        try (SluiceBroker broker = Api.start(data, Map.of("sluice.schemas.total.max.bytes", "200"));
+                KafkaProducer<String, String> other = producer(broker)) {
             Api api = new Api(broker, null);
             other.initTransactions();
             other.beginTransaction();
@@ -75,7 +81,15 @@ class RegistryTopicIT {
 
             await().untilAsserted(() -> api.expect("GET /schemas/ids/7 => 50003"));
             var node = broker.broker().node();
-            node.controller().deleteTopics(List.of(node.metadata().topic("_schemas").orElseThrow().id()), 60_000).toCompletableFuture().get();
+            node.controller()
+                    .deleteTopics(
+                            List.of(node.metadata()
+                                    .topic("_schemas")
+                                    .orElseThrow()
+                                    .id()),
+                            60_000)
+                    .toCompletableFuture()
+                    .get();
             api.expect("POST /subjects/s/versions {schema: ['int']} => {id: 1}");
         }
     }
@@ -83,12 +97,15 @@ class RegistryTopicIT {
     @Test
     @Tag("slow")
     void everyNodeSeesAWriteAtOnceEvenIfItIsLargerThanAMessageBetweenNodes() throws Exception {
-        List<SluiceBroker> brokers = ThreeBrokers.start(data, (builder, index) -> builder.config("sluice.http.listen", "127.0.0.1:0"));
+        List<SluiceBroker> brokers =
+                ThreeBrokers.start(data, (builder, index) -> builder.config("sluice.http.listen", "127.0.0.1:0"));
         try {
             for (int id = 1; id <= brokers.size(); id++) {
-                String schema = "{schema: {type: 'int', note: '" + Integer.toString(id).repeat(1_000_000) + "'}}";
+                String schema =
+                        "{schema: {type: 'int', note: '" + Integer.toString(id).repeat(1_000_000) + "'}}";
 
-                new Api(brokers.get(id - 1), null).expect("POST /subjects/s/versions " + schema + " => {id: " + id + "}");
+                new Api(brokers.get(id - 1), null)
+                        .expect("POST /subjects/s/versions " + schema + " => {id: " + id + "}");
 
                 for (SluiceBroker broker : brokers) {
                     new Api(broker, null).expect("GET /subjects/s/versions/latest => {id: " + id + "}");
@@ -100,12 +117,18 @@ class RegistryTopicIT {
     }
 
     private static KafkaProducer<String, String> producer(SluiceBroker broker) {
-        return new KafkaProducer<>(Map.of("bootstrap.servers", broker.bootstrap(), "transactional.id", "mirror"), new StringSerializer(), new StringSerializer());
+        return new KafkaProducer<>(
+                Map.of("bootstrap.servers", broker.bootstrap(), "transactional.id", "mirror"),
+                new StringSerializer(),
+                new StringSerializer());
     }
 
-    private static void write(KafkaProducer<String, String> other, String subject, int id, String more) throws Exception {
+    private static void write(KafkaProducer<String, String> other, String subject, int id, String more)
+            throws Exception {
         JsonNode key = Api.JSON.readTree("{keytype: 'SCHEMA', subject: '" + subject + "', version: 1, magic: 1}");
-        JsonNode value = Api.JSON.readTree("{subject: '" + subject + "', version: 1, schema: '\"int\"', id: " + id + more + "}");
-        other.send(new ProducerRecord<>("_schemas", key.toString(), value.toString())).get();
+        JsonNode value =
+                Api.JSON.readTree("{subject: '" + subject + "', version: 1, schema: '\"int\"', id: " + id + more + "}");
+        other.send(new ProducerRecord<>("_schemas", key.toString(), value.toString()))
+                .get();
     }
 }

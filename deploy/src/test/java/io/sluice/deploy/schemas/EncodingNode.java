@@ -24,7 +24,8 @@ final class EncodingNode implements AutoCloseable {
     final SluiceBroker broker;
     final URI base;
     final SluiceClient client;
-    final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     EncodingNode() {
         SluiceBroker.Builder builder = SluiceBroker.builder();
@@ -76,7 +77,8 @@ final class EncodingNode implements AutoCloseable {
     }
 
     long metric(String name) throws Exception {
-        return get("/metrics").lines()
+        return get("/metrics")
+                .lines()
                 .filter(line -> line.startsWith("sluice_" + name + "{"))
                 .map(line -> (long) Double.parseDouble(line.substring(line.lastIndexOf(' '))))
                 .findFirst()

@@ -19,7 +19,8 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /** Creates topics and schemas, and writes bytes as they are, without a serializer that would check them. */
 record RawWriter(SluiceBroker broker) {
-    private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private static final HttpClient HTTP =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     /** @param body is sent as JSON; may be null */
     HttpResponse<String> send(String method, String path, Object body) throws Exception {
@@ -42,7 +43,9 @@ record RawWriter(SluiceBroker broker) {
     }
 
     HttpResponse<String> post(String topic, byte[] key, byte[] value) throws Exception {
-        return send("POST", "/v1/topics/" + topic + "/records?key=base64&value=base64",
+        return send(
+                "POST",
+                "/v1/topics/" + topic + "/records?key=base64&value=base64",
                 Json.MAPPER.createObjectNode().put("key", key).put("value", value));
     }
 

@@ -39,7 +39,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The encoding {@code schema} on every way in and out of a node. */
 class SchemaEncodingIT {
-    private static final String ORDER = "{'type':'record','name':'Order','fields':[{'name':'item','type':'string'},{'name':'amount','type':'long'}%s]}";
+    private static final String ORDER =
+            "{'type':'record','name':'Order','fields':[{'name':'item','type':'string'},{'name':'amount','type':'long'}%s]}";
     private static final String PEN = json("{'item':'pen','amount':120}");
     private static final String INK = json("{'item':'ink','amount':3}");
     private static final AtomicInteger NAMES = new AtomicInteger();
@@ -75,7 +76,9 @@ class SchemaEncodingIT {
     }
 
     private String write(String query, String body, int status) throws Exception {
-        return node.post("/v1/topics/" + topic + "/records?" + query, body, status).path("detail").asText();
+        return node.post("/v1/topics/" + topic + "/records?" + query, body, status)
+                .path("detail")
+                .asText();
     }
 
     private void writeValues(List<String> values) throws Exception {
@@ -87,7 +90,10 @@ class SchemaEncodingIT {
     }
 
     private static List<String> each(JsonNode page, String member) {
-        return page.get("records").valueStream().map(record -> record.path(member).toString()).toList();
+        return page.get("records")
+                .valueStream()
+                .map(record -> record.path(member).toString())
+                .toList();
     }
 
     private static String base64(String hex) {
@@ -107,12 +113,14 @@ class SchemaEncodingIT {
     }
 
     private static List<Record> read(Subscribe what) throws Exception {
-        return result(Source.fromPublisher(node.client.subscribe(what)).runWith(Sink.seq(), node.broker.broker().actorSystem()));
+        return result(Source.fromPublisher(node.client.subscribe(what))
+                .runWith(Sink.seq(), node.broker.broker().actorSystem()));
     }
 
     private void produce(List<Record> records) throws Exception {
         RecordSubscriber producer = node.client.produce(Produce.to(topic));
-        Source.from(records).runWith(Sink.fromSubscriber(producer), node.broker.broker().actorSystem());
+        Source.from(records)
+                .runWith(Sink.fromSubscriber(producer), node.broker.broker().actorSystem());
         result(producer.done());
     }
 
@@ -121,7 +129,8 @@ class SchemaEncodingIT {
     }
 
     private CompletableFuture<HttpResponse<Stream<String>>> stream(String path) {
-        return node.http.sendAsync(HttpRequest.newBuilder(node.base.resolve(path)).build(), HttpResponse.BodyHandlers.ofLines());
+        return node.http.sendAsync(
+                HttpRequest.newBuilder(node.base.resolve(path)).build(), HttpResponse.BodyHandlers.ofLines());
     }
 
     @Test
@@ -137,13 +146,21 @@ class SchemaEncodingIT {
         assertThat(page.at("/records/0/keySchema").asInt()).isEqualTo(keyId);
         assertThat(page.at("/records/0/valueSchema").asInt()).isEqualTo(id);
         assertThat(page.at("/records/1/valueError").asText()).isEqualTo("It does not begin with the id of a schema");
-        assertThat(page("value=base64&offset=3").findValuesAsText("value")).containsExactly(base64("00%08x0670656ef001".formatted(id)), "aGk=", "null");
+        assertThat(page("value=base64&offset=3").findValuesAsText("value"))
+                .containsExactly(base64("00%08x0670656ef001".formatted(id)), "aGk=", "null");
     }
 
     @Test
     void anIdInAHeaderIsReadAndDoesNotSpoilACopy() throws Exception {
-        String guid = Json.MAPPER.readTree(node.get("/subjects/" + topic + "-value/versions/1")).get("guid").asText();
-        write("", "{'valueBase64':'%s','headers':{'__value_schema_id':{'base64':'%s'}}}".formatted(base64("0670656ef001"), base64("01" + guid.replace("-", ""))), 200);
+        String guid = Json.MAPPER
+                .readTree(node.get("/subjects/" + topic + "-value/versions/1"))
+                .get("guid")
+                .asText();
+        write(
+                "",
+                "{'valueBase64':'%s','headers':{'__value_schema_id':{'base64':'%s'}}}"
+                        .formatted(base64("0670656ef001"), base64("01" + guid.replace("-", ""))),
+                200);
 
         write("value=schema", page("value=schema").toString(), 200);
 
@@ -155,21 +172,34 @@ class SchemaEncodingIT {
         int latest = register("AVRO", ORDER.formatted(",{'name':'note','type':'string','default':''}"));
 
         writeValues(List.of(PEN));
-        write("value=schema&value_schema=" + id, "[{'value':%s},{'value':%s,'valueSchema':%d}]".formatted(PEN, PEN, latest), 200);
+        write(
+                "value=schema&value_schema=" + id,
+                "[{'value':%s},{'value':%s,'valueSchema':%d}]".formatted(PEN, PEN, latest),
+                200);
 
-        assertThat(page("value=schema").findValues("valueSchema")).extracting(JsonNode::asInt).containsExactly(latest, id, latest);
+        assertThat(page("value=schema").findValues("valueSchema"))
+                .extracting(JsonNode::asInt)
+                .containsExactly(latest, id, latest);
     }
 
     @Test
     void whatCannotBeEncodedIsRefusedWithItsPlace() throws Exception {
         String wrong = "{'item':'pen','amount':true}";
 
-        assertThat(write("body=values&value=schema", List.of(PEN, wrong).toString(), 422)).contains("value of record 1", "$.amount");
-        assertThat(node.send("POST", "/v1/topics/" + topic + "/records?body=values&value=schema", "x-ndjson", "\n" + wrong, 422)).contains("line 2", "$.amount");
+        assertThat(write("body=values&value=schema", List.of(PEN, wrong).toString(), 422))
+                .contains("value of record 1", "$.amount");
+        assertThat(node.send(
+                        "POST",
+                        "/v1/topics/" + topic + "/records?body=values&value=schema",
+                        "x-ndjson",
+                        "\n" + wrong,
+                        422))
+                .contains("line 2", "$.amount");
         assertThat(write("key=schema", "{'key':1}", 422)).contains("subject " + topic + "-key");
         assertThat(write("value_schema=1", "{'value':'a'}", 400)).contains("value=schema");
         assertThat(write("value=json", "{'value':1,'valueSchema':1}", 400)).contains("value=schema");
-        assertThatThrownBy(() -> produce(List.of(Record.of(topic, null, "{").withLatestValueSchema()))).hasMessageContaining("not valid JSON");
+        assertThatThrownBy(() -> produce(List.of(Record.of(topic, null, "{").withLatestValueSchema())))
+                .hasMessageContaining("not valid JSON");
         assertThat(page("").get("end").asInt()).isZero();
     }
 
@@ -181,19 +211,25 @@ class SchemaEncodingIT {
         try (Stream<String> first = result(stream(path)).body();
                 Stream<String> second = result(stream(path)).body()) {
             write("", stored(id, "0670656ef001"), 200);
-            assertThat(first.filter(line -> line.contains("offset")).findFirst().orElseThrow()).contains("has no schema with the id " + id);
+            assertThat(first.filter(line -> line.contains("offset")).findFirst().orElseThrow())
+                    .contains("has no schema with the id " + id);
             assertThat(second.anyMatch(line -> line.contains("valueError"))).isTrue();
-            assertThat(write("value=schema&value_schema=" + id, "{'value':{}}", 422)).contains("has no schema");
+            assertThat(write("value=schema&value_schema=" + id, "{'value':{}}", 422))
+                    .contains("has no schema");
 
             register("AVRO", ORDER.formatted(""));
 
-            assertThat(read(decoded().limit(1))).extracting(Record::valueAsString).containsExactly(PEN);
+            assertThat(read(decoded().limit(1)))
+                    .extracting(Record::valueAsString)
+                    .containsExactly(PEN);
         }
     }
 
     @Test
     void aRecordNameStrategyAllowsTheSubjectOfTheRecord() throws Exception {
-        newTopic(1, "'confluent.value.subject.name.strategy':'io.confluent.kafka.serializers.subject.TopicRecordNameStrategy'");
+        newTopic(
+                1,
+                "'confluent.value.subject.name.strategy':'io.confluent.kafka.serializers.subject.TopicRecordNameStrategy'");
         String record = "{'value':" + PEN + "}";
         assertThat(write("value=schema", record, 422)).contains("give the id");
         assertThat(write("value=schema&value_schema=" + id, record, 422)).contains("naming strategy");
@@ -208,13 +244,18 @@ class SchemaEncodingIT {
     void oneDecodingServesAllSubscribersAndTheirFilters() throws Exception {
         List<Stream<String>> streams = new ArrayList<>();
         for (int i = 0; i < 20; i++) {
-            streams.add(result(stream("/v1/topics/" + topic + "/stream?value=schema&filter=$.amount%3E" + (100 + i))).body());
+            streams.add(result(stream("/v1/topics/" + topic + "/stream?value=schema&filter=$.amount%3E" + (100 + i)))
+                    .body());
         }
         long before = node.metric("schemas_decoded_total");
 
-        writeValues(Stream.concat(Collections.nCopies(1999, INK).stream(), Stream.of(PEN)).toList());
+        writeValues(Stream.concat(Collections.nCopies(1999, INK).stream(), Stream.of(PEN))
+                .toList());
 
-        assertThat(streams).allSatisfy(lines -> assertThat(lines.filter(line -> line.contains("offset")).findFirst().orElseThrow()).contains(PEN));
+        assertThat(streams).allSatisfy(lines -> assertThat(lines.filter(line -> line.contains("offset"))
+                        .findFirst()
+                        .orElseThrow())
+                .contains(PEN));
         assertThat(node.metric("schemas_decoded_total") - before).isEqualTo(2000);
         streams.forEach(Stream::close);
     }
@@ -232,7 +273,8 @@ class SchemaEncodingIT {
 
         assertThat(records.get(0).valueError().orElseThrow()).contains("sluice.schemas.decoded.max.bytes");
         assertThat(records.get(2).value()).hasSize(5 * 16_384 + 1);
-        assertThat(page("value=schema&offset=1&max_bytes=200000").get("next").asInt()).isEqualTo(3);
+        assertThat(page("value=schema&offset=1&max_bytes=200000").get("next").asInt())
+                .isEqualTo(3);
         assertThat(node.metric("schemas_decoded_total") - before).isLessThan(30);
     }
 
@@ -242,21 +284,27 @@ class SchemaEncodingIT {
 
         writeValues(Collections.nCopies(10, PEN));
 
-        assertThat(write("body=values&value=schema", Collections.nCopies(11, PEN).toString(), 422)).contains("sluice.schemas.decoded.max.bytes");
+        assertThat(write(
+                        "body=values&value=schema", Collections.nCopies(11, PEN).toString(), 422))
+                .contains("sluice.schemas.decoded.max.bytes");
     }
 
     @Test
     void theJavaClientKeepsEveryDigitAndMixesRecords() throws Exception {
         newTopic(1, "");
         int any = register("JSON", "{}");
-        String value = json("{'a':[9007199254740993,-123456789012345678901234,-1234567890123456789.012345,0.1,true,null],'é':'😀\\n'}");
+        String value = json(
+                "{'a':[9007199254740993,-123456789012345678901234,-1234567890123456789.012345,0.1,true,null],'é':'😀\\n'}");
         byte[] binary = {-1, 0};
         Record plain = Record.of(topic, binary, binary).withHeader("b", binary).withHeader("t", new byte[] {'x'});
         produce(List.of(Record.of(topic, "k", value).withLatestValueSchema(), plain));
 
         result(result(node.client.writer(topic)).commit(read(decoded().limit(2))));
 
-        List<Record> records = read(decoded().decodeKeys().filter(json("value contains '😀' || headers.t")).limit(4));
+        List<Record> records = read(decoded()
+                .decodeKeys()
+                .filter(json("value contains '😀' || headers.t"))
+                .limit(4));
         assertThat(List.of(records.get(0), records.get(2))).allSatisfy(record -> {
             assertThat(record.valueAsString()).isEqualTo(value);
             assertThat(record.valueSchema()).hasValue(any);
@@ -276,10 +324,22 @@ class SchemaEncodingIT {
 
         produce(Collections.nCopies(3, Record.of(topic, null, PEN).withValueSchema(proto)));
 
-        assertThat(each(node.post("/v1/queues/" + topic + "/lease?value=schema", "{'topics':['" + topic + "'],'wait':30000}", 200), "value")).containsExactly(PEN);
-        result(node.client.queue(topic, decoded().limit(1)).forEach(job -> assertThat(job.record().valueAsString()).isEqualTo(PEN)));
-        try (Stream<String> events = result(stream("/v1/queues/" + topic + "/stream?value=schema&topics=" + topic)).body()) {
-            assertThat(events.filter(line -> line.startsWith("data")).findFirst().orElseThrow()).contains(PEN);
+        assertThat(each(
+                        node.post(
+                                "/v1/queues/" + topic + "/lease?value=schema",
+                                "{'topics':['" + topic + "'],'wait':30000}",
+                                200),
+                        "value"))
+                .containsExactly(PEN);
+        result(node.client
+                .queue(topic, decoded().limit(1))
+                .forEach(job -> assertThat(job.record().valueAsString()).isEqualTo(PEN)));
+        try (Stream<String> events = result(stream("/v1/queues/" + topic + "/stream?value=schema&topics=" + topic))
+                .body()) {
+            assertThat(events.filter(line -> line.startsWith("data"))
+                            .findFirst()
+                            .orElseThrow())
+                    .contains(PEN);
         }
     }
 
@@ -288,8 +348,11 @@ class SchemaEncodingIT {
         newTopic(2, "'confluent.value.schema.validation':'true'");
         String reason = "It does not begin with the id of a schema";
 
-        assertThat(write("", "[{'partition':0},{'partition':1,'value':'hi'}]", 422)).contains("partition 1", reason);
-        assertThat(node.post("/v1/transactions", "{'records':[{'topic':'" + topic + "','value':'hi'}]}", 422).toString()).contains(reason);
+        assertThat(write("", "[{'partition':0},{'partition':1,'value':'hi'}]", 422))
+                .contains("partition 1", reason);
+        assertThat(node.post("/v1/transactions", "{'records':[{'topic':'" + topic + "','value':'hi'}]}", 422)
+                        .toString())
+                .contains(reason);
         assertThatThrownBy(() -> produce(List.of(Record.of(topic, null, "hi")))).hasMessageContaining(reason);
     }
 
@@ -313,13 +376,16 @@ class SchemaEncodingIT {
                 process.exit();
                 """);
 
-        Process script = new ProcessBuilder("node", "--experimental-websocket", "--no-warnings", "test.mjs", node.base.toString(), topic)
+        Process script = new ProcessBuilder(
+                        "node", "--experimental-websocket", "--no-warnings", "test.mjs", node.base.toString(), topic)
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
                 .start();
 
         try {
-            assertThat(result(script.onExit()).inputReader(StandardCharsets.UTF_8).lines())
+            assertThat(result(script.onExit())
+                            .inputReader(StandardCharsets.UTF_8)
+                            .lines())
                     .containsExactly("ink " + id, "pen " + id, "104,105 It does not begin with the id of a schema");
         } finally {
             script.destroyForcibly();

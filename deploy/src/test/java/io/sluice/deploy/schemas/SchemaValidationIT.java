@@ -68,7 +68,8 @@ class SchemaValidationIT {
         Map<String, String> configs = new HashMap<>(settings);
         configs.putIfAbsent("confluent.value.schema.validation", "true");
         writer.require("POST", "/v1/topics", Map.of("name", topic, "partitions", 1, "replicas", 3, "configs", configs));
-        Readiness.awaitTopic(brokers.stream().map(broker -> broker.broker().node()).toList(), topic);
+        Readiness.awaitTopic(
+                brokers.stream().map(broker -> broker.broker().node()).toList(), topic);
     }
 
     private JsonNode register() throws Exception {
@@ -101,7 +102,9 @@ class SchemaValidationIT {
             producer.flush();
 
             assertThatThrownBy(good::get).hasMessageNotContaining(NO_ID);
-            assertThatThrownBy(bad::get).hasCauseInstanceOf(InvalidRecordException.class).hasMessageContaining(NO_ID);
+            assertThatThrownBy(bad::get)
+                    .hasCauseInstanceOf(InvalidRecordException.class)
+                    .hasMessageContaining(NO_ID);
             assertThat(next.get().offset()).isZero();
         }
     }
@@ -127,9 +130,13 @@ class SchemaValidationIT {
     @Test
     void theLastHeaderNamesTheSchema() throws Exception {
         create(Map.of("sluice.schema.validation.content", "true"));
-        byte[] guid = HexFormat.of().parseHex("01" + register().get("guid").asText().replace("-", ""));
+        byte[] guid =
+                HexFormat.of().parseHex("01" + register().get("guid").asText().replace("-", ""));
         var good = new ProducerRecord<byte[], byte[]>(topic, new byte[] {2});
-        good.headers().add("__value_schema_id", PLAIN).add("__value_schema_id", guid).add("other", null);
+        good.headers()
+                .add("__value_schema_id", PLAIN)
+                .add("__value_schema_id", guid)
+                .add("other", null);
         var bad = new ProducerRecord<byte[], byte[]>(topic, new byte[] {2});
         bad.headers().add("__key_schema_id", guid);
 
@@ -144,12 +151,14 @@ class SchemaValidationIT {
         create(Map.of());
         for (SluiceBroker broker : brokers) {
             var system = broker.broker().actorSystem();
-            try (SluiceClient client = SluiceClient.connect(broker.http().orElseThrow().toString())) {
+            try (SluiceClient client =
+                    SluiceClient.connect(broker.http().orElseThrow().toString())) {
                 RecordSubscriber socket = client.produce(Produce.to(topic));
                 Source.single(Record.of(topic, null, PLAIN)).runWith(Sink.fromSubscriber(socket), system);
                 var inJvm = Source.single(NewRecord.of(null, PLAIN)).runWith(broker.sink(topic), system);
 
-                assertThat(new RawWriter(broker).post(topic, null, PLAIN).body()).contains(NO_ID);
+                assertThat(new RawWriter(broker).post(topic, null, PLAIN).body())
+                        .contains(NO_ID);
                 assertThatThrownBy(() -> Nodes.await(socket.done())).hasStackTraceContaining(NO_ID);
                 assertThatThrownBy(() -> Nodes.await(inJvm)).hasStackTraceContaining(NO_ID);
             }
@@ -175,7 +184,10 @@ class SchemaValidationIT {
     private static double invalidRecords() throws Exception {
         double sum = 0;
         for (SluiceBroker broker : brokers) {
-            sum += new RawWriter(broker).send("GET", "/metrics", null).body().lines()
+            sum += new RawWriter(broker)
+                    .send("GET", "/metrics", null)
+                    .body()
+                    .lines()
                     .filter(line -> line.startsWith("sluice_schemas_validation_invalid"))
                     .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
                     .sum();
@@ -213,7 +225,8 @@ class SchemaValidationIT {
         create(Map.of("confluent.value.schema.validation", "false"));
         assertWritten(null, PLAIN);
 
-        writer.require("PATCH", "/v1/topics/" + topic, Map.of("configs", Map.of("confluent.value.schema.validation", "true")));
+        writer.require(
+                "PATCH", "/v1/topics/" + topic, Map.of("configs", Map.of("confluent.value.schema.validation", "true")));
 
         await().untilAsserted(() -> assertRefused(null, PLAIN, NO_ID));
     }
@@ -233,7 +246,11 @@ class SchemaValidationIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"AVRO,\"string\",0261,0461", "JSON,{\"type\":\"integer\"},31,2222", "PROTOBUF," + TWO_MESSAGES + ",000a0161,000a05"})
+    @CsvSource({
+        "AVRO,\"string\",0261,0461",
+        "JSON,{\"type\":\"integer\"},31,2222",
+        "PROTOBUF," + TWO_MESSAGES + ",000a0161,000a05"
+    })
     void theContentMustFitTheSchema(String type, String schema, String good, String bad) throws Exception {
         create(Map.of("sluice.schema.validation.content", "true"));
         JsonNode version = writer.register(topic + "-value", type, schema);

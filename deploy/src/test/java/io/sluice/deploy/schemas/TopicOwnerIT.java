@@ -3,7 +3,6 @@ package io.sluice.deploy.schemas;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.sluice.cluster.metadata.Controller;
 import io.sluice.cluster.metadata.Controller.ConfigChange;
@@ -84,7 +83,11 @@ class TopicOwnerIT {
     }
 
     private static ConfigEntry setting(String key) throws Exception {
-        return admin.describeConfigs(List.of(RESOURCE)).all().get().get(RESOURCE).get(key);
+        return admin.describeConfigs(List.of(RESOURCE))
+                .all()
+                .get()
+                .get(RESOURCE)
+                .get(key);
     }
 
     @Test
@@ -94,9 +97,11 @@ class TopicOwnerIT {
 
             set(OWNER, "sluice");
 
-            assertThatThrownBy(producer.send(new ProducerRecord<>(TOPIC, KEY, null))::get).hasMessageContaining("only the broker");
+            assertThatThrownBy(producer.send(new ProducerRecord<>(TOPIC, KEY, null))::get)
+                    .hasMessageContaining("only the broker");
             assertThat(writer.post(TOPIC, KEY, null).body()).contains("Only the broker");
-            assertThat(writer.send("GET", PATH + "/partitions/0/records", null).body()).contains("NOOP");
+            assertThat(writer.send("GET", PATH + "/partitions/0/records", null).body())
+                    .contains("NOOP");
         }
     }
 
@@ -106,8 +111,11 @@ class TopicOwnerIT {
 
         assertThatThrownBy(() -> set("cleanup.policy", "compact,delete")).hasMessageContaining("must stay compact");
         assertThatThrownBy(admin.deleteTopics(List.of(TOPIC)).all()::get).hasMessageContaining("can't be deleted");
-        assertThatThrownBy(admin.createPartitions(Map.of(TOPIC, NewPartitions.increaseTo(2))).all()::get).hasMessageContaining("can't be changed");
-        assertThatThrownBy(admin.deleteRecords(Map.of(new TopicPartition(TOPIC, 0), RecordsToDelete.beforeOffset(-1))).all()::get)
+        assertThatThrownBy(admin.createPartitions(Map.of(TOPIC, NewPartitions.increaseTo(2)))
+                        .all()::get)
+                .hasMessageContaining("can't be changed");
+        assertThatThrownBy(admin.deleteRecords(Map.of(new TopicPartition(TOPIC, 0), RecordsToDelete.beforeOffset(-1)))
+                        .all()::get)
                 .hasCauseInstanceOf(PolicyViolationException.class);
         assertThat(List.of(
                         writer.send("DELETE", PATH, null),
@@ -122,7 +130,9 @@ class TopicOwnerIT {
         set(OWNER, "sluice");
         set("segment.ms", "99999");
 
-        Nodes.await(broker.broker().node().controller()
+        Nodes.await(broker.broker()
+                .node()
+                .controller()
                 .alterConfigs(List.of(new ConfigChange(Controller.ResourceType.TOPIC, TOPIC, true, List.of())), false));
 
         assertThat(setting("segment.ms").isDefault()).isTrue();
@@ -148,7 +158,9 @@ class TopicOwnerIT {
             set("segment.ms", "99999");
 
             assertThatThrownBy(() -> set(OWNER, "sluice")).hasCauseInstanceOf(ClusterAuthorizationException.class);
-            assertThat(writer.send("PATCH", PATH, Map.of("configs", Map.of(OWNER, "sluice"))).body()).contains("ALTER_CONFIGS on the cluster");
+            assertThat(writer.send("PATCH", PATH, Map.of("configs", Map.of(OWNER, "sluice")))
+                            .body())
+                    .contains("ALTER_CONFIGS on the cluster");
         } finally {
             admin.deleteAcls(List.of(onlyAlter.toFilter())).all().get();
         }
@@ -163,7 +175,12 @@ class TopicOwnerIT {
             Map<String, Object> validated = Map.of("name", "t", "configs", Map.of(key, "true"));
             client.require("POST", "/v1/topics", Map.of("name", TOPIC));
             // MirrorMaker deletes the settings that have their defaults in its source.
-            client.require("PATCH", PATH, Map.of("configs", Json.MAPPER.createObjectNode().putNull(key).putNull("confluent.tier.enable")));
+            client.require(
+                    "PATCH",
+                    PATH,
+                    Map.of(
+                            "configs",
+                            Json.MAPPER.createObjectNode().putNull(key).putNull("confluent.tier.enable")));
             assertThat(client.send("POST", "/v1/topics", validated).body()).contains("need metadata level 8");
 
             Nodes.await(older.broker().node().controller().raiseLevel((short) 8, false, 90_000));

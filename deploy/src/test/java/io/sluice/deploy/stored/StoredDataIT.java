@@ -189,7 +189,9 @@ class StoredDataIT {
                     .build();
 
             // Then
-            assertThat(registry.register("new", new SchemaSource(SchemaType.AVRO, "\"long\"", List.of())).id()).isEqualTo(5);
+            assertThat(registry.register("new", new SchemaSource(SchemaType.AVRO, "\"long\"", List.of()))
+                            .id())
+                    .isEqualTo(5);
             assertThat(Stream.of("orders-value", "clicks-value", "events-value")
                             .map(subject -> registry.latest(subject).orElseThrow())
                             .map(schema -> schema.id() + " " + schema.type()))

@@ -49,7 +49,8 @@ final class QueueRoutes implements Routes {
         this.descriptions = new QueueDescriptions(node, queues);
         this.settings = new QueueSettings(node, queues, descriptions);
         this.leases = new Leases(node, http.system(), queues, http.memory(), http.streams());
-        this.streams = new QueueStreams(node, queues, SchemaRecords.of(node, http.memory()), http.origins(), http.heartbeat(), http.streams());
+        this.streams = new QueueStreams(
+                node, queues, SchemaRecords.of(node, http.memory()), http.origins(), http.heartbeat(), http.streams());
         this.acks = new AckRequests(queues, streams, http.others());
         this.redrive = new Redrive(node, queues);
     }

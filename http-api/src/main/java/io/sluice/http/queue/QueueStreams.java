@@ -57,7 +57,13 @@ final class QueueStreams {
      * @param heartbeat how often an idle stream sends a comment
      * @param end ends all streams when the node stops
      */
-    QueueStreams(Node node, Queues queues, SchemaRecords schemas, OriginRule origins, Duration heartbeat, SharedKillSwitch end) {
+    QueueStreams(
+            Node node,
+            Queues queues,
+            SchemaRecords schemas,
+            OriginRule origins,
+            Duration heartbeat,
+            SharedKillSwitch end) {
         this.node = node;
         this.queues = queues;
         this.schemas = schemas;

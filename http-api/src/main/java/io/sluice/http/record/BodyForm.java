@@ -29,7 +29,8 @@ public record BodyForm(boolean values, Encoding key, Encoding value, SchemaEncod
         BodyForm form = new BodyForm(
                 values,
                 exchange.query("key", Encoding.UTF8),
-                exchange.query("value", values ? Encoding.JSON : Encoding.UTF8), SchemaEncoder.NONE);
+                exchange.query("value", values ? Encoding.JSON : Encoding.UTF8),
+                SchemaEncoder.NONE);
         form.schemaId(exchange, Side.KEY);
         form.schemaId(exchange, Side.VALUE);
         return form;
@@ -58,7 +59,9 @@ public record BodyForm(boolean values, Encoding key, Encoding value, SchemaEncod
         String name = side == Side.KEY ? "key_schema" : "value_schema";
         int id = (int) exchange.query(name, SchemaEncoder.LATEST, 0, Integer.MAX_VALUE);
         if (id != SchemaEncoder.LATEST && encoding(side) != Encoding.SCHEMA) {
-            throw Problem.of(ProblemKind.BAD_PARAMETER, "The parameter " + name + " needs " + side.member() + "=schema.").asException();
+            throw Problem.of(
+                            ProblemKind.BAD_PARAMETER, "The parameter " + name + " needs " + side.member() + "=schema.")
+                    .asException();
         }
         return id;
     }

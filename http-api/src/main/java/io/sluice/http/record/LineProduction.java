@@ -146,7 +146,10 @@ final class LineProduction {
             if (failure != null) {
                 throw new CompletionException(failure);
             }
-            piece.production().failure().ifPresent(first -> problem.compareAndSet(null, ProduceProblems.ofPartition(piece.production(), first)));
+            piece.production()
+                    .failure()
+                    .ifPresent(first ->
+                            problem.compareAndSet(null, ProduceProblems.ofPartition(piece.production(), first)));
             return ProduceResults.of(piece.production());
         });
     }

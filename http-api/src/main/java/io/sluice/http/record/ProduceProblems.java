@@ -26,7 +26,9 @@ public final class ProduceProblems {
         return request.results().stream()
                 .filter(result -> failure.equals(result.failure()))
                 .findFirst()
-                .map(result -> Problem.of(problem.kind(), "Among the records for partition " + result.partition() + ": " + problem.detail()))
+                .map(result -> Problem.of(
+                        problem.kind(),
+                        "Among the records for partition " + result.partition() + ": " + problem.detail()))
                 .orElse(problem);
     }
 

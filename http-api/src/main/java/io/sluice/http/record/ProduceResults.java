@@ -15,9 +15,11 @@ final class ProduceResults {
     /** @throws io.sluice.http.route.ProblemException with all results, if one of the partitions refused its records */
     static Map<String, Object> answer(ProduceRequest request) {
         Map<String, Object> answer = Map.of("results", of(request));
-        request.failure().map(failure -> ProduceProblems.ofPartition(request, failure)).ifPresent(first -> {
-            throw new Problem(first.kind(), first.detail(), answer).asException();
-        });
+        request.failure()
+                .map(failure -> ProduceProblems.ofPartition(request, failure))
+                .ifPresent(first -> {
+                    throw new Problem(first.kind(), first.detail(), answer).asException();
+                });
         return answer;
     }
 

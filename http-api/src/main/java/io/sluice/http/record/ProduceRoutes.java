@@ -66,7 +66,8 @@ public final class ProduceRoutes implements Routes {
     private final MemoryBudget memory;
     private final Executor blocking;
 
-    public ProduceRoutes(RecordProducer producer, SchemaRecords schemas, Bodies bodies, MemoryBudget memory, Executor blocking) {
+    public ProduceRoutes(
+            RecordProducer producer, SchemaRecords schemas, Bodies bodies, MemoryBudget memory, Executor blocking) {
         this.producer = producer;
         this.schemas = schemas;
         this.bodies = bodies;
@@ -78,7 +79,17 @@ public final class ProduceRoutes implements Routes {
     public List<Endpoint> endpoints() {
         return List.of(Endpoint.of(
                         HttpMethods.POST, "/v1/topics/{topic}/records", Right.onTopic(Operation.WRITE), this::produce)
-                .with("acks", "body", "key", "value", "key_schema", "value_schema", "timeout", "producer", "sequence", "results"));
+                .with(
+                        "acks",
+                        "body",
+                        "key",
+                        "value",
+                        "key_schema",
+                        "value_schema",
+                        "timeout",
+                        "producer",
+                        "sequence",
+                        "results"));
     }
 
     /** What an answer tells. */
@@ -148,8 +159,7 @@ public final class ProduceRoutes implements Routes {
             encoders.close();
         };
         LineProduction production = new LineProduction(
-                writer(exchange, topic, query, encoders), exchange.caller().timed(blocking),
-                lineBytesMax);
+                writer(exchange, topic, query, encoders), exchange.caller().timed(blocking), lineBytesMax);
         Source<ByteString, ?> bytes = bodies.text(exchange)
                 .via(StreamGuard.throttled(exchange.caller(), QuotaType.PRODUCE))
                 .via(StreamGuard.requiring(exchange.caller(), Operation.WRITE, List.of(Resource.topic(topic.name()))));
@@ -172,7 +182,8 @@ public final class ProduceRoutes implements Routes {
                 .withEntity(HttpEntities.createChunked(LINES_TYPE, lines)));
     }
 
-    private LineProduction.Writer writer(Exchange exchange, TopicInfo topic, Query query, SchemaRecords.Encoders encoders) {
+    private LineProduction.Writer writer(
+            Exchange exchange, TopicInfo topic, Query query, SchemaRecords.Encoders encoders) {
         return new LineProduction.Writer() {
             @Override
             public CompletionStage<BodyForm> form() {
@@ -181,7 +192,8 @@ public final class ProduceRoutes implements Routes {
 
             @Override
             public List<ProducerRecord> parse(byte[] lines, long linesBefore, BodyForm form) {
-                return RecordBodies.lines(lines, linesBefore, form, topic.partitions().size());
+                return RecordBodies.lines(
+                        lines, linesBefore, form, topic.partitions().size());
             }
 
             @Override
@@ -197,9 +209,10 @@ public final class ProduceRoutes implements Routes {
     }
 
     /** A record that names a topic only says where it came from. */
-    private static CompletionStage<BodyForm> formOf(Exchange exchange, TopicInfo topic, Query query, SchemaRecords.Encoders encoders) {
-        return encoders.next(query.form().usesSchemas())
-                .thenApply(encoder -> query.form().with(exchange, (origin, side, id, json) -> encoder.encode(topic.name(), side, id, json)));
+    private static CompletionStage<BodyForm> formOf(
+            Exchange exchange, TopicInfo topic, Query query, SchemaRecords.Encoders encoders) {
+        return encoders.next(query.form().usesSchemas()).thenApply(encoder -> query.form()
+                .with(exchange, (origin, side, id, json) -> encoder.encode(topic.name(), side, id, json)));
     }
 
     private static ByteString lines(List<Map<String, Object>> results) {
@@ -222,12 +235,14 @@ public final class ProduceRoutes implements Routes {
         exchange.caller().charge(QuotaType.PRODUCE, body.size());
         SchemaRecords.Encoders encoders = schemas.encoders(BODY_FACTOR, exchange.peer());
         // Parsing and building take their time, and are not for a thread that others wait for.
-        return formOf(exchange, topic, query, encoders).thenApplyAsync(
+        return formOf(exchange, topic, query, encoders)
+                .thenApplyAsync(
                         form -> producer.prepare(
                                 topic,
                                 RecordBodies.parse(
                                         TextDecoder.utf8(exchange, body),
-                                        query.lines(), form,
+                                        query.lines(),
+                                        form,
                                         topic.partitions().size()),
                                 query.named()),
                         exchange.caller().timed(blocking))

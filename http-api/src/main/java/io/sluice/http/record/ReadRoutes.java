@@ -1,14 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.record;
 
-import io.sluice.http.route.Answers;
-import akka.NotUsed;
 import akka.http.javadsl.model.ContentTypes;
-import akka.http.javadsl.model.HttpEntities;
 import akka.http.javadsl.model.HttpMethods;
 import akka.http.javadsl.model.HttpResponse;
-import akka.stream.javadsl.Source;
-import akka.util.ByteString;
 import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.actors.subscription.RecordDecoder;
 import io.sluice.actors.subscription.TopicIds;
@@ -18,6 +13,7 @@ import io.sluice.cluster.quota.QuotaType;
 import io.sluice.cluster.security.acl.Operation;
 import io.sluice.cluster.security.acl.Resource;
 import io.sluice.http.forward.OtherNodes;
+import io.sluice.http.route.Answers;
 import io.sluice.http.route.Endpoint;
 import io.sluice.http.route.Exchange;
 import io.sluice.http.route.MemoryBudget;
@@ -152,22 +148,27 @@ public final class ReadRoutes implements Routes {
     private CompletionStage<HttpResponse> page(
             Exchange exchange, TopicInfo topic, int partition, ReadQuery query, Supplier<LogView> view) {
         Executor timed = exchange.caller().timed(blocking);
-        return CompletableFuture.completedFuture(view).thenComposeAsync(log -> {
-            MemoryBudget.Hold hold = memory.hold((long) JSON_FACTOR * query.bytesMax(), exchange.peer());
-            return CompletableFuture.completedFuture(log)
-                    .thenCompose(same -> decoded(topic, reader.read(log.get(), query), query, timed))
-                    .thenApply(page -> {
-                        byte[] json = RecordJson.page(topic.name(), TopicIds.text(topic.id()), partition, page, query);
-                        hold.becomes(json.length);
-                        exchange.caller().charge(QuotaType.FETCH, json.length);
-                        return Answers.held(ContentTypes.APPLICATION_JSON, json, hold);
-                    })
-                    .whenComplete((response, failure) -> {
-                        if (failure != null) {
-                            hold.close();
-                        }
-                    });
-        }, timed);
+        return CompletableFuture.completedFuture(view)
+                .thenComposeAsync(
+                        log -> {
+                            MemoryBudget.Hold hold =
+                                    memory.hold((long) JSON_FACTOR * query.bytesMax(), exchange.peer());
+                            return CompletableFuture.completedFuture(log)
+                                    .thenCompose(same -> decoded(topic, reader.read(log.get(), query), query, timed))
+                                    .thenApply(page -> {
+                                        byte[] json = RecordJson.page(
+                                                topic.name(), TopicIds.text(topic.id()), partition, page, query);
+                                        hold.becomes(json.length);
+                                        exchange.caller().charge(QuotaType.FETCH, json.length);
+                                        return Answers.held(ContentTypes.APPLICATION_JSON, json, hold);
+                                    })
+                                    .whenComplete((response, failure) -> {
+                                        if (failure != null) {
+                                            hold.close();
+                                        }
+                                    });
+                        },
+                        timed);
     }
 
     private CompletionStage<ReadPage> decoded(TopicInfo topic, ReadPage page, ReadQuery query, Executor executor) {

@@ -39,8 +39,20 @@ public final class RecordBodies {
     private static final String RECORDS = "records";
     private static final String PARTITION = "partition";
 
-    private static final Set<String> MEMBERS =
-            Set.of("key", "keyBase64", "keySchema", "keyError", "value", "valueBase64", "valueSchema", "valueError", "headers", PARTITION, "timestamp", "topic", "offset");
+    private static final Set<String> MEMBERS = Set.of(
+            "key",
+            "keyBase64",
+            "keySchema",
+            "keyError",
+            "value",
+            "valueBase64",
+            "valueSchema",
+            "valueError",
+            "headers",
+            PARTITION,
+            "timestamp",
+            "topic",
+            "offset");
 
     private static final Set<String> PAGE_MEMBERS = Set.of(RECORDS, PARTITION, "topic", "id", "next", "start", "end");
     private static final Set<String> HEADER_MEMBERS = Set.of("key", "value", "valueBase64");
@@ -234,7 +246,8 @@ public final class RecordBodies {
     private ProducerRecord value(JsonParser in) throws IOException {
         ObjectNode node = Json.MAPPER.createObjectNode();
         node.set("value", member(in, "value"));
-        ProducerRecord record = new ProducerRecord(ProducerRecord.ANY_PARTITION, ProducerRecord.NOW, null, bytes(node, "value", form.value()), List.of());
+        ProducerRecord record = new ProducerRecord(
+                ProducerRecord.ANY_PARTITION, ProducerRecord.NOW, null, bytes(node, "value", form.value()), List.of());
         return encoded(record, node, Side.VALUE);
     }
 

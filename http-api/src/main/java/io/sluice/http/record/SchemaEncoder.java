@@ -14,7 +14,8 @@ public interface SchemaEncoder {
     int LATEST = -1;
 
     SchemaEncoder NONE = (topic, side, id, json) -> {
-        throw Problem.of(ProblemKind.REFUSED_RECORD, DecodedHeaders.NO_REGISTRY.error()).asException();
+        throw Problem.of(ProblemKind.REFUSED_RECORD, DecodedHeaders.NO_REGISTRY.error())
+                .asException();
     };
 
     /** @throws io.sluice.http.route.ProblemException with the reason */
@@ -34,10 +35,14 @@ public interface SchemaEncoder {
                     key ? encode(topic, side, id, record.key()) : record.key(),
                     key ? record.value() : encode(topic, side, id, record.value()),
                     // With this header, readers would take the new prefix for a part of the payload.
-                    record.headers().stream().filter(header -> !header.key().equals(side.idHeader())).toList());
+                    record.headers().stream()
+                            .filter(header -> !header.key().equals(side.idHeader()))
+                            .toList());
         } catch (ProblemException refused) {
-            String detail = "The " + side.member() + " of record " + place + " cannot be encoded. " + refused.problem().detail();
-            throw Problem.of(refused.problem().kind(), ErrorProblems.sentence(detail)).asException();
+            String detail = "The " + side.member() + " of record " + place + " cannot be encoded. "
+                    + refused.problem().detail();
+            throw Problem.of(refused.problem().kind(), ErrorProblems.sentence(detail))
+                    .asException();
         }
     }
 }

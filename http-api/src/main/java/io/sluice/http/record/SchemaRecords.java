@@ -30,7 +30,9 @@ public final class SchemaRecords {
     public RecordDecoder decoder(Encoding key, Encoding value) {
         boolean keys = key == Encoding.SCHEMA;
         boolean values = value == Encoding.SCHEMA;
-        return keys || values ? codec.get().map(found -> found.decoder(keys, values)).orElse(RecordDecoder.NONE) : RecordDecoder.NONE;
+        return keys || values
+                ? codec.get().map(found -> found.decoder(keys, values)).orElse(RecordDecoder.NONE)
+                : RecordDecoder.NONE;
     }
 
     /** @param copies how often the bytes of one encoder may be in memory at a time */
@@ -54,7 +56,9 @@ public final class SchemaRecords {
         /** For a body, a piece of a stream, or a frame. */
         public CompletionStage<SchemaEncoder> next(boolean needed) {
             Optional<SchemaCodec> found = needed ? codec.get() : Optional.empty();
-            return found.isPresent() ? found.get().encoder().thenApply(this::counting) : CompletableFuture.completedFuture(SchemaEncoder.NONE);
+            return found.isPresent()
+                    ? found.get().encoder().thenApply(this::counting)
+                    : CompletableFuture.completedFuture(SchemaEncoder.NONE);
         }
 
         private SchemaEncoder counting(SchemaEncoder encoder) {

@@ -91,10 +91,19 @@ final class AllRoutes {
                         services.memory(),
                         services.blocking(),
                         services.meters()),
-                new StreamRoutes(subscriptions, schemas, others, services.system(), services.heartbeat(), services.streams()),
+                new StreamRoutes(
+                        subscriptions, schemas, others, services.system(), services.heartbeat(), services.streams()),
                 new GroupRoutes(node, finder, others, ends, services.bodies(), services.clock()),
                 new ClusterRoutes(node, others, services.blocking(), services.clock()),
-                new WebSocketRoute(handshake, services.sockets(), subscriptions, queues, producer, schemas, services.memory(), services.blocking()));
+                new WebSocketRoute(
+                        handshake,
+                        services.sockets(),
+                        subscriptions,
+                        queues,
+                        producer,
+                        schemas,
+                        services.memory(),
+                        services.blocking()));
     }
 
     private static Stream<Endpoint> endpoints(Routes... resources) {

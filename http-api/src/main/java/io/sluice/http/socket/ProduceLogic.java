@@ -66,8 +66,10 @@ final class ProduceLogic extends GuardedLogic {
 
     ProduceLogic(
             FlowShape<ByteString, ByteString> shape,
-            RecordProducer producer, SchemaRecords schemas,
-            MemoryBudget memory, Executor blocking,
+            RecordProducer producer,
+            SchemaRecords schemas,
+            MemoryBudget memory,
+            Executor blocking,
             Sockets sockets,
             FrameCodec codec,
             Caller caller) {
@@ -168,13 +170,15 @@ final class ProduceLogic extends GuardedLogic {
         }
     }
 
-    private CompletionStage<ProduceOutcome> write(TopicInfo topic, List<ProducerRecord> records, IdempotentProducer named, Acks acks) {
+    private CompletionStage<ProduceOutcome> write(
+            TopicInfo topic, List<ProducerRecord> records, IdempotentProducer named, Acks acks) {
         ProduceRequest production = producer.prepare(topic, records, named);
         return production.send(acks, TIMEOUT_MS).thenApply(done -> outcome(production));
     }
 
     /** Encoding is too much work for the socket's thread. Later frames wait for it, so that they keep their order. */
-    private CompletionStage<ProduceOutcome> encodeAndWrite(TopicInfo topic, ProduceFrame frame, IdempotentProducer named) {
+    private CompletionStage<ProduceOutcome> encodeAndWrite(
+            TopicInfo topic, ProduceFrame frame, IdempotentProducer named) {
         SchemaRecords.Encoders encoders = schemas.encoders(MESSAGE_FACTOR, PARTITIONS);
         CompletableFuture<CompletionStage<ProduceOutcome>> writing = handedOver.thenCombineAsync(
                 encoders.next(!frame.unencoded().isEmpty()),

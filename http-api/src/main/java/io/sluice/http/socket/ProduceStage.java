@@ -29,7 +29,14 @@ final class ProduceStage extends GraphStage<FlowShape<ByteString, ByteString>> {
     private final FrameCodec codec;
     private final Caller caller;
 
-    ProduceStage(RecordProducer producer, SchemaRecords schemas, MemoryBudget memory, Executor blocking, Sockets sockets, FrameCodec codec, Caller caller) {
+    ProduceStage(
+            RecordProducer producer,
+            SchemaRecords schemas,
+            MemoryBudget memory,
+            Executor blocking,
+            Sockets sockets,
+            FrameCodec codec,
+            Caller caller) {
         this.producer = producer;
         this.schemas = schemas;
         this.memory = memory;

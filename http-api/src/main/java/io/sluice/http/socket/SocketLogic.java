@@ -73,7 +73,8 @@ final class SocketLogic extends GuardedLogic {
     SocketLogic(
             FlowShape<ByteString, ByteString> shape,
             Subscriptions subscriptions,
-            Queues queues, SchemaRecords schemas,
+            Queues queues,
+            SchemaRecords schemas,
             Sockets sockets,
             FrameCodec codec,
             Caller caller) {

@@ -104,7 +104,8 @@ final class SocketQueues {
                     queues.open(
                             from.group(),
                             frame.topics().stream().map(TopicSelection::topic).toList(),
-                            from.autoAccept(), decoder));
+                            from.autoAccept(),
+                            decoder));
             subscriptions.put(frame.id(), subscription);
             when(subscription, subscription.worker.started(), nothing -> {
                 subscription.started = true;

@@ -175,7 +175,8 @@ public final class SocketSession {
                         frame.policy(),
                         SubscriptionRequest.DEFAULT_BUFFER));
         subscriptions.put(frame.id(), subscription);
-        effects.accept(new SocketEffect.Open(frame.id(), subscription.opening(), subscription.frame().projection()));
+        effects.accept(new SocketEffect.Open(
+                frame.id(), subscription.opening(), subscription.frame().projection()));
         pull(subscription);
     }
 
@@ -252,7 +253,8 @@ public final class SocketSession {
 
     private void reopen(SocketSubscription subscription) {
         effects.accept(new SocketEffect.Cancel(subscription.id()));
-        effects.accept(new SocketEffect.Open(subscription.id(), subscription.opening(), subscription.frame().projection()));
+        effects.accept(new SocketEffect.Open(
+                subscription.id(), subscription.opening(), subscription.frame().projection()));
     }
 
     private void pause(SocketSubscription subscription) {
@@ -278,7 +280,10 @@ public final class SocketSession {
         } else if (subscription.state() == SocketSubscription.State.OPENING) {
             subscription.pauseWhenOpen(false);
         } else if (subscription.state() == SocketSubscription.State.PAUSED) {
-            effects.accept(new SocketEffect.Open(subscription.id(), subscription.opening(), subscription.frame().projection()));
+            effects.accept(new SocketEffect.Open(
+                    subscription.id(),
+                    subscription.opening(),
+                    subscription.frame().projection()));
         }
     }
 

@@ -27,7 +27,13 @@ final class SocketStage extends GraphStage<FlowShape<ByteString, ByteString>> {
     private final FrameCodec codec;
     private final Caller caller;
 
-    SocketStage(Subscriptions subscriptions, Queues queues, SchemaRecords schemas, Sockets sockets, FrameCodec codec, Caller caller) {
+    SocketStage(
+            Subscriptions subscriptions,
+            Queues queues,
+            SchemaRecords schemas,
+            Sockets sockets,
+            FrameCodec codec,
+            Caller caller) {
         this.subscriptions = subscriptions;
         this.queues = queues;
         this.schemas = schemas;

@@ -35,8 +35,10 @@ public final class WebSocketRoute implements Routes {
             Sockets sockets,
             Supplier<Subscriptions> subscriptions,
             Queues queues,
-            RecordProducer producer, SchemaRecords schemas,
-            MemoryBudget memory, Executor blocking) {
+            RecordProducer producer,
+            SchemaRecords schemas,
+            MemoryBudget memory,
+            Executor blocking) {
         this.handshake = handshake;
         this.sockets = sockets;
         this.subscriptions = subscriptions;
@@ -53,11 +55,13 @@ public final class WebSocketRoute implements Routes {
                 endpoint(
                         SUBSCRIBE,
                         "READ on each topic, and on the group if there is one",
-                        (codec, caller) -> new SocketStage(subscriptions.get(), queues, schemas, sockets, codec, caller)),
+                        (codec, caller) ->
+                                new SocketStage(subscriptions.get(), queues, schemas, sockets, codec, caller)),
                 endpoint(
                         PRODUCE,
                         "WRITE on each topic",
-                        (codec, caller) -> new ProduceStage(producer, schemas, memory, blocking, sockets, codec, caller)));
+                        (codec, caller) ->
+                                new ProduceStage(producer, schemas, memory, blocking, sockets, codec, caller)));
     }
 
     private Endpoint endpoint(String path, String needs, SocketHandshake.Upgrade upgrade) {

@@ -56,7 +56,8 @@ public final class StreamRoutes implements Routes {
      * @param end ends all streams
      */
     public StreamRoutes(
-            Supplier<Subscriptions> subscriptions, SchemaRecords schemas,
+            Supplier<Subscriptions> subscriptions,
+            SchemaRecords schemas,
             OtherNodes others,
             ActorSystem<?> system,
             Duration heartbeat,

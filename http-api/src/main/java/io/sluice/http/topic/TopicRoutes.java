@@ -214,7 +214,8 @@ public final class TopicRoutes implements Routes {
         if (body.has("configs") || !body.has("partitions")) {
             caller.require(Operation.ALTER_CONFIGS, resource);
         }
-        if (node.internalTopics().namesOwner(resource.name(), body.texts("configs").keySet())) {
+        if (node.internalTopics()
+                .namesOwner(resource.name(), body.texts("configs").keySet())) {
             caller.require(Operation.ALTER_CONFIGS, Resource.CLUSTER);
         }
         TopicInfo topic = TopicRules.known(node.metadata(), resource.name());

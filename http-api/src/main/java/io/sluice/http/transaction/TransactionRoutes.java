@@ -130,7 +130,9 @@ public final class TransactionRoutes implements Routes {
         // Unlike supplyAsync, this fails the stage if the executor refuses, so the memory is released.
         return encoders.next(form.usesSchemas())
                 .thenApplyAsync(
-                        encoder -> TransactionBody.parse(TextDecoder.utf8(exchange, bytes), form.with(exchange, guarded(caller, encoder))), caller.timed(blocking))
+                        encoder -> TransactionBody.parse(
+                                TextDecoder.utf8(exchange, bytes), form.with(exchange, guarded(caller, encoder))),
+                        caller.timed(blocking))
                 .thenCompose(body ->
                         commit(caller, body, timeoutMs).thenApply(outcome -> TransactionAnswers.of(body, outcome)))
                 .whenComplete((response, failure) -> {

@@ -18,11 +18,15 @@ class RecordBodiesTest {
 
     private static List<ProducerRecord> lines(String lines) {
         return RecordBodies.lines(
-                lines.getBytes(UTF_8), LINES_BEFORE, new BodyForm(false, Encoding.UTF8, Encoding.UTF8, SchemaEncoder.NONE), PARTITIONS);
+                lines.getBytes(UTF_8),
+                LINES_BEFORE,
+                new BodyForm(false, Encoding.UTF8, Encoding.UTF8, SchemaEncoder.NONE),
+                PARTITIONS);
     }
 
     private static List<ProducerRecord> parse(String body, Encoding encoding) {
-        return RecordBodies.parse(body.getBytes(UTF_8), false, new BodyForm(false, encoding, encoding, SchemaEncoder.NONE), PARTITIONS);
+        return RecordBodies.parse(
+                body.getBytes(UTF_8), false, new BodyForm(false, encoding, encoding, SchemaEncoder.NONE), PARTITIONS);
     }
 
     private static String text(byte[] bytes) {
@@ -130,9 +134,15 @@ class RecordBodiesTest {
 
         // When
         List<ProducerRecord> json = RecordBodies.parse(
-                lines.getBytes(UTF_8), true, new BodyForm(true, Encoding.UTF8, Encoding.JSON, SchemaEncoder.NONE), PARTITIONS);
+                lines.getBytes(UTF_8),
+                true,
+                new BodyForm(true, Encoding.UTF8, Encoding.JSON, SchemaEncoder.NONE),
+                PARTITIONS);
         List<ProducerRecord> text = RecordBodies.parse(
-                texts.getBytes(UTF_8), false, new BodyForm(true, Encoding.UTF8, Encoding.UTF8, SchemaEncoder.NONE), PARTITIONS);
+                texts.getBytes(UTF_8),
+                false,
+                new BodyForm(true, Encoding.UTF8, Encoding.UTF8, SchemaEncoder.NONE),
+                PARTITIONS);
 
         // Then
         assertThat(json)

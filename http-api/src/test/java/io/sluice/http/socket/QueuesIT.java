@@ -300,7 +300,11 @@ class QueuesIT {
     @Test
     void recordsThatAWorkerHasLockedButNotSentDoNotCount() throws Exception {
         NODE.queue("unsent", 2);
-        Worker worker = NODE.web.node.service(QueueService.class).queues().open("unsent", List.of("unsent"), false, RecordDecoder.NONE);
+        Worker worker = NODE.web
+                .node
+                .service(QueueService.class)
+                .queues()
+                .open("unsent", List.of("unsent"), false, RecordDecoder.NONE);
         worker.take(1, Worker.MAX_BYTES, 0).toCompletableFuture().get();
         worker.sent();
         worker.take(1, Worker.MAX_BYTES, 0).toCompletableFuture().get();

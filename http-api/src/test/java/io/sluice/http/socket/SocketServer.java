@@ -81,7 +81,8 @@ final class SocketServer implements AutoCloseable {
             }
             answer = handshake.answer(
                     exchange.from(client),
-                    (codec, caller) -> new SocketStage(subscriptions, null, new SchemaRecords(Optional::empty, null), sockets, codec, caller));
+                    (codec, caller) -> new SocketStage(
+                            subscriptions, null, new SchemaRecords(Optional::empty, null), sockets, codec, caller));
         } catch (ProblemException e) {
             answer = CompletableFuture.failedFuture(e);
         }

@@ -13,7 +13,7 @@ class OpenApiSchemasTest {
             delimiter = '|',
             value = {
                 "/v1/cluster | 200 | {\"id\": \"a\"}                               | 'nodes'",
-                "/v1/cluster | 200 | {\"id\": 1, \"nodes\": 1}                     | $.id",
+                "/v1/cluster | 200 | {\"id\": 1, \"nodes\": 1}                     | /id",
                 "/v1/cluster | 200 | {\"id\": \"a\", \"nodes\": 1, \"colour\": 1}  | colour",
                 "/v1/cluster | 201 | {\"id\": \"a\", \"nodes\": 1}                 | status 201",
                 "/v1/nothing | 200 | {}                                            | /v1/nothing",

@@ -82,7 +82,8 @@ final class ConfigGuards {
     private static CompletableFuture<Optional<Denial>> change(
             Node node, Check check, Resource resource, Map<String, String> values) {
         Optional<Denial> denial = check.on(ALTER_CONFIGS, resource);
-        if (resource.type() == ResourceType.TOPIC && node.internalTopics().namesOwner(resource.name(), values.keySet())) {
+        if (resource.type() == ResourceType.TOPIC
+                && node.internalTopics().namesOwner(resource.name(), values.keySet())) {
             denial = denial.or(() -> check.cluster(ALTER_CONFIGS));
         }
         if (denial.isPresent() || resource.type() != ResourceType.GROUP) {

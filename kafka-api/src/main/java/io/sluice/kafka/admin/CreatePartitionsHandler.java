@@ -85,7 +85,10 @@ final class CreatePartitionsHandler implements ApiHandler<CreatePartitionsReques
 
     private CreatePartitionsTopicResult refused(CreatePartitionsTopic topic) {
         if (node.internalTopics().inUse(topic.name(), node.metadata()).isPresent()
-                || node.metadata().topic(topic.name()).filter(node.internalTopics()::owns).isPresent()) {
+                || node.metadata()
+                        .topic(topic.name())
+                        .filter(node.internalTopics()::owns)
+                        .isPresent()) {
             return result(
                     topic.name(),
                     ErrorCode.INVALID_PARTITIONS,

@@ -110,7 +110,8 @@ final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequestData, D
                     ? refused(topic, ErrorCode.UNKNOWN_TOPIC_ID, "No topic has this id")
                     : refused(topic, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "The topic does not exist");
         }
-        if (node.internalTopics().inUse(info.get().name(), image).isPresent() || node.internalTopics().owns(info.get())) {
+        if (node.internalTopics().inUse(info.get().name(), image).isPresent()
+                || node.internalTopics().owns(info.get())) {
             return refused(topic, ErrorCode.INVALID_REQUEST, "Internal topics can't be deleted");
         }
         return ResponseEntries.deletableTopicResult()

@@ -110,7 +110,9 @@ final class AddPartitionsToTxnHandler
             AddPartitionsToTxnTopicResult ofTopic =
                     ResponseEntries.addPartitionsToTxnTopicResult().setName(topic.name());
             results.add(ofTopic);
-            boolean isOwned = image.topic(topic.name()).filter(node.internalTopics()::owns).isPresent();
+            boolean isOwned = image.topic(topic.name())
+                    .filter(node.internalTopics()::owns)
+                    .isPresent();
             for (int index : new LinkedHashSet<>(topic.partitions())) {
                 NamedPartition named = isOwned
                         ? new NamedPartition(null, ErrorCode.INVALID_TOPIC_EXCEPTION)

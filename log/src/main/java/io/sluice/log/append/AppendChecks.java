@@ -169,7 +169,9 @@ public final class AppendChecks {
         if (validator == null) {
             scan(codec, body, count, BatchHeader.baseTimestamp(batches, at), null);
         }
-        if (validator != null || (keysNeeded && scan.firstKeyless() >= 0) || (timesChecked && isOutOfTime(config, nowMs))) {
+        if (validator != null
+                || (keysNeeded && scan.firstKeyless() >= 0)
+                || (timesChecked && isOutOfTime(config, nowMs))) {
             RecordFaults faults = new RecordFaults(config, keysNeeded, timesChecked, nowMs, validator);
             scan(codec, body, count, BatchHeader.baseTimestamp(batches, at), faults);
             if (faults.any()) {

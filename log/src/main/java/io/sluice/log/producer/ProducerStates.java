@@ -140,7 +140,8 @@ public final class ProducerStates {
     public void expectRetry(ByteBuffer batches, int at) {
         long producerId = BatchHeader.producerId(batches, at);
         if (producerId >= 0 && get(producerId) == null) {
-            latecomers.mayComeAgain(producerId, BatchHeader.producerEpoch(batches, at), BatchHeader.baseSequence(batches, at));
+            latecomers.mayComeAgain(
+                    producerId, BatchHeader.producerEpoch(batches, at), BatchHeader.baseSequence(batches, at));
         }
     }
 

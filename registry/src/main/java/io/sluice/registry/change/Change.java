@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.registry.change;
 
-import io.sluice.schemas.lookup.SchemaSource;
-import io.sluice.registry.store.Setting;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.UUID;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.sluice.registry.store.Setting;
+import io.sluice.schemas.lookup.SchemaSource;
+import java.util.UUID;
 
 /** A request to the leader of {@code _schemas}. It travels as JSON, so the names of types and members must stay. */
 @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME)
@@ -28,7 +28,8 @@ public sealed interface Change {
      * @param version below 1 if the registry chooses it
      * @param fingerprint of the state against which it was checked
      */
-    record Register(String subject, SchemaSource source, ObjectNode others, int id, int version, UUID fingerprint) implements Change {}
+    record Register(String subject, SchemaSource source, ObjectNode others, int id, int version, UUID fingerprint)
+            implements Change {}
 
     /** The result is the deleted numbers. */
     record DeleteSubject(String subject, boolean permanent) implements Change {}

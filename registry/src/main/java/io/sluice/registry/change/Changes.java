@@ -1,29 +1,29 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.registry.change;
 
-import io.sluice.registry.store.ImageFollower;
-import io.sluice.cluster.relay.RelayLink;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.membership.RelayMeters;
-import io.sluice.registry.subject.RegistryError;
-import io.sluice.registry.subject.RegistryException;
-import io.sluice.log.ErrorCode;
-import io.sluice.cluster.relay.RequestRelay;
-import io.sluice.cluster.service.ServiceContext;
-import io.sluice.registry.store.RegistryLimits;
-import io.sluice.registry.store.SchemasTopic;
+import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.relay.RelayLimits;
-import java.util.function.Supplier;
-import java.util.UUID;
+import io.sluice.cluster.relay.RelayLink;
+import io.sluice.cluster.relay.RequestRelay;
+import io.sluice.cluster.service.ServiceContext;
+import io.sluice.log.ErrorCode;
+import io.sluice.registry.store.ImageFollower;
+import io.sluice.registry.store.RegistryLimits;
+import io.sluice.registry.store.SchemasTopic;
+import io.sluice.registry.subject.RegistryError;
+import io.sluice.registry.subject.RegistryException;
 import java.time.InstantSource;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.List;
-import java.util.Arrays;
-import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
+import java.util.function.Supplier;
 
 /** Sends changes to the leader of {@code _schemas}, wherever it is. The first one creates the topic. Thread-safe. */
 public final class Changes {
@@ -49,11 +49,18 @@ public final class Changes {
         var relayLimits = new RelayLimits(limits.value(RegistryLimits.WAITING), MESSAGE_BYTES, "limit");
         this.relay = new RequestRelay<>(
                 new CoordinatorService(new Coordinator(node, context, follower, limits)),
-                new RelayLink(context.system(), "schemas", context.peers(), relayLimits, new RelayMeters(), Optional.empty()));
+                new RelayLink(
+                        context.system(),
+                        "schemas",
+                        context.peers(),
+                        relayLimits,
+                        new RelayMeters(),
+                        Optional.empty()));
     }
 
     public static RegistryException noLeader() {
-        return RegistryError.NO_LEADER.because("This node can't catch up with a leader of the topic _schemas. Try again, or see its log.");
+        return RegistryError.NO_LEADER.because(
+                "This node can't catch up with a leader of the topic _schemas. Try again, or see its log.");
     }
 
     /** Completes with the change's result when this node's image shows it, or fails with a {@link RegistryException}. */
@@ -61,14 +68,16 @@ public final class Changes {
         requireLevel();
         byte[] bytes = CoordinatorService.write(change);
         return ownTopic()
-                .thenCompose(owned -> retrying(() -> send(UUID.randomUUID(), bytes, 0), clock.millis() + 2 * ImageFollower.WAIT_MS))
+                .thenCompose(owned ->
+                        retrying(() -> send(UUID.randomUUID(), bytes, 0), clock.millis() + 2 * ImageFollower.WAIT_MS))
                 .thenCompose(outcome -> follower.reach(outcome.nextOffset()).thenApply(reached -> outcome.result()));
     }
 
     /** Completes with whether the image has all that was committed before the call. */
     public CompletableFuture<Boolean> catchUp() {
         if (topic().isEmpty()) {
-            return follower.catchUpWithMetadata().thenCompose(known -> topic().isEmpty() ? CompletableFuture.completedFuture(known) : catchUp());
+            return follower.catchUpWithMetadata()
+                    .thenCompose(known -> topic().isEmpty() ? CompletableFuture.completedFuture(known) : catchUp());
         }
         return retrying(this::end, clock.millis() + (hadLeader ? ImageFollower.WAIT_MS : 0))
                 .whenComplete((end, failure) -> hadLeader = failure == null)
@@ -77,7 +86,8 @@ public final class Changes {
 
     public void requireLevel() {
         if (MetadataLevels.of(node.metadata()) < MetadataLevels.SCHEMAS) {
-            throw new RegistryException(RegistryError.NOT_PERMITTED, MetadataLevels.required("Schemas", MetadataLevels.SCHEMAS));
+            throw new RegistryException(
+                    RegistryError.NOT_PERMITTED, MetadataLevels.required("Schemas", MetadataLevels.SCHEMAS));
         }
     }
 
@@ -86,8 +96,10 @@ public final class Changes {
             return send(new UUID(0, 0), new byte[0], 0);
         }
         // The leader may be an older node, which has no coordinator.
-        return node.backlogs().from(SchemasTopic.NAME, 0, Long.MAX_VALUE)
-                .thenApply(end -> Outcome.done(Optional.ofNullable(end).orElseThrow(Changes::noLeader).highWatermark(), List.of()));
+        return node.backlogs()
+                .from(SchemasTopic.NAME, 0, Long.MAX_VALUE)
+                .thenApply(end -> Outcome.done(
+                        Optional.ofNullable(end).orElseThrow(Changes::noLeader).highWatermark(), List.of()));
     }
 
     /** The controller's response also brings this node's metadata up to date. */
@@ -95,28 +107,37 @@ public final class Changes {
         if (SchemasTopic.TOPIC.isOwned(node.metadata())) {
             return CompletableFuture.completedFuture(null);
         }
-        return node.controller().internalTopic(SchemasTopic.TOPIC, TIMEOUT_MS).toCompletableFuture().thenAccept(created -> {
-            if (SchemasTopic.isForeign(node.metadata())) {
-                throw RegistryError.NOT_PERMITTED.because(
-                        "Another registry owns the topic _schemas. Send changes there, or run: sluice schemas take-over");
-            } else if (created.error() != ErrorCode.NONE) {
-                throw new RegistryException(RegistryError.WRITE_FAILED, "The topic _schemas could not be created: " + created.message());
-            }
-        });
+        return node.controller()
+                .internalTopic(SchemasTopic.TOPIC, TIMEOUT_MS)
+                .toCompletableFuture()
+                .thenAccept(created -> {
+                    if (SchemasTopic.isForeign(node.metadata())) {
+                        throw RegistryError.NOT_PERMITTED.because(
+                                "Another registry owns the topic _schemas. Send changes there, or run: sluice schemas take-over");
+                    } else if (created.error() != ErrorCode.NONE) {
+                        throw new RegistryException(
+                                RegistryError.WRITE_FAILED,
+                                "The topic _schemas could not be created: " + created.message());
+                    }
+                });
     }
 
     private CompletableFuture<Outcome> retrying(Supplier<CompletableFuture<Outcome>> request, long deadlineMs) {
-        return request.get().exceptionallyCompose(failure ->
-                RegistryException.is(failure, RegistryError.NO_LEADER) && clock.millis() < deadlineMs
+        return request.get()
+                .exceptionallyCompose(failure -> RegistryException.is(failure, RegistryError.NO_LEADER)
+                                && clock.millis() < deadlineMs
                         ? CompletableFuture.runAsync(() -> {}, later).thenCompose(now -> retrying(request, deadlineMs))
                         : CompletableFuture.failedFuture(failure));
     }
 
     private CompletableFuture<Outcome> send(UUID id, byte[] change, int position) {
         int end = Math.min(change.length, position + CHUNK_BYTES);
-        int leader = topic().map(topic -> node.leadership(topic.id(), 0).brokerId()).orElse(-1);
-        var chunk = new CoordinatorService.Chunk(id, change.length, position, Arrays.copyOfRange(change, position, end));
-        CompletableFuture<Outcome> sent = relay.ask(leader, chunk, end == 0 ? ImageFollower.WAIT_MS : TIMEOUT_MS).thenApply(Outcome::orThrow);
+        int leader =
+                topic().map(topic -> node.leadership(topic.id(), 0).brokerId()).orElse(-1);
+        var chunk =
+                new CoordinatorService.Chunk(id, change.length, position, Arrays.copyOfRange(change, position, end));
+        CompletableFuture<Outcome> sent = relay.ask(leader, chunk, end == 0 ? ImageFollower.WAIT_MS : TIMEOUT_MS)
+                .thenApply(Outcome::orThrow);
         return end == change.length ? sent : sent.thenCompose(received -> send(id, change, end));
     }
 

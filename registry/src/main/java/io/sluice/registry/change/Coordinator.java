@@ -1,27 +1,28 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.registry.change;
 
-import io.sluice.registry.store.ImageFollower;
-import io.sluice.log.LogView;
-import io.sluice.registry.store.StoredRecord;
-import io.sluice.cluster.Node;
-import io.sluice.registry.subject.RegistryError;
-import io.sluice.log.ErrorCode;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.sluice.actors.partition.PartitionHandle;
+import io.sluice.cluster.Node;
 import io.sluice.cluster.service.ServiceContext;
-import io.sluice.log.AppendResult;
 import io.sluice.log.AppendOrigin;
+import io.sluice.log.AppendResult;
+import io.sluice.log.ErrorCode;
+import io.sluice.log.LogView;
+import io.sluice.log.batch.BatchBuilder;
+import io.sluice.registry.store.ImageFollower;
+import io.sluice.registry.store.RegistryImage;
 import io.sluice.registry.store.RegistryLimits;
 import io.sluice.registry.store.SchemasTopic;
-import io.sluice.registry.store.RegistryImage;
-import io.sluice.log.batch.BatchBuilder;
-import java.util.function.Supplier;
+import io.sluice.registry.store.StoredRecord;
+import io.sluice.registry.subject.RegistryError;
 import java.time.InstantSource;
-import java.util.concurrent.CompletableFuture;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * Carries out changes at the leader of {@code _schemas}, one after the other. It has no state of its own: each change is
@@ -60,10 +61,12 @@ final class Coordinator {
     /** The queue is short, because each sender limits its requests, and a change that has waited too long is dropped. */
     synchronized CompletableFuture<Outcome> submit(Supplier<Change> change) {
         long deadlineMs = clock.millis() + ImageFollower.WAIT_MS;
-        CompletableFuture<Outcome> outcome = last.thenComposeAsync(earlier -> {
-            requireLeader(clock.millis() < deadlineMs);
-            return carryOut(change.get());
-        }, context.background());
+        CompletableFuture<Outcome> outcome = last.thenComposeAsync(
+                earlier -> {
+                    requireLeader(clock.millis() < deadlineMs);
+                    return carryOut(change.get());
+                },
+                context.background());
         last = outcome.exceptionally(failure -> null);
         return outcome;
     }
@@ -73,31 +76,39 @@ final class Coordinator {
         requireLeader(SchemasTopic.TOPIC.isOwned(node.metadata()));
         return confirmedLeader().thenCompose(leader -> {
             long end = leader.view().logEndOffset();
-            return follower.reach(end).thenComposeAsync(reached -> {
-                requireLeader(reached);
-                RegistryImage before = follower.image();
-                Decision decision = new Decision(before, change);
-                RegistryImage after = decision.after();
-                if (after.size() > before.size()) {
-                    limits.requireRoom(after);
-                }
-                return decision.records().isEmpty()
-                        ? CompletableFuture.completedFuture(Outcome.done(end, decision.result()))
-                        : append(leader, decision);
-            }, context.background());
+            return follower.reach(end)
+                    .thenComposeAsync(
+                            reached -> {
+                                requireLeader(reached);
+                                RegistryImage before = follower.image();
+                                Decision decision = new Decision(before, change);
+                                RegistryImage after = decision.after();
+                                if (after.size() > before.size()) {
+                                    limits.requireRoom(after);
+                                }
+                                return decision.records().isEmpty()
+                                        ? CompletableFuture.completedFuture(Outcome.done(end, decision.result()))
+                                        : append(leader, decision);
+                            },
+                            context.background());
         });
     }
 
     private CompletableFuture<Outcome> append(PartitionHandle leader, Decision decision) {
         BatchBuilder batch = BatchBuilder.create();
         for (StoredRecord record : decision.records()) {
-            batch.add(clock.millis(), record.key().getBytes(UTF_8), record.value() == null ? null : record.value().getBytes(UTF_8));
+            batch.add(
+                    clock.millis(),
+                    record.key().getBytes(UTF_8),
+                    record.value() == null ? null : record.value().getBytes(UTF_8));
         }
         var appended = new CompletableFuture<AppendResult>();
         leader.append(batch.build(), AppendOrigin.COORDINATOR, ACKS_ALL, ImageFollower.WAIT_MS, appended::complete);
         return appended.thenApply(result -> {
             if (result instanceof AppendResult.Rejected rejected) {
-                throw (rejected.error() == ErrorCode.REQUEST_TIMED_OUT ? RegistryError.TIMED_OUT : RegistryError.WRITE_FAILED)
+                throw (rejected.error() == ErrorCode.REQUEST_TIMED_OUT
+                                ? RegistryError.TIMED_OUT
+                                : RegistryError.WRITE_FAILED)
                         .because("The write to _schemas was not confirmed (%s). Repeat the request.", rejected.error());
             }
             return Outcome.done(((AppendResult.Appended) result).lastOffset() + 1, decision.result());
@@ -106,13 +117,16 @@ final class Coordinator {
 
     /** A leader that is cut off does not know what its successor has done. */
     private CompletableFuture<PartitionHandle> confirmedLeader() {
-        Optional<PartitionHandle> leader = node.metadata().topic(SchemasTopic.NAME).map(topic -> node.leader(topic.id(), 0));
+        Optional<PartitionHandle> leader =
+                node.metadata().topic(SchemasTopic.NAME).map(topic -> node.leader(topic.id(), 0));
         var confirmed = new CompletableFuture<Boolean>();
         leader.ifPresentOrElse(handle -> handle.confirmLeads(confirmed::complete), () -> confirmed.complete(false));
-        return confirmed.completeOnTimeout(false, ImageFollower.WAIT_MS, TimeUnit.MILLISECONDS).thenApply(leads -> {
-            requireLeader(leads);
-            return leader.orElseThrow();
-        });
+        return confirmed
+                .completeOnTimeout(false, ImageFollower.WAIT_MS, TimeUnit.MILLISECONDS)
+                .thenApply(leads -> {
+                    requireLeader(leads);
+                    return leader.orElseThrow();
+                });
     }
 
     private static void requireLeader(boolean isReady) {

@@ -2,25 +2,25 @@
 package io.sluice.registry.change;
 
 import io.sluice.cluster.metadata.ByteReader;
-import io.sluice.registry.subject.RegistryError;
 import io.sluice.cluster.metadata.ByteWriter;
-import io.sluice.schemas.Json;
-import io.sluice.registry.subject.RegistryException;
+import io.sluice.cluster.relay.RelayedService;
 import io.sluice.log.ErrorCode;
 import io.sluice.registry.store.SchemasTopic;
-import io.sluice.cluster.relay.RelayedService;
-import java.util.Map;
-import java.util.UUID;
-import java.io.UncheckedIOException;
-import java.util.concurrent.CompletableFuture;
-import java.io.IOException;
-import java.util.function.Consumer;
-import java.util.LinkedHashMap;
-import java.util.Objects;
-import org.slf4j.Logger;
+import io.sluice.registry.subject.RegistryError;
+import io.sluice.registry.subject.RegistryException;
+import io.sluice.schemas.Json;
 import java.io.ByteArrayOutputStream;
-import org.slf4j.LoggerFactory;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The coordinator as other nodes reach it. A schema can be larger than a message between nodes, so a change is sent in
@@ -48,11 +48,14 @@ final class CoordinatorService implements RelayedService<CoordinatorService.Chun
 
     @Override
     public void submit(Chunk chunk, Consumer<Outcome> reply) {
-        var unused = (chunk.size() == 0 ? coordinator.end() : add(chunk)).exceptionally(CoordinatorService::refusal).thenAccept(reply);
+        var unused = (chunk.size() == 0 ? coordinator.end() : add(chunk))
+                .exceptionally(CoordinatorService::refusal)
+                .thenAccept(reply);
     }
 
     private synchronized CompletableFuture<Outcome> add(Chunk chunk) {
-        ByteArrayOutputStream received = Objects.requireNonNullElseGet(incomplete.remove(chunk.change()), ByteArrayOutputStream::new);
+        ByteArrayOutputStream received =
+                Objects.requireNonNullElseGet(incomplete.remove(chunk.change()), ByteArrayOutputStream::new);
         if (received.size() != chunk.position()) {
             return CompletableFuture.failedFuture(Changes.noLeader());
         }
@@ -87,14 +90,17 @@ final class CoordinatorService implements RelayedService<CoordinatorService.Chun
             return Outcome.refused(refusal);
         }
         LOG.error("A change of the schema registry failed", failure);
-        return Outcome.refused(RegistryError.WRITE_FAILED.because("The change failed; see the log of the leader of _schemas."));
+        return Outcome.refused(
+                RegistryError.WRITE_FAILED.because("The change failed; see the log of the leader of _schemas."));
     }
 
     @Override
     public Outcome failed(Chunk chunk, ErrorCode error) {
-        return Outcome.refused(error == ErrorCode.COORDINATOR_NOT_AVAILABLE || chunk.size() == 0
-                ? Changes.noLeader()
-                : RegistryError.TIMED_OUT.because("The leader of _schemas did not answer (%s). Repeat the request.", error));
+        return Outcome.refused(
+                error == ErrorCode.COORDINATOR_NOT_AVAILABLE || chunk.size() == 0
+                        ? Changes.noLeader()
+                        : RegistryError.TIMED_OUT.because(
+                                "The leader of _schemas did not answer (%s). Repeat the request.", error));
     }
 
     @Override
@@ -104,7 +110,12 @@ final class CoordinatorService implements RelayedService<CoordinatorService.Chun
 
     @Override
     public byte[] encode(Chunk chunk) {
-        return new ByteWriter().uuid(chunk.change()).i32(chunk.size()).i32(chunk.position()).bytes(chunk.bytes()).toBytes();
+        return new ByteWriter()
+                .uuid(chunk.change())
+                .i32(chunk.size())
+                .i32(chunk.position())
+                .bytes(chunk.bytes())
+                .toBytes();
     }
 
     @Override
@@ -114,15 +125,20 @@ final class CoordinatorService implements RelayedService<CoordinatorService.Chun
 
     @Override
     public byte[] encodeResponse(Chunk chunk, Outcome outcome) {
-        return new ByteWriter().string(outcome.error() == null ? null : outcome.error().name()).string(outcome.message())
-                .i64(outcome.nextOffset()).i32List(outcome.result()).toBytes();
+        return new ByteWriter()
+                .string(outcome.error() == null ? null : outcome.error().name())
+                .string(outcome.message())
+                .i64(outcome.nextOffset())
+                .i32List(outcome.result())
+                .toBytes();
     }
 
     @Override
     public Outcome decodeResponse(Chunk chunk, byte[] bytes) {
         return ByteReader.readAll(bytes, in -> {
             String error = in.string();
-            return new Outcome(error == null ? null : RegistryError.valueOf(error), in.string(), in.i64(), in.i32List());
+            return new Outcome(
+                    error == null ? null : RegistryError.valueOf(error), in.string(), in.i64(), in.i32List());
         });
     }
 }

@@ -1,19 +1,19 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.registry.change;
 
-import io.sluice.registry.store.RegistryImage;
-import io.sluice.registry.subject.SubjectConfig;
-import io.sluice.registry.subject.RegistryError;
-import io.sluice.schemas.lookup.SchemaId;
-import io.sluice.registry.store.Setting;
-import io.sluice.registry.store.Version;
-import io.sluice.schemas.Json;
-import io.sluice.registry.store.StoredRecord;
-import java.util.Set;
-import java.util.ArrayList;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.stream.Collectors;
+import io.sluice.registry.store.RegistryImage;
+import io.sluice.registry.store.Setting;
+import io.sluice.registry.store.StoredRecord;
+import io.sluice.registry.store.Version;
+import io.sluice.registry.subject.RegistryError;
+import io.sluice.registry.subject.SubjectConfig;
+import io.sluice.schemas.Json;
+import io.sluice.schemas.lookup.SchemaId;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Turns one change into records, or refuses it. It has no clock, thread or disk, and parses no schema. */
 final class Decision {
@@ -69,17 +69,26 @@ final class Decision {
         requireWritable(subject);
         boolean imports = image.mode(subject).equals("IMPORT");
         if (imports != (change.id() >= 0)) {
-            throw RegistryError.NOT_PERMITTED.because(imports
-                    ? "The subject %s is in IMPORT mode, so the request needs an id."
-                    : "The subject %s is not in IMPORT mode, so the request can't choose an id.", subject);
+            throw RegistryError.NOT_PERMITTED.because(
+                    imports
+                            ? "The subject %s is in IMPORT mode, so the request needs an id."
+                            : "The subject %s is not in IMPORT mode, so the request can't choose an id.",
+                    subject);
         }
         int id = imports ? importedId(change) : id(change);
         int number = number(change, id, imports);
-        ObjectNode version = Json.MAPPER.createObjectNode().put("subject", subject).put("version", number).put("id", id);
+        ObjectNode version = Json.MAPPER
+                .createObjectNode()
+                .put("subject", subject)
+                .put("version", number)
+                .put("id", id);
         records.add(StoredRecord.schema(change.source().addTo(version).setAll(change.others()), false));
         result.addAll(List.of(number, id));
         for (Version hidden : image.versions(subject, true)) {
-            if (hidden.deleted() && hidden.id() == id && hidden.version() < number && image.referrers(hidden.name()).isEmpty()) {
+            if (hidden.deleted()
+                    && hidden.id() == id
+                    && hidden.version() < number
+                    && image.referrers(hidden.name()).isEmpty()) {
                 erase(hidden.keys());
             }
         }
@@ -94,7 +103,9 @@ final class Decision {
     }
 
     private int importedId(Change.Register change) {
-        if (!image.versionsWith(new SchemaId.Numeric(change.id())).stream().limit(1).allMatch(version -> isEqual(version, change))) {
+        if (!image.versionsWith(new SchemaId.Numeric(change.id())).stream()
+                .limit(1)
+                .allMatch(version -> isEqual(version, change))) {
             throw RegistryError.NOT_PERMITTED.because("The id %s belongs to another schema.", change.id());
         }
         return change.id();
@@ -136,9 +147,11 @@ final class Decision {
         List<Version> all = image.requireVersions(subject, true);
         List<Version> live = image.versions(subject, false);
         if (permanent && !live.isEmpty()) {
-            throw RegistryError.SUBJECT_NOT_DELETED.because("Soft-delete the subject %s before you delete it permanently.", subject);
+            throw RegistryError.SUBJECT_NOT_DELETED.because(
+                    "Soft-delete the subject %s before you delete it permanently.", subject);
         } else if (!permanent && live.isEmpty()) {
-            throw RegistryError.SUBJECT_DELETED.because("The subject %s is soft-deleted. Add permanent=true to remove it.", subject);
+            throw RegistryError.SUBJECT_DELETED.because(
+                    "The subject %s is soft-deleted. Add permanent=true to remove it.", subject);
         }
         delete(subject, permanent ? all : live, permanent);
         if (!permanent) {
@@ -149,9 +162,11 @@ final class Decision {
     private void deleteVersion(String subject, int number, boolean permanent) {
         Version version = image.requireVersion(subject, number, permanent || number != -1);
         if (permanent && !version.deleted()) {
-            throw RegistryError.VERSION_NOT_DELETED.because("Soft-delete %s before you delete it permanently.", version.name());
+            throw RegistryError.VERSION_NOT_DELETED.because(
+                    "Soft-delete %s before you delete it permanently.", version.name());
         } else if (!permanent && version.deleted()) {
-            throw RegistryError.VERSION_DELETED.because("The %s is soft-deleted. Add permanent=true to remove it.", version.name());
+            throw RegistryError.VERSION_DELETED.because(
+                    "The %s is soft-deleted. Add permanent=true to remove it.", version.name());
         }
         delete(subject, List.of(version), permanent);
         if (!permanent) {
@@ -166,7 +181,8 @@ final class Decision {
             // The id of a soft-deleted referrer still resolves, so it needs the text.
             for (Version referrer : image.referrers(version.name())) {
                 if (!names.contains(referrer.name()) && (permanent || !referrer.deleted())) {
-                    throw RegistryError.REFERENCED.because("The schema %s refers to %s. Delete that first.", referrer.id(), version.name());
+                    throw RegistryError.REFERENCED.because(
+                            "The schema %s refers to %s. Delete that first.", referrer.id(), version.name());
                 }
             }
             result.add(version.version());
@@ -183,15 +199,20 @@ final class Decision {
 
     private void setConfig(String subject, ObjectNode members) {
         requireWritable(subject);
-        ObjectNode config = image.setting(Setting.Kind.CONFIG, subject).map(Setting::json).orElseGet(Json.MAPPER::createObjectNode);
+        ObjectNode config =
+                image.setting(Setting.Kind.CONFIG, subject).map(Setting::json).orElseGet(Json.MAPPER::createObjectNode);
         records.add(StoredRecord.setting(Setting.Kind.CONFIG, subject, config.setAll(members)));
     }
 
     private void setMode(String subject, String mode, boolean force) {
-        if (mode.equals("IMPORT") && !force && !image.mode(subject).equals(mode) && !image.inScope(subject).allMatch(Version::deleted)) {
+        if (mode.equals("IMPORT")
+                && !force
+                && !image.mode(subject).equals(mode)
+                && !image.inScope(subject).allMatch(Version::deleted)) {
             throw RegistryError.NOT_PERMITTED.because("There are schemas already, so IMPORT mode needs force=true.");
         }
-        records.add(StoredRecord.setting(Setting.Kind.MODE, subject, Json.MAPPER.createObjectNode().put("mode", mode)));
+        records.add(StoredRecord.setting(
+                Setting.Kind.MODE, subject, Json.MAPPER.createObjectNode().put("mode", mode)));
     }
 
     private void unset(Setting.Kind kind, String subject) {

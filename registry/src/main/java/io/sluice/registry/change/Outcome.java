@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.registry.change;
 
-import io.sluice.registry.subject.RegistryException;
 import io.sluice.registry.subject.RegistryError;
+import io.sluice.registry.subject.RegistryException;
 import java.util.List;
 
 /**

@@ -60,7 +60,9 @@ final class Decoding {
             Field key = field(record, Side.KEY);
             Field value = field(record, Side.VALUE);
             if (image == Image.MISSED) {
-                return encoding.schemas.catchUp().thenComposeAsync(caughtUp -> resume(caughtUp, records, executor), executor);
+                return encoding.schemas
+                        .catchUp()
+                        .thenComposeAsync(caughtUp -> resume(caughtUp, records, executor), executor);
             }
             count(key);
             count(value);
@@ -68,7 +70,8 @@ final class Decoding {
             var headers = new DecodedHeaders(headers(record), key.outcome(), value.outcome());
             done.add(new Record(record.offset(), record.timestampMs(), key.bytes(), value.bytes(), headers));
         }
-        return CompletableFuture.completedFuture(new RecordDecoder.Decoded(done, (int) Math.min(bytes, Integer.MAX_VALUE), isCurrent));
+        return CompletableFuture.completedFuture(
+                new RecordDecoder.Decoded(done, (int) Math.min(bytes, Integer.MAX_VALUE), isCurrent));
     }
 
     /** Records that fail cost time too. */
@@ -90,8 +93,11 @@ final class Decoding {
         }
         try {
             ByteBuffer header = idHeader(record, side);
-            RegisteredSchema schema = schemas.find(WireFormat.id(data, header), found -> WireFormat.payload(data, header, found).codec());
-            return new Field(json.of(WireFormat.payload(data, header, schema)), new DecodedHeaders.Outcome(schema.id(), null));
+            RegisteredSchema schema =
+                    schemas.find(WireFormat.id(data, header), found -> WireFormat.payload(data, header, found)
+                            .codec());
+            return new Field(
+                    json.of(WireFormat.payload(data, header, schema)), new DecodedHeaders.Outcome(schema.id(), null));
         } catch (TopicSchemas.MissException miss) {
             if (missHolds == null) {
                 image = Image.MISSED;
@@ -140,7 +146,9 @@ final class Decoding {
 
     /** A view would keep the whole batch in memory, of which only these records are counted. */
     private static ByteBuffer copy(ByteBuffer view) {
-        return view == null ? null : ByteBuffer.allocate(view.remaining()).put(0, view, view.position(), view.remaining());
+        return view == null
+                ? null
+                : ByteBuffer.allocate(view.remaining()).put(0, view, view.position(), view.remaining());
     }
 
     private static long sizeOf(ByteBuffer bytes) {

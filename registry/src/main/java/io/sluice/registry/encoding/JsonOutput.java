@@ -14,7 +14,10 @@ import java.nio.ByteBuffer;
 /** Turns payloads into JSON texts, all with one generator. Not thread-safe. */
 final class JsonOutput {
     /** Filters compare bytes, so no character is escaped without need. */
-    private static final ObjectWriter JSON = Json.MAPPER.writer().with(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8.mappedFeature()).withRootValueSeparator("");
+    private static final ObjectWriter JSON = Json.MAPPER
+            .writer()
+            .with(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8.mappedFeature())
+            .withRootValueSeparator("");
 
     private final ByteArrayOutputStream text = new ByteArrayOutputStream();
     private JsonGenerator out;
@@ -33,7 +36,9 @@ final class JsonOutput {
             // Whatever a library throws, one record must not end every read of its partition.
             discarded += text.size();
             out = null;
-            throw e instanceof SchemaException known ? known : new SchemaException("It cannot be decoded: " + e.getMessage());
+            throw e instanceof SchemaException known
+                    ? known
+                    : new SchemaException("It cannot be decoded: " + e.getMessage());
         } finally {
             text.reset();
         }

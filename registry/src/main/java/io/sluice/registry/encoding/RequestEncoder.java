@@ -23,7 +23,8 @@ import java.util.Map;
 
 /** Encodes the keys and values of one request. They all see the same latest version of a subject. */
 final class RequestEncoder implements SchemaEncoder {
-    private static final ObjectReader JSON = Json.MAPPER.reader().with(DeserializationFeature.FAIL_ON_READING_DUP_TREE_KEY);
+    private static final ObjectReader JSON =
+            Json.MAPPER.reader().with(DeserializationFeature.FAIL_ON_READING_DUP_TREE_KEY);
 
     private record Target(String topic, Side side) {}
 
@@ -44,19 +45,26 @@ final class RequestEncoder implements SchemaEncoder {
     public byte[] encode(String topic, Side side, int id, byte[] json) {
         TopicSchemas schemas = targets.computeIfAbsent(new Target(topic, side), same -> encoding.of(topic, side));
         try {
-            RegisteredSchema schema = id == LATEST ? schemas.latest() : schemas.find(new SchemaId.Numeric(id), found -> found.parsed().codec(List.of()));
+            RegisteredSchema schema = id == LATEST
+                    ? schemas.latest()
+                    : schemas.find(
+                            new SchemaId.Numeric(id), found -> found.parsed().codec(List.of()));
             byte[] encoded = WireFormat.encode(schema, parse(json));
             growth += encoded.length - json.length;
             if (growth > growthMax) {
-                throw new LimitException("Encoding adds more than " + growthMax + " bytes to the request: send fewer records at a time", SchemaLimits.DECODED_BYTES);
+                throw new LimitException(
+                        "Encoding adds more than " + growthMax + " bytes to the request: send fewer records at a time",
+                        SchemaLimits.DECODED_BYTES);
             }
             encoding.encoded.increment();
             return encoded;
         } catch (SchemaException refused) {
             encoding.schemas.count(refused);
             throw refused instanceof TopicSchemas.MissException && !caughtUp
-                    ? Problem.of(ProblemKind.NO_LEADER, refused.getMessage() + TopicSchemas.LAGGING).asException()
-                    : Problem.of(ProblemKind.REFUSED_RECORD, refused.getMessage()).asException();
+                    ? Problem.of(ProblemKind.NO_LEADER, refused.getMessage() + TopicSchemas.LAGGING)
+                            .asException()
+                    : Problem.of(ProblemKind.REFUSED_RECORD, refused.getMessage())
+                            .asException();
         }
     }
 

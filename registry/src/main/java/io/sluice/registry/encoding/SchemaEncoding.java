@@ -32,16 +32,20 @@ public final class SchemaEncoding implements SchemaCodec {
         this.node = node;
         this.schemas = schemas;
         context.meters().counter("schemas.decoded", "keys and values that were turned into JSON", decoded);
-        context.meters().counter("schemas.undecodable", "keys and values that could not be turned into JSON", undecodable);
+        context.meters()
+                .counter("schemas.undecodable", "keys and values that could not be turned into JSON", undecodable);
         context.meters().counter("schemas.encoded", "keys and values that were made from JSON", encoded);
     }
 
     /** A record, because equal decoders share their results. */
     private record Decoder(SchemaEncoding encoding, boolean keys, boolean values) implements RecordDecoder {
         @Override
-        public CompletionStage<RecordDecoder.Decoded> decode(String topic, List<Record> records, int maxBytes, Executor executor) {
+        public CompletionStage<RecordDecoder.Decoded> decode(
+                String topic, List<Record> records, int maxBytes, Executor executor) {
             return CompletableFuture.completedFuture(topic)
-                    .thenComposeAsync(name -> new Decoding(encoding, name, keys, values, maxBytes).run(records, executor), executor);
+                    .thenComposeAsync(
+                            name -> new Decoding(encoding, name, keys, values, maxBytes).run(records, executor),
+                            executor);
         }
     }
 
@@ -57,8 +61,10 @@ public final class SchemaEncoding implements SchemaCodec {
     }
 
     TopicSchemas of(String topic, Side side) {
-        Map<String, String> configs = node.metadata().topic(topic).map(TopicInfo::configs).orElse(Map.of());
-        return new TopicSchemas(schemas, topic, side, configs, node.settings().security().authorizes());
+        Map<String, String> configs =
+                node.metadata().topic(topic).map(TopicInfo::configs).orElse(Map.of());
+        return new TopicSchemas(
+                schemas, topic, side, configs, node.settings().security().authorizes());
     }
 
     /** Holds until the registry or a setting of a topic may have changed. */

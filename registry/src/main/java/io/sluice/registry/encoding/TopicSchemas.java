@@ -40,6 +40,7 @@ final class TopicSchemas {
     private final Optional<String> subject;
     /** A schema may be in thousands of subjects, which are searched only once. */
     private final Set<Use> allowed = new HashSet<>();
+
     private final Map<SchemaId, RegisteredSchema> found = new HashMap<>();
     private RegisteredSchema latest;
 
@@ -54,22 +55,30 @@ final class TopicSchemas {
 
     /** @param codec selects the message, whose name a strategy may need */
     RegisteredSchema find(SchemaId id, Function<RegisteredSchema, Codec> codec) {
-        if (restricted && subject.or(() -> subjectOfRecord(id, codec)).filter(name -> has(name, id)).isEmpty()) {
-            throw new MissException(subject.map(name -> "The subject " + name).orElse("The subject that the topic's naming strategy allows") + " has no schema with the " + id);
+        if (restricted
+                && subject.or(() -> subjectOfRecord(id, codec))
+                        .filter(name -> has(name, id))
+                        .isEmpty()) {
+            throw new MissException(subject.map(name -> "The subject " + name)
+                            .orElse("The subject that the topic's naming strategy allows")
+                    + " has no schema with the " + id);
         }
         return parsed(id);
     }
 
     RegisteredSchema latest() {
         if (latest == null) {
-            String name = subject.orElseThrow(() -> new SchemaException("The topic's naming strategy allows several subjects: give the id of a schema"));
-            latest = schemas.latest(name).orElseThrow(() -> new MissException("No schema is registered under the subject " + name));
+            String name = subject.orElseThrow(() -> new SchemaException(
+                    "The topic's naming strategy allows several subjects: give the id of a schema"));
+            latest = schemas.latest(name)
+                    .orElseThrow(() -> new MissException("No schema is registered under the subject " + name));
         }
         return latest;
     }
 
     private RegisteredSchema parsed(SchemaId id) {
-        return found.computeIfAbsent(id, same -> schemas.find(id).orElseThrow(() -> new MissException("There is no schema with the " + id)));
+        return found.computeIfAbsent(
+                id, same -> schemas.find(id).orElseThrow(() -> new MissException("There is no schema with the " + id)));
     }
 
     private Optional<String> subjectOfRecord(SchemaId id, Function<RegisteredSchema, Codec> codec) {
@@ -83,6 +92,8 @@ final class TopicSchemas {
     private boolean has(String name, SchemaId id) {
         Use use = new Use(id, name);
         return allowed.contains(use)
-                || (schemas.image().versionsWith(id).stream().anyMatch(version -> version.subject().equals(name)) && allowed.add(use));
+                || (schemas.image().versionsWith(id).stream()
+                                .anyMatch(version -> version.subject().equals(name))
+                        && allowed.add(use));
     }
 }

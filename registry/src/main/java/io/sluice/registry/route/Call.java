@@ -1,33 +1,33 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.registry.route;
 
-import io.sluice.registry.change.Changes;
-import io.sluice.http.route.TextDecoder;
-import io.sluice.schemas.lookup.SchemaType;
-import io.sluice.registry.subject.SubjectConfig;
-import io.sluice.registry.subject.RegistryError;
-import io.sluice.registry.store.Version;
-import io.sluice.http.route.Problem;
-import io.sluice.schemas.Json;
-import io.sluice.http.route.Exchange;
-import io.sluice.http.route.ProblemKind;
-import io.sluice.http.route.JsonBody;
-import io.sluice.registry.store.Setting;
-import io.sluice.registry.store.RegistryLimits;
-import io.sluice.registry.store.RegistryImage;
-import io.sluice.registry.Registry;
-import io.sluice.registry.change.Change;
-import java.util.stream.Stream;
-import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.IOException;
-import java.util.Optional;
-import java.util.List;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import io.sluice.schemas.protobuf.ProtobufSchema;
 import akka.http.scaladsl.model.IllegalUriException;
 import akka.util.ByteString;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.sluice.http.route.Exchange;
+import io.sluice.http.route.JsonBody;
+import io.sluice.http.route.Problem;
+import io.sluice.http.route.ProblemKind;
+import io.sluice.http.route.TextDecoder;
+import io.sluice.registry.Registry;
+import io.sluice.registry.change.Change;
+import io.sluice.registry.change.Changes;
+import io.sluice.registry.store.RegistryImage;
+import io.sluice.registry.store.RegistryLimits;
+import io.sluice.registry.store.Setting;
+import io.sluice.registry.store.Version;
+import io.sluice.registry.subject.RegistryError;
+import io.sluice.registry.subject.SubjectConfig;
+import io.sluice.schemas.Json;
+import io.sluice.schemas.lookup.SchemaType;
+import io.sluice.schemas.protobuf.ProtobufSchema;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /** One request, and the image from which it is answered. Unknown parameters and members are ignored. */
 final class Call {
@@ -65,9 +65,15 @@ final class Call {
     }
 
     String checked(String subject) {
-        registry.limits().require(RegistryLimits.SUBJECT_LENGTH, subject.length(), RegistryError.INVALID_SUBJECT, "A subject has at most %s characters");
+        registry.limits()
+                .require(
+                        RegistryLimits.SUBJECT_LENGTH,
+                        subject.length(),
+                        RegistryError.INVALID_SUBJECT,
+                        "A subject has at most %s characters");
         if (subject.startsWith(":.")) {
-            throw RegistryError.INVALID_SUBJECT.because("Sluice has no contexts. Use a prefix in place of the context in %s.", subject);
+            throw RegistryError.INVALID_SUBJECT.because(
+                    "Sluice has no contexts. Use a prefix in place of the context in %s.", subject);
         } else if (subject.chars().anyMatch(Character::isISOControl)) {
             throw RegistryError.INVALID_SUBJECT.because("The subject %s has a control character.", subject);
         }
@@ -80,8 +86,10 @@ final class Call {
         if (text.equalsIgnoreCase("latest") || text.equals("-1")) {
             return -1;
         }
-        return integer(text).filter(number -> number > 0).orElseThrow(() -> RegistryError.INVALID_VERSION.because(
-                "The version must be latest, or a number from 1 to 2147483647, not %s.", text));
+        return integer(text)
+                .filter(number -> number > 0)
+                .orElseThrow(() -> RegistryError.INVALID_VERSION.because(
+                        "The version must be latest, or a number from 1 to 2147483647, not %s.", text));
     }
 
     static Optional<Integer> integer(String text) {
@@ -100,7 +108,8 @@ final class Call {
             }
             return query.getOrDefault(name, "");
         } catch (IllegalUriException e) {
-            throw Problem.of(ProblemKind.BAD_PARAMETER, "The query must have the form name=value&...").asException();
+            throw Problem.of(ProblemKind.BAD_PARAMETER, "The query must have the form name=value&...")
+                    .asException();
         }
     }
 
@@ -111,12 +120,17 @@ final class Call {
     /** Applies {@code offset} and {@code limit}. A negative limit is none. */
     <T> List<T> page(Stream<T> all) {
         int limit = count("limit");
-        return all.skip(Math.max(0, count("offset"))).limit(limit < 0 ? Long.MAX_VALUE : limit).toList();
+        return all.skip(Math.max(0, count("offset")))
+                .limit(limit < 0 ? Long.MAX_VALUE : limit)
+                .toList();
     }
 
     private int count(String name) {
-        return parameter(name).isEmpty() ? -1 : integer(parameter(name)).orElseThrow(
-                () -> Problem.of(ProblemKind.BAD_PARAMETER, "The parameter " + name + " must be a number.").asException());
+        return parameter(name).isEmpty()
+                ? -1
+                : integer(parameter(name)).orElseThrow(() -> Problem.of(
+                                ProblemKind.BAD_PARAMETER, "The parameter " + name + " must be a number.")
+                        .asException());
     }
 
     /** Those that match {@code subjectPrefix} and {@code deleted}, and that the client may see. */
@@ -132,27 +146,40 @@ final class Call {
     }
 
     ObjectNode body() {
-        JsonBody.mediaType(exchange, Dispatch.MEDIA_TYPE, "application/vnd.schemaregistry+json", "application/json", "application/octet-stream");
+        JsonBody.mediaType(
+                exchange,
+                Dispatch.MEDIA_TYPE,
+                "application/vnd.schemaregistry+json",
+                "application/json",
+                "application/octet-stream");
         requireSize(body.size() / BODY_FACTOR);
         try {
             if (!(Json.MAPPER.readTree(TextDecoder.utf8(exchange, body)) instanceof ObjectNode json)) {
                 throw JsonBody.bad("The body must be a JSON object.");
             } else if (SubjectConfig.hasRules(json)) {
-                throw RegistryError.INVALID_SCHEMA.because("Sluice does not support a ruleSet. Remove the rules, or use another registry.");
+                throw RegistryError.INVALID_SCHEMA.because(
+                        "Sluice does not support a ruleSet. Remove the rules, or use another registry.");
             }
             return json;
         } catch (IOException e) {
-            throw JsonBody.bad("The body can't be read. " + (e instanceof JsonProcessingException syntax ? Json.invalid(syntax) : e).getMessage());
+            throw JsonBody.bad("The body can't be read. "
+                    + (e instanceof JsonProcessingException syntax ? Json.invalid(syntax) : e).getMessage());
         }
     }
 
     void requireSize(long bytes) {
-        registry.limits().require(RegistryLimits.SCHEMA_BYTES, bytes, RegistryError.TOO_LARGE, "The schema has more than %s bytes");
+        registry.limits()
+                .require(
+                        RegistryLimits.SCHEMA_BYTES,
+                        bytes,
+                        RegistryError.TOO_LARGE,
+                        "The schema has more than %s bytes");
     }
 
     /** In the form that {@code format} asks for. */
     String text(Version version) {
-        return version.source().type() == SchemaType.PROTOBUF && parameter("format").equalsIgnoreCase("serialized")
+        return version.source().type() == SchemaType.PROTOBUF
+                        && parameter("format").equalsIgnoreCase("serialized")
                 ? ((ProtobufSchema) registry.schemas().parsed(version).parsed()).serialized()
                 : version.source().text();
     }

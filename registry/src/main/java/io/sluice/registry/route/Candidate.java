@@ -1,26 +1,27 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.registry.route;
 
-import io.sluice.schemas.lookup.SchemaSource;
-import io.sluice.schemas.ParsedSchema;
-import io.sluice.registry.store.NodeSchemas;
-import io.sluice.schemas.lookup.SchemaType;
-import io.sluice.registry.subject.SubjectConfig;
-import io.sluice.registry.store.Version;
-import io.sluice.schemas.Json;
-import io.sluice.schemas.SchemaException;
-import io.sluice.schemas.lookup.Reference;
-import io.sluice.schemas.SchemaLimits;
-import io.sluice.registry.Registry;
-import java.util.stream.Stream;
-import java.util.stream.IntStream;
-import java.util.Comparator;
-import java.util.ArrayList;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.sluice.registry.Registry;
+import io.sluice.registry.store.NodeSchemas;
+import io.sluice.registry.store.Version;
+import io.sluice.registry.subject.SubjectConfig;
+import io.sluice.schemas.Json;
+import io.sluice.schemas.ParsedSchema;
+import io.sluice.schemas.SchemaException;
+import io.sluice.schemas.SchemaLimits;
+import io.sluice.schemas.lookup.Reference;
+import io.sluice.schemas.lookup.SchemaSource;
+import io.sluice.schemas.lookup.SchemaType;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The schema in a request: parsed, and compared with the versions of its subject. */
 final class Candidate {
@@ -45,17 +46,24 @@ final class Candidate {
         }
         call.requireSize((given.text() + others.path("metadata")).getBytes(UTF_8).length);
         limits.requireReferences(given.references().size());
-        List<Reference> references = given.references().stream().map(reference -> pinned(call, reference)).toList();
-        Function<Reference, SchemaSource> resolver = reference -> call.image.resolve(reference).source();
+        List<Reference> references = given.references().stream()
+                .map(reference -> pinned(call, reference))
+                .toList();
+        Function<Reference, SchemaSource> resolver =
+                reference -> call.image.resolve(reference).source();
         this.parsed = given.parse(resolver, limits, false);
         this.strictCheck = () -> given.parse(resolver, limits, true);
         boolean normalizes = call.flag("normalize") || config.normalizes();
         boolean isProtobuf = given.type() == SchemaType.PROTOBUF;
         this.hasLostItsForm = normalizes || (isProtobuf && given.text().chars().noneMatch(c -> c == ';' || c == '{'));
         // Registries print Protobuf differently, and the GUID of an imported schema depends on its text.
-        boolean keepsText = isProtobuf && !hasLostItsForm && call.image.mode(call.subject()).equals("IMPORT");
+        boolean keepsText =
+                isProtobuf && !hasLostItsForm && call.image.mode(call.subject()).equals("IMPORT");
         this.source = normalizes
-                ? new SchemaSource(given.type(), parsed.normalized(), given.type() == SchemaType.AVRO ? references : sorted(references))
+                ? new SchemaSource(
+                        given.type(),
+                        parsed.normalized(),
+                        given.type() == SchemaType.AVRO ? references : sorted(references))
                 : new SchemaSource(given.type(), keepsText ? given.text() : parsed.text(), references);
     }
 
@@ -65,11 +73,17 @@ final class Candidate {
         if (call.image.version(name).isEmpty()) {
             call.requireCurrent();
         }
-        return new Reference(reference.name(), reference.subject(), call.image.resolve(reference).version());
+        return new Reference(
+                reference.name(),
+                reference.subject(),
+                call.image.resolve(reference).version());
     }
 
     private static List<Reference> sorted(List<Reference> references) {
-        return references.stream().distinct().sorted(Comparator.comparing(Reference::name)).toList();
+        return references.stream()
+                .distinct()
+                .sorted(Comparator.comparing(Reference::name))
+                .toList();
     }
 
     /** As it would be stored. */
@@ -100,7 +114,9 @@ final class Candidate {
                         && (version.metadata().equals(others.path("metadata")) || (byNormalForm && others.isEmpty())))
                 .sorted(Comparator.comparing(version -> !version.metadata().equals(others.path("metadata"))))
                 .toList();
-        Optional<Version> equal = alike.stream().filter(version -> version.source().text().equals(source.text())).findFirst();
+        Optional<Version> equal = alike.stream()
+                .filter(version -> version.source().text().equals(source.text()))
+                .findFirst();
         if (byNormalForm || hasLostItsForm) {
             return equal.or(() -> withEqual(ParsedSchema::normalized, alike));
         }
@@ -110,42 +126,57 @@ final class Candidate {
 
     private Optional<Version> withEqual(Function<ParsedSchema, String> form, List<Version> versions) {
         String wanted = form.apply(parsed);
-        return versions.stream().filter(version -> {
-            try {
-                return form.apply(schemas.parsed(version).parsed()).equals(wanted);
-            } catch (SchemaException invalid) {
-                return false;
-            }
-        }).findFirst();
+        return versions.stream()
+                .filter(version -> {
+                    try {
+                        return form.apply(schemas.parsed(version).parsed()).equals(wanted);
+                    } catch (SchemaException invalid) {
+                        return false;
+                    }
+                })
+                .findFirst();
     }
 
     /** Why it may not follow these versions. It stops at the newest one that is incompatible. */
     List<String> problems(List<Version> versions) {
-        List<String> all = newestFirst(versions).limit(config.level().versions()).map(this::problemsWith)
-                .filter(problems -> !problems.isEmpty()).findFirst().orElse(List.of());
-        return all.size() <= PROBLEMS_MAX ? all : Stream.concat(
-                all.stream().limit(PROBLEMS_MAX), Stream.of("There are more problems.")).toList();
+        List<String> all = newestFirst(versions)
+                .limit(config.level().versions())
+                .map(this::problemsWith)
+                .filter(problems -> !problems.isEmpty())
+                .findFirst()
+                .orElse(List.of());
+        return all.size() <= PROBLEMS_MAX
+                ? all
+                : Stream.concat(all.stream().limit(PROBLEMS_MAX), Stream.of("There are more problems."))
+                        .toList();
     }
 
     private List<String> problemsWith(Version version) {
         String old = "version " + version.version();
         if (version.source().type() != source.type()) {
-            return List.of("The new schema is " + source.type() + ", and " + old + " is " + version.source().type()
-                    + ". Use another subject, or the level NONE.");
+            return List.of("The new schema is " + source.type() + ", and " + old + " is "
+                    + version.source().type() + ". Use another subject, or the level NONE.");
         }
         ParsedSchema earlier = schemas.parsed(version).parsed();
         List<String> problems = new ArrayList<>();
         if (config.level().newReadsOld()) {
-            explain("With the new schema as the reader and " + old, parsed.problemsReading(earlier, config.isLenient()), problems);
+            explain(
+                    "With the new schema as the reader and " + old,
+                    parsed.problemsReading(earlier, config.isLenient()),
+                    problems);
         }
         if (config.level().oldReadsNew()) {
-            explain("With " + old + " as the reader and the new schema", earlier.problemsReading(parsed, config.isLenient()), problems);
+            explain(
+                    "With " + old + " as the reader and the new schema",
+                    earlier.problemsReading(parsed, config.isLenient()),
+                    problems);
         }
         return problems;
     }
 
     private static void explain(String roles, List<String> found, List<String> problems) {
-        found.forEach(problem -> problems.add(roles + " as the writer: " + problem + (problem.endsWith(".") ? "" : ".")));
+        found.forEach(
+                problem -> problems.add(roles + " as the writer: " + problem + (problem.endsWith(".") ? "" : ".")));
     }
 
     private static Stream<Version> newestFirst(List<Version> versions) {

@@ -1,34 +1,35 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.registry.route;
 
-import io.sluice.registry.change.Changes;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import akka.http.javadsl.model.ContentType;
+import akka.http.javadsl.model.ContentTypes;
+import akka.http.javadsl.model.HttpMethod;
+import akka.http.javadsl.model.HttpMethods;
+import akka.http.javadsl.model.HttpResponse;
+import akka.util.ByteString;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.sluice.http.route.Answers;
+import io.sluice.http.route.Endpoint;
+import io.sluice.http.route.Exchange;
+import io.sluice.http.route.Json;
+import io.sluice.http.route.Problem;
+import io.sluice.http.route.ProblemKind;
 import io.sluice.http.route.Right;
 import io.sluice.http.service.HttpServices;
+import io.sluice.registry.Registry;
+import io.sluice.registry.change.Changes;
 import io.sluice.registry.subject.RegistryError;
-import io.sluice.http.route.Problem;
 import io.sluice.registry.subject.RegistryException;
 import io.sluice.schemas.SchemaException;
-import io.sluice.http.route.Exchange;
-import io.sluice.http.route.ProblemKind;
-import io.sluice.registry.Registry;
-import io.sluice.http.route.Endpoint;
-import io.sluice.http.route.Answers;
-import akka.http.javadsl.model.HttpMethod;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletableFuture;
 import java.time.Duration;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import akka.http.javadsl.model.HttpResponse;
 import java.time.Instant;
-import java.util.function.Function;
-import akka.http.javadsl.model.HttpMethods;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import akka.http.javadsl.model.ContentTypes;
-import akka.http.javadsl.model.ContentType;
-import akka.util.ByteString;
-import io.sluice.http.route.Json;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Function;
 
 /** What all routes share: the node catches up, the handler runs on the registry's pool, and errors get the API's form. */
 record Dispatch(HttpServices http, Registry registry) {
@@ -36,6 +37,7 @@ record Dispatch(HttpServices http, Registry registry) {
 
     /** How long a registration is checked again while other requests change its subject. */
     private static final Duration CONTENTION_MAX = Duration.ofSeconds(30);
+
     private static final int SMALL_BYTES = 64 << 10;
 
     /** A string is sent as it is, and any other result as JSON. */
@@ -54,17 +56,20 @@ record Dispatch(HttpServices http, Registry registry) {
 
     /** For what never changes once it is known. Only a failure makes the node catch up. */
     Endpoint lookingUp(String path, Right right, Function<Call, ?> read) {
-        return foreign(HttpMethods.GET, path, right, exchange -> run(exchange, ByteString.emptyByteString(), true, done(read))
-                .exceptionallyCompose(failure -> withBody(exchange, done(read))));
+        return foreign(
+                HttpMethods.GET, path, right, exchange -> run(exchange, ByteString.emptyByteString(), true, done(read))
+                        .exceptionallyCompose(failure -> withBody(exchange, done(read))));
     }
 
     /** For Sluice's own routes, whose errors are problem documents. */
     Endpoint own(HttpMethod method, String path, Right right, Handler handler) {
-        return Endpoint.of(method, path, right, exchange -> withBody(exchange, handler).exceptionally(failure -> {
-            RegistryException refusal = refusal(failure);
-            ProblemKind kind = refusal.error().code() / 100 == 500 ? ProblemKind.NO_LEADER : ProblemKind.BAD_CONFIG;
-            throw Problem.of(kind, refusal.getMessage()).asException();
-        }));
+        return Endpoint.of(
+                method, path, right, exchange -> withBody(exchange, handler).exceptionally(failure -> {
+                    RegistryException refusal = refusal(failure);
+                    ProblemKind kind =
+                            refusal.error().code() / 100 == 500 ? ProblemKind.NO_LEADER : ProblemKind.BAD_CONFIG;
+                    throw Problem.of(kind, refusal.getMessage()).asException();
+                }));
     }
 
     static Handler done(Function<Call, ?> read) {
@@ -72,13 +77,16 @@ record Dispatch(HttpServices http, Registry registry) {
     }
 
     private Endpoint foreign(HttpMethod method, String path, Right right, Endpoint.Handler handler) {
-        return Endpoint.of(method, path, right, exchange -> handler.handle(exchange).exceptionally(failure -> {
-                    RegistryException refusal = refusal(failure);
-                    int code = refusal.error().code();
-                    return Answers.bytes(code / 100, typeFor(exchange), error(code, refusal.getMessage()));
-                }))
+        return Endpoint.of(method, path, right, exchange -> handler.handle(exchange)
+                        .exceptionally(failure -> {
+                            RegistryException refusal = refusal(failure);
+                            int code = refusal.error().code();
+                            return Answers.bytes(code / 100, typeFor(exchange), error(code, refusal.getMessage()));
+                        }))
                 .foreign(problem -> Answers.problem(problem, null)
-                        .withEntity(ContentTypes.APPLICATION_JSON, error(problem.kind().status() * 100 + 1, problem.detail())));
+                        .withEntity(
+                                ContentTypes.APPLICATION_JSON,
+                                error(problem.kind().status() * 100 + 1, problem.detail())));
     }
 
     private CompletionStage<HttpResponse> withBody(Exchange exchange, Handler handler) {
@@ -86,17 +94,21 @@ record Dispatch(HttpServices http, Registry registry) {
         return http.bodies().whole(exchange, body -> caughtUp(exchange, body, handler, deadline));
     }
 
-    private CompletionStage<HttpResponse> caughtUp(Exchange exchange, ByteString body, Handler handler, Instant deadline) {
-        return registry.schemas().catchUp()
+    private CompletionStage<HttpResponse> caughtUp(
+            Exchange exchange, ByteString body, Handler handler, Instant deadline) {
+        return registry.schemas()
+                .catchUp()
                 .thenCompose(isCurrent -> run(exchange, body, isCurrent, handler))
-                .exceptionallyCompose(failure -> RegistryException.is(failure, RegistryError.STALE) && http.clock().instant().isBefore(deadline)
+                .exceptionallyCompose(failure -> RegistryException.is(failure, RegistryError.STALE)
+                                && http.clock().instant().isBefore(deadline)
                         ? caughtUp(exchange, body, handler, deadline)
                         : CompletableFuture.failedFuture(failure));
     }
 
     private CompletionStage<HttpResponse> run(Exchange exchange, ByteString body, boolean isCurrent, Handler handler) {
         return CompletableFuture.completedFuture(new Call(exchange, body, registry, isCurrent))
-                .thenComposeAsync(call -> handler.handle(call).thenApply(result -> response(exchange, result)),
+                .thenComposeAsync(
+                        call -> handler.handle(call).thenApply(result -> response(exchange, result)),
                         exchange.caller().timed(registry.schemas().pool()))
                 .exceptionally(failure -> {
                     RegistryException refusal = refusal(failure);
@@ -113,7 +125,9 @@ record Dispatch(HttpServices http, Registry registry) {
     }
 
     private static ContentType typeFor(Exchange exchange) {
-        return exchange.header("Accept").orElse("").contains(MEDIA_TYPE) ? ContentTypes.parse(MEDIA_TYPE) : ContentTypes.APPLICATION_JSON;
+        return exchange.header("Accept").orElse("").contains(MEDIA_TYPE)
+                ? ContentTypes.parse(MEDIA_TYPE)
+                : ContentTypes.APPLICATION_JSON;
     }
 
     /** Throws the failures that are the router's business. */
@@ -131,6 +145,7 @@ record Dispatch(HttpServices http, Registry registry) {
     }
 
     private static byte[] error(int code, String message) {
-        return Json.bytes(JsonNodeFactory.instance.objectNode().put("error_code", code).put("message", message));
+        return Json.bytes(
+                JsonNodeFactory.instance.objectNode().put("error_code", code).put("message", message));
     }
 }

@@ -1,31 +1,29 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.registry.route;
 
-import io.sluice.schemas.lookup.SchemaSource;
-import io.sluice.http.route.Right;
-import io.sluice.registry.subject.SubjectConfig;
-import io.sluice.registry.subject.RegistryError;
-import io.sluice.http.route.Routes;
-import io.sluice.registry.store.Version;
-import io.sluice.http.route.Problem;
-import io.sluice.schemas.Json;
-import io.sluice.registry.subject.RegistryException;
-import io.sluice.http.route.JsonBody;
+import static akka.http.javadsl.model.HttpMethods.POST;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sluice.cluster.security.acl.Operation;
+import io.sluice.cluster.security.acl.Resource;
+import io.sluice.http.route.Endpoint;
+import io.sluice.http.route.JsonBody;
+import io.sluice.http.route.Problem;
+import io.sluice.http.route.Right;
+import io.sluice.http.route.Routes;
 import io.sluice.registry.Registry;
 import io.sluice.registry.change.Change;
-import io.sluice.http.route.Endpoint;
-import io.sluice.cluster.security.acl.Resource;
-import java.util.concurrent.CompletableFuture;
-import java.util.Set;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.Optional;
+import io.sluice.registry.store.Version;
+import io.sluice.registry.subject.RegistryError;
+import io.sluice.registry.subject.RegistryException;
+import io.sluice.registry.subject.SubjectConfig;
+import io.sluice.schemas.Json;
+import io.sluice.schemas.lookup.SchemaSource;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import static akka.http.javadsl.model.HttpMethods.DELETE;
-import static akka.http.javadsl.model.HttpMethods.PUT;
-import static akka.http.javadsl.model.HttpMethods.POST;
-import static akka.http.javadsl.model.HttpMethods.GET;
 
 /** The requests that carry a schema: to register it, to find it, or to test it. */
 record RegistrationRoutes(Dispatch dispatch, Registry registry) implements Routes {
@@ -33,12 +31,22 @@ record RegistrationRoutes(Dispatch dispatch, Registry registry) implements Route
     public List<Endpoint> endpoints() {
         Right references = Right.inHandler("DESCRIBE on the references");
         Right describe = SubjectRights.on(Operation.DESCRIBE).and(references);
-        Right write = SubjectRights.on(Operation.WRITE).and(references).and(Right.inHandler("to import, ALTER_CONFIGS on the cluster"));
+        Right write = SubjectRights.on(Operation.WRITE)
+                .and(references)
+                .and(Right.inHandler("to import, ALTER_CONFIGS on the cluster"));
         return List.of(
                 dispatch.changing(POST, "/subjects/{subject}/versions", write, this::register),
                 dispatch.reading(POST, "/subjects/{subject}", describe, this::find),
-                dispatch.reading(POST, "/compatibility/subjects/{subject}/versions", describe, call -> test(call, call.image.versions(call.subject(), false))),
-                dispatch.reading(POST, "/compatibility/subjects/{subject}/versions/{version}", describe, call -> test(call, named(call))));
+                dispatch.reading(
+                        POST,
+                        "/compatibility/subjects/{subject}/versions",
+                        describe,
+                        call -> test(call, call.image.versions(call.subject(), false))),
+                dispatch.reading(
+                        POST,
+                        "/compatibility/subjects/{subject}/versions/{version}",
+                        describe,
+                        call -> test(call, named(call))));
     }
 
     private CompletionStage<?> register(Call call) {
@@ -51,7 +59,11 @@ record RegistrationRoutes(Dispatch dispatch, Registry registry) implements Route
         int number = number(body, "version");
         List<Version> live = call.image.versions(subject, false);
         Optional<Version> known = candidate.among(
-                live.stream().filter(version -> (id < 0 || version.id() == id) && (number < 1 || version.version() == number)).toList(), false);
+                live.stream()
+                        .filter(version ->
+                                (id < 0 || version.id() == id) && (number < 1 || version.version() == number))
+                        .toList(),
+                false);
         if (known.isPresent()) {
             return CompletableFuture.completedFuture(call.json(known.get()));
         }
@@ -62,41 +74,67 @@ record RegistrationRoutes(Dispatch dispatch, Registry registry) implements Route
             requireCompatible(call, candidate, live);
         }
         SchemaSource source = candidate.source();
-        var change = new Change.Register(subject, source, candidate.others(), id, number, call.image.fingerprint(subject, source.references()));
-        return call.change(change, "registered a version").thenApplyAsync(
-                result -> call.json(new Version(subject, result.get(0), result.get(1), Version.guidOf(source), source, false, candidate.others().toString(), Set.of())),
-                registry.schemas().pool());
+        var change = new Change.Register(
+                subject, source, candidate.others(), id, number, call.image.fingerprint(subject, source.references()));
+        return call.change(change, "registered a version")
+                .thenApplyAsync(
+                        result -> call.json(new Version(
+                                subject,
+                                result.get(0),
+                                result.get(1),
+                                Version.guidOf(source),
+                                source,
+                                false,
+                                candidate.others().toString(),
+                                Set.of())),
+                        registry.schemas().pool());
     }
 
     private static int number(ObjectNode body, String member) {
-        return !body.hasNonNull(member) ? -1 : Call.integer(body.get(member).asText())
-                .orElseThrow(() -> JsonBody.bad("The member " + member + " must be a whole number up to 2147483647."));
+        return !body.hasNonNull(member)
+                ? -1
+                : Call.integer(body.get(member).asText())
+                        .orElseThrow(() ->
+                                JsonBody.bad("The member " + member + " must be a whole number up to 2147483647."));
     }
 
     private static void requireCompatible(Call call, Candidate candidate, List<Version> live) {
         SubjectConfig config = call.image.config(call.subject());
-        if (SubjectConfig.hasRules(config.json()) || call.image.latest(call.subject()).map(Version::json).filter(SubjectConfig::hasRules).isPresent()) {
-            throw RegistryError.NOT_PERMITTED.because("A new version would lose the rules that another registry gave %s. Use another subject.", call.subject());
+        if (SubjectConfig.hasRules(config.json())
+                || call.image
+                        .latest(call.subject())
+                        .map(Version::json)
+                        .filter(SubjectConfig::hasRules)
+                        .isPresent()) {
+            throw RegistryError.NOT_PERMITTED.because(
+                    "A new version would lose the rules that another registry gave %s. Use another subject.",
+                    call.subject());
         }
         candidate.requireValidAsNew();
         List<String> problems = candidate.problems(live);
         if (!problems.isEmpty()) {
-            throw new RegistryException(RegistryError.INCOMPATIBLE, "The schema is incompatible with " + Problem.quoted(call.subject())
-                    + " at the level " + config.level() + ". " + String.join(" ", problems));
+            throw new RegistryException(
+                    RegistryError.INCOMPATIBLE,
+                    "The schema is incompatible with " + Problem.quoted(call.subject()) + " at the level "
+                            + config.level() + ". " + String.join(" ", problems));
         }
     }
 
     private ObjectNode find(Call call) {
         List<Version> versions = call.image.requireVersions(call.subject(), call.flag("deleted"));
-        return call.json(new Candidate(call, call.body(), registry).among(versions, true)
-                .orElseThrow(() -> RegistryError.UNKNOWN_SCHEMA.because("Schema not found in the subject %s.", call.subject())));
+        return call.json(new Candidate(call, call.body(), registry)
+                .among(versions, true)
+                .orElseThrow(() ->
+                        RegistryError.UNKNOWN_SCHEMA.because("Schema not found in the subject %s.", call.subject())));
     }
 
     private static List<Version> named(Call call) {
         Version.Name name = new Version.Name(call.subject(), call.number());
         return name.version() == -1
                 ? call.image.latest(name.subject()).stream().toList()
-                : List.of(call.image.version(name).filter(version -> !version.deleted())
+                : List.of(call.image
+                        .version(name)
+                        .filter(version -> !version.deleted())
                         .orElseThrow(() -> RegistryError.UNKNOWN_VERSION.because("There is no %s.", name)));
     }
 

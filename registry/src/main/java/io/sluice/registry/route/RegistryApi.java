@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.registry.route;
 
-import io.sluice.registry.Registry;
-import io.sluice.http.service.HttpServices;
-import io.sluice.http.service.HttpApi;
 import io.sluice.http.route.Endpoint;
 import io.sluice.http.route.Routes;
-import java.util.stream.Stream;
+import io.sluice.http.service.HttpApi;
+import io.sluice.http.service.HttpServices;
+import io.sluice.registry.Registry;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The routes of the registry. The OpenAPI file describes those under {@code /v1}; Confluent defines the others. */
 public final class RegistryApi implements HttpApi {

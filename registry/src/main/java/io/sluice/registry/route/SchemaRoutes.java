@@ -1,24 +1,22 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.registry.route;
 
-import io.sluice.http.route.Right;
-import io.sluice.registry.subject.RegistryError;
-import io.sluice.http.route.Routes;
-import io.sluice.schemas.lookup.SchemaId;
-import io.sluice.registry.store.Version;
+import static akka.http.javadsl.model.HttpMethods.GET;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.sluice.cluster.security.acl.Operation;
+import io.sluice.http.route.Caller;
+import io.sluice.http.route.Endpoint;
 import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemKind;
-import io.sluice.http.route.Caller;
-import io.sluice.cluster.security.acl.Operation;
-import io.sluice.http.route.Endpoint;
-import java.util.stream.Stream;
+import io.sluice.http.route.Right;
+import io.sluice.http.route.Routes;
+import io.sluice.registry.store.Version;
+import io.sluice.registry.subject.RegistryError;
+import io.sluice.schemas.lookup.SchemaId;
 import java.util.List;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.UUID;
-import static akka.http.javadsl.model.HttpMethods.DELETE;
-import static akka.http.javadsl.model.HttpMethods.PUT;
-import static akka.http.javadsl.model.HttpMethods.POST;
-import static akka.http.javadsl.model.HttpMethods.GET;
+import java.util.stream.Stream;
 
 /** Reads schemas by id or GUID, and across subjects. */
 record SchemaRoutes(Dispatch dispatch) implements Routes {
@@ -30,9 +28,20 @@ record SchemaRoutes(Dispatch dispatch) implements Routes {
                 dispatch.lookingUp("/schemas/types", Right.LOGIN, call -> List.of("JSON", "PROTOBUF", "AVRO")),
                 dispatch.lookingUp("/schemas/ids/{id}", read, SchemaRoutes::schema),
                 dispatch.lookingUp("/schemas/guids/{guid}", read, SchemaRoutes::schema),
-                dispatch.lookingUp("/schemas/ids/{id}/schema", read, call -> call.text(versions(call).get(0))),
-                dispatch.reading(GET, "/schemas/ids/{id}/subjects", read, call -> call.page(visible(call).map(Version::subject).distinct())),
-                dispatch.reading(GET, "/schemas/ids/{id}/versions", read, call -> call.page(visible(call).map(Version::name))),
+                dispatch.lookingUp(
+                        "/schemas/ids/{id}/schema",
+                        read,
+                        call -> call.text(versions(call).get(0))),
+                dispatch.reading(
+                        GET,
+                        "/schemas/ids/{id}/subjects",
+                        read,
+                        call -> call.page(visible(call).map(Version::subject).distinct())),
+                dispatch.reading(
+                        GET,
+                        "/schemas/ids/{id}/versions",
+                        read,
+                        call -> call.page(visible(call).map(Version::name))),
                 // Serializers ask this first, and then derive the subject from the topic.
                 dispatch.lookingUp("/associations/resources/{namespace}/{name}", Right.LOGIN, call -> List.of()));
     }
@@ -51,7 +60,9 @@ record SchemaRoutes(Dispatch dispatch) implements Routes {
     }
 
     private static Stream<Version> visible(Call call) {
-        return versions(call).stream().filter(version -> call.rights.maySee(version.subject()) && (!version.deleted() || call.flag("deleted")));
+        return versions(call).stream()
+                .filter(version ->
+                        call.rights.maySee(version.subject()) && (!version.deleted() || call.flag("deleted")));
     }
 
     private static List<Version> versions(Call call) {
@@ -61,7 +72,8 @@ record SchemaRoutes(Dispatch dispatch) implements Routes {
         String guid = call.exchange.path("guid");
         List<Version> versions;
         try {
-            versions = call.image.versionsWith(id == null ? new SchemaId.Guid(UUID.fromString(guid)) : new SchemaId.Numeric(Integer.parseInt(id)));
+            versions = call.image.versionsWith(
+                    id == null ? new SchemaId.Guid(UUID.fromString(guid)) : new SchemaId.Numeric(Integer.parseInt(id)));
         } catch (IllegalArgumentException malformed) {
             versions = List.of();
         }
@@ -69,12 +81,22 @@ record SchemaRoutes(Dispatch dispatch) implements Routes {
             throw RegistryError.UNKNOWN_SCHEMA.because("Schema %s not found.", id == null ? guid : id);
         }
         // Versions with one GUID can differ in their metadata.
-        List<Version> readable = versions.stream().dropWhile(version -> !call.rights.mayRead(version.name())).toList();
+        List<Version> readable = versions.stream()
+                .dropWhile(version -> !call.rights.mayRead(version.name()))
+                .toList();
         if (readable.isEmpty()) {
             Caller caller = call.exchange.caller();
             // The audit log may name the subject, and the response may not.
-            caller.access().check(caller.action(), Operation.DESCRIBE, SubjectRights.topicOf(versions.get(0).subject()));
-            throw Problem.of(ProblemKind.FORBIDDEN, caller.identity().principal() + " needs the right DESCRIBE on a topic that uses this schema.").asException();
+            caller.access()
+                    .check(
+                            caller.action(),
+                            Operation.DESCRIBE,
+                            SubjectRights.topicOf(versions.get(0).subject()));
+            throw Problem.of(
+                            ProblemKind.FORBIDDEN,
+                            caller.identity().principal()
+                                    + " needs the right DESCRIBE on a topic that uses this schema.")
+                    .asException();
         }
         return readable;
     }

@@ -1,17 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.registry.route;
 
-import io.sluice.registry.store.RegistryImage;
-import io.sluice.http.route.Right;
-import io.sluice.http.route.Caller;
-import io.sluice.cluster.security.acl.Resource;
-import io.sluice.registry.store.Version;
 import io.sluice.cluster.security.acl.Operation;
-import java.util.Deque;
-import java.util.List;
+import io.sluice.cluster.security.acl.Resource;
+import io.sluice.http.route.Caller;
+import io.sluice.http.route.Right;
+import io.sluice.registry.store.RegistryImage;
+import io.sluice.registry.store.Version;
 import java.util.ArrayDeque;
-import java.util.Set;
+import java.util.Deque;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 
 /** Kafka's ACLs know no subjects, so a subject has the rights of its topic. */
 record SubjectRights(Caller caller, RegistryImage image) {
@@ -20,7 +20,8 @@ record SubjectRights(Caller caller, RegistryImage image) {
 
     /** On the path variable {@code subject}. */
     static Right on(Operation operation) {
-        return new Right(true, operation + " on the subject", exchange -> exchange.caller().require(operation, topicOf(exchange.path("subject"))));
+        return new Right(true, operation + " on the subject", exchange -> exchange.caller()
+                .require(operation, topicOf(exchange.path("subject"))));
     }
 
     static Resource topicOf(String subject) {

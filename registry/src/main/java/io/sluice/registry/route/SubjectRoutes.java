@@ -1,18 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.registry.route;
 
-import io.sluice.http.route.Right;
-import io.sluice.registry.change.Change;
-import io.sluice.http.route.Endpoint;
-import io.sluice.http.route.Routes;
-import io.sluice.registry.store.Version;
+import static akka.http.javadsl.model.HttpMethods.DELETE;
+import static akka.http.javadsl.model.HttpMethods.GET;
+
 import io.sluice.cluster.security.acl.Operation;
+import io.sluice.http.route.Endpoint;
+import io.sluice.http.route.Right;
+import io.sluice.http.route.Routes;
+import io.sluice.registry.change.Change;
+import io.sluice.registry.store.Version;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
-import static akka.http.javadsl.model.HttpMethods.DELETE;
-import static akka.http.javadsl.model.HttpMethods.PUT;
-import static akka.http.javadsl.model.HttpMethods.POST;
-import static akka.http.javadsl.model.HttpMethods.GET;
 
 /** Reads and deletes subjects and their versions. */
 record SubjectRoutes(Dispatch dispatch) implements Routes {
@@ -26,14 +25,16 @@ record SubjectRoutes(Dispatch dispatch) implements Routes {
                 dispatch.reading(GET, "/subjects", SubjectRights.FILTERED, call -> call.page(call.subjects())),
                 dispatch.reading(GET, "/subjects/{subject}/versions", describe, SubjectRoutes::numbers),
                 dispatch.reading(GET, VERSION, SubjectRights.THROUGH_REFERRERS, call -> call.json(version(call))),
-                dispatch.reading(GET, VERSION + "/schema", SubjectRights.THROUGH_REFERRERS, call -> call.text(version(call))),
+                dispatch.reading(
+                        GET, VERSION + "/schema", SubjectRights.THROUGH_REFERRERS, call -> call.text(version(call))),
                 dispatch.reading(GET, VERSION + "/referencedby", describe, SubjectRoutes::referrers),
                 dispatch.changing(DELETE, "/subjects/{subject}", delete, SubjectRoutes::deleteSubject),
                 dispatch.changing(DELETE, VERSION, delete, SubjectRoutes::deleteVersion));
     }
 
     private static List<Integer> numbers(Call call) {
-        return call.page(call.image.requireVersions(call.subject(), call.flag("deleted")).stream().map(Version::version));
+        return call.page(call.image.requireVersions(call.subject(), call.flag("deleted")).stream()
+                .map(Version::version));
     }
 
     private static Version version(Call call) {
@@ -44,7 +45,9 @@ record SubjectRoutes(Dispatch dispatch) implements Routes {
     private static List<Integer> referrers(Call call) {
         return call.page(call.image.referrers(version(call).name()).stream()
                 .filter(referrer -> !referrer.deleted() && call.rights.maySee(referrer.subject()))
-                .map(Version::id).distinct().sorted());
+                .map(Version::id)
+                .distinct()
+                .sorted());
     }
 
     private static CompletionStage<?> deleteSubject(Call call) {
@@ -55,7 +58,8 @@ record SubjectRoutes(Dispatch dispatch) implements Routes {
     private static CompletionStage<?> deleteVersion(Call call) {
         int number = call.number();
         var change = new Change.DeleteVersion(existing(call), number, call.flag("permanent"));
-        return call.change(change, "deleted version " + number + (change.permanent() ? " permanently" : "")).thenApply(numbers -> numbers.get(0));
+        return call.change(change, "deleted version " + number + (change.permanent() ? " permanently" : ""))
+                .thenApply(numbers -> numbers.get(0));
     }
 
     /** A request that changes nothing must not create the topic. */

@@ -1,89 +1,110 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.registry.route;
 
-import io.sluice.cluster.metadata.InternalTopic;
-import io.sluice.cluster.metadata.Controller;
-import io.sluice.http.route.Right;
+import static akka.http.javadsl.model.HttpMethods.POST;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sluice.cluster.Node;
-import io.sluice.registry.subject.SubjectConfig;
-import io.sluice.registry.subject.RegistryError;
-import io.sluice.http.route.Routes;
-import io.sluice.registry.store.Version;
-import io.sluice.http.route.Problem;
-import io.sluice.schemas.Json;
-import io.sluice.registry.subject.RegistryException;
-import io.sluice.schemas.SchemaException;
-import io.sluice.log.ErrorCode;
-import io.sluice.registry.store.Setting;
+import io.sluice.cluster.metadata.Controller;
+import io.sluice.cluster.metadata.InternalTopic;
+import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.cluster.security.acl.Operation;
-import io.sluice.registry.store.SchemasTopic;
-import io.sluice.registry.store.RegistryImage;
+import io.sluice.http.route.Endpoint;
+import io.sluice.http.route.Problem;
+import io.sluice.http.route.Right;
+import io.sluice.http.route.Routes;
+import io.sluice.log.ErrorCode;
 import io.sluice.registry.Registry;
 import io.sluice.registry.change.Change;
-import io.sluice.http.route.Endpoint;
-import java.util.Map;
-import java.util.HashMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.Set;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.function.Consumer;
+import io.sluice.registry.store.RegistryImage;
+import io.sluice.registry.store.SchemasTopic;
+import io.sluice.registry.store.Setting;
+import io.sluice.registry.store.Version;
+import io.sluice.registry.subject.RegistryError;
+import io.sluice.registry.subject.RegistryException;
+import io.sluice.registry.subject.SubjectConfig;
+import io.sluice.schemas.Json;
+import io.sluice.schemas.SchemaException;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import static akka.http.javadsl.model.HttpMethods.DELETE;
-import static akka.http.javadsl.model.HttpMethods.PUT;
-import static akka.http.javadsl.model.HttpMethods.POST;
-import static akka.http.javadsl.model.HttpMethods.GET;
-import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
+import java.util.function.Consumer;
 
 /** Makes Sluice the owner of another registry's topic, and says what it cannot serve fully. */
 record TakeOver(Dispatch dispatch, Registry registry, Node node) implements Routes {
-    private static final List<String> OBEYED = List.of(SubjectConfig.LEVEL, SubjectConfig.POLICY, SubjectConfig.NORMALIZE);
+    private static final List<String> OBEYED =
+            List.of(SubjectConfig.LEVEL, SubjectConfig.POLICY, SubjectConfig.NORMALIZE);
 
     @Override
     public List<Endpoint> endpoints() {
-        return List.of(dispatch.own(POST, "/v1/schemas/take-over", Right.onCluster(Operation.ALTER_CONFIGS), this::takeOver).with("dryRun"));
+        return List.of(
+                dispatch.own(POST, "/v1/schemas/take-over", Right.onCluster(Operation.ALTER_CONFIGS), this::takeOver)
+                        .with("dryRun"));
     }
 
     private CompletionStage<?> takeOver(Call call) {
         boolean isDryRun = call.exchange.query("dryRun", false);
         registry.changes().requireLevel();
         call.requireCurrent();
-        TopicInfo topic = node.metadata().topic(SchemasTopic.NAME)
-                .orElseThrow(() -> RegistryError.NOT_PERMITTED.because("There is no topic _schemas. Mirror it under its own name first."));
+        TopicInfo topic = node.metadata()
+                .topic(SchemasTopic.NAME)
+                .orElseThrow(() -> RegistryError.NOT_PERMITTED.because(
+                        "There is no topic _schemas. Mirror it under its own name first."));
         if (topic.partitions().size() != 1) {
-            throw RegistryError.NOT_PERMITTED.because("The topic _schemas must have one partition, not %s.", topic.partitions().size());
+            throw RegistryError.NOT_PERMITTED.because(
+                    "The topic _schemas must have one partition, not %s.",
+                    topic.partitions().size());
         }
-        ObjectNode report = Json.MAPPER.createObjectNode().put("owner", SchemasTopic.isForeign(node.metadata()) ? "other" : "sluice")
-                .put("subjects", call.image.subjects().size()).put("versions", call.image.versionCount()).putPOJO("warnings", warnings(call.image));
+        ObjectNode report = Json.MAPPER
+                .createObjectNode()
+                .put("owner", SchemasTopic.isForeign(node.metadata()) ? "other" : "sluice")
+                .put("subjects", call.image.subjects().size())
+                .put("versions", call.image.versionCount())
+                .putPOJO("warnings", warnings(call.image));
         return isDryRun
                 ? CompletableFuture.completedFuture(report)
-                : changeOwner().thenCompose(owned -> call.change(new Change.TakeOver(), "taken over")).thenApply(done -> report.put("owner", "sluice"));
+                : changeOwner()
+                        .thenCompose(owned -> call.change(new Change.TakeOver(), "taken over"))
+                        .thenApply(done -> report.put("owner", "sluice"));
     }
 
     private CompletionStage<Void> changeOwner() {
         var owner = new Controller.ConfigOp(SchemasTopic.OWNER, Controller.Operation.SET, InternalTopic.OWNER);
-        var change = new Controller.ConfigChange(Controller.ResourceType.TOPIC, SchemasTopic.NAME, false, List.of(owner));
+        var change =
+                new Controller.ConfigChange(Controller.ResourceType.TOPIC, SchemasTopic.NAME, false, List.of(owner));
         return node.controller().alterConfigs(List.of(change), false).thenAccept(results -> {
             if (results.get(0).error() != ErrorCode.NONE) {
-                throw new RegistryException(RegistryError.WRITE_FAILED, "The owner could not be changed: " + results.get(0).message());
+                throw new RegistryException(
+                        RegistryError.WRITE_FAILED,
+                        "The owner could not be changed: " + results.get(0).message());
             }
         });
     }
 
     private Set<String> warnings(RegistryImage image) {
         Set<String> warnings = new LinkedHashSet<>();
-        if (SchemasTopic.isForeign(node.metadata()) && !image.mode(Setting.GLOBAL).startsWith("READONLY")) {
+        if (SchemasTopic.isForeign(node.metadata())
+                && !image.mode(Setting.GLOBAL).startsWith("READONLY")) {
             warnings.add("The other registry is not in READONLY mode. Sluice will not get its further changes.");
         }
         if (registry.follower().skipped() > 0) {
-            warnings.add("Unreadable records of _schemas were skipped: " + registry.follower().skipped() + ".");
+            warnings.add("Unreadable records of _schemas were skipped: "
+                    + registry.follower().skipped() + ".");
         }
         for (String subject : image.configured()) {
-            image.setting(Setting.Kind.CONFIG, subject).orElseThrow().json().remove(OBEYED).forEachEntry((name, value) -> warnings.add(
-                    (subject.isEmpty() ? "The registry" : Problem.quoted(subject)) + " has the setting " + Problem.quoted(name) + ", which Sluice ignores."));
+            image.setting(Setting.Kind.CONFIG, subject)
+                    .orElseThrow()
+                    .json()
+                    .remove(OBEYED)
+                    .forEachEntry(
+                            (name, value) -> warnings.add((subject.isEmpty() ? "The registry" : Problem.quoted(subject))
+                                    + " has the setting " + Problem.quoted(name) + ", which Sluice ignores."));
         }
-        image.inScope(Setting.GLOBAL).forEach(version -> check(version, warning -> warnings.add(Problem.quoted(version.subject()) + warning)));
+        image.inScope(Setting.GLOBAL)
+                .forEach(version ->
+                        check(version, warning -> warnings.add(Problem.quoted(version.subject()) + warning)));
         return warnings;
     }
 

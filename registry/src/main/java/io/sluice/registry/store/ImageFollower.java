@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.registry.store;
 
-import io.sluice.log.ErrorCode;
+import io.sluice.cluster.Node;
+import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.cluster.metrics.Meters;
 import io.sluice.cluster.service.ServiceContext;
-import io.sluice.cluster.Node;
-import java.util.concurrent.CompletableFuture;
+import io.sluice.log.ErrorCode;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 
 /** Keeps this node's image up to date. The topic of another registry can come, go and come again. Thread-safe. */
 public final class ImageFollower {
@@ -64,7 +64,8 @@ public final class ImageFollower {
     }
 
     private synchronized TopicReplay follow() {
-        UUID topicId = node.metadata().topic(SchemasTopic.NAME).map(TopicInfo::id).orElse(null);
+        UUID topicId =
+                node.metadata().topic(SchemasTopic.NAME).map(TopicInfo::id).orElse(null);
         if (replay != null && !replay.topicId().equals(topicId)) {
             replay.stop();
             replay = null;

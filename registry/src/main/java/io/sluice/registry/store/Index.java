@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.registry.store;
 
-import java.util.List;
-import java.util.Set;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import scala.collection.immutable.TreeMap;
 import scala.jdk.javaapi.CollectionConverters;
 import scala.jdk.javaapi.OptionConverters;
 import scala.math.Ordering;
-import scala.collection.immutable.TreeMap;
 
 /** A sorted, immutable map whose copies share their structure, so a change takes logarithmic time. Akka brings Scala's. */
 final class Index<K extends Comparable<K>, V> {

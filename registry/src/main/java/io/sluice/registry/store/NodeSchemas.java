@@ -1,38 +1,40 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.registry.store;
 
-import io.sluice.schemas.lookup.SchemaSource;
-import io.sluice.schemas.ParsedSchema;
-import io.sluice.schemas.lookup.SchemaId;
-import io.sluice.schemas.SchemaException;
-import io.sluice.schemas.lookup.RegisteredSchema;
-import io.sluice.schemas.lookup.Reference;
-import io.sluice.schemas.lookup.SchemaLookup;
 import io.sluice.schemas.LimitException;
+import io.sluice.schemas.ParsedSchema;
+import io.sluice.schemas.SchemaException;
+import io.sluice.schemas.lookup.Reference;
+import io.sluice.schemas.lookup.RegisteredSchema;
+import io.sluice.schemas.lookup.SchemaId;
+import io.sluice.schemas.lookup.SchemaLookup;
+import io.sluice.schemas.lookup.SchemaSource;
+import java.lang.ref.WeakReference;
+import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
+import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
-import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.lang.ref.WeakReference;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** The schemas as this node knows them. Each is parsed when it is first used. Thread-safe. */
 public final class NodeSchemas implements SchemaLookup {
     /** Of the texts whose parsed form is kept. That form is about ten times as large. */
     private static final long CACHED_CHARACTERS_MAX = 8 << 20;
+
     private static final int ENTRY_OVERHEAD = 200;
 
     /** @param failure why the text is invalid; it holds only for {@code image}, because a missing reference may follow */
-    private record Cached(UUID guid, RegisteredSchema schema, SchemaException failure, WeakReference<RegistryImage> image) {}
+    private record Cached(
+            UUID guid, RegisteredSchema schema, SchemaException failure, WeakReference<RegistryImage> image) {}
 
     private final ImageFollower follower;
     private final Supplier<CompletableFuture<Boolean>> leader;
@@ -50,10 +52,17 @@ public final class NodeSchemas implements SchemaLookup {
         this.leader = leader;
         this.limits = limits;
         int threads = Math.max(2, Runtime.getRuntime().availableProcessors() / 2);
-        this.pool = new ThreadPoolExecutor(threads, threads, 10, TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(limits.value(RegistryLimits.WAITING)), NodeSchemas::thread, (task, full) -> {
+        this.pool = new ThreadPoolExecutor(
+                threads,
+                threads,
+                10,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(limits.value(RegistryLimits.WAITING)),
+                NodeSchemas::thread,
+                (task, full) -> {
                     limits.count(RegistryLimits.WAITING);
-                    throw new RejectedExecutionException("Too many requests wait for the registry (" + RegistryLimits.WAITING + "): retry later.");
+                    throw new RejectedExecutionException(
+                            "Too many requests wait for the registry (" + RegistryLimits.WAITING + "): retry later.");
                 });
         pool.allowCoreThreadTimeOut(true);
     }
@@ -112,9 +121,12 @@ public final class NodeSchemas implements SchemaLookup {
     /** @throws SchemaException if the stored text is invalid */
     public RegisteredSchema parsed(Version version) {
         Cached cached = cache.get(version.id());
-        if (cached == null || !cached.guid().equals(version.guid()) || (cached.failure() != null && !cached.image().refersTo(image()))) {
+        if (cached == null
+                || !cached.guid().equals(version.guid())
+                || (cached.failure() != null && !cached.image().refersTo(image()))) {
             cached = parse(version, image());
-            if (cachedCharacters.addAndGet(version.source().text().length() + (long) ENTRY_OVERHEAD) > CACHED_CHARACTERS_MAX) {
+            if (cachedCharacters.addAndGet(version.source().text().length() + (long) ENTRY_OVERHEAD)
+                    > CACHED_CHARACTERS_MAX) {
                 cache.clear();
                 cachedCharacters.set(0);
             }
@@ -134,10 +146,15 @@ public final class NodeSchemas implements SchemaLookup {
         };
         try {
             ParsedSchema parsed = version.source().parse(resolver, limits.ofSchemas(), false);
-            return new Cached(version.guid(), new RegisteredSchema(version.id(), version.source().type(), parsed), null, null);
+            return new Cached(
+                    version.guid(),
+                    new RegisteredSchema(version.id(), version.source().type(), parsed),
+                    null,
+                    null);
         } catch (SchemaException invalid) {
             count(invalid);
-            var failure = new SchemaException("The stored schema " + version.id() + " can't be used. " + invalid.getMessage());
+            var failure = new SchemaException(
+                    "The stored schema " + version.id() + " can't be used. " + invalid.getMessage());
             return new Cached(version.guid(), null, failure, new WeakReference<>(image));
         }
     }

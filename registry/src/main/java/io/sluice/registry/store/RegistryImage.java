@@ -1,20 +1,21 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.registry.store;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sluice.registry.subject.Level;
-import io.sluice.registry.subject.SubjectConfig;
 import io.sluice.registry.subject.RegistryError;
-import io.sluice.schemas.lookup.SchemaId;
+import io.sluice.registry.subject.SubjectConfig;
 import io.sluice.schemas.SchemaException;
 import io.sluice.schemas.lookup.Reference;
-import java.util.stream.Stream;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import java.util.UUID;
-import java.util.Set;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import java.util.Optional;
+import io.sluice.schemas.lookup.SchemaId;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
 
 /** The state of the registry. Immutable: a copy is changed only before anybody else sees it. Lists include soft-deleted versions. */
 public final class RegistryImage {
@@ -58,7 +59,9 @@ public final class RegistryImage {
     /** The oldest first. */
     public List<Version> versions(String subject, boolean withDeleted) {
         List<Version> all = bySubject.all(subject);
-        return withDeleted ? all : all.stream().filter(version -> !version.deleted()).toList();
+        return withDeleted
+                ? all
+                : all.stream().filter(version -> !version.deleted()).toList();
     }
 
     /** Like {@link #versions}, but refuses a subject that has none. */
@@ -77,7 +80,8 @@ public final class RegistryImage {
                 ? versions.get(versions.size() - 1)
                 : version(new Version.Name(subject, number))
                         .filter(version -> withDeleted || !version.deleted())
-                        .orElseThrow(() -> RegistryError.UNKNOWN_VERSION.because("Version %s of %s not found.", number, subject));
+                        .orElseThrow(() ->
+                                RegistryError.UNKNOWN_VERSION.because("Version %s of %s not found.", number, subject));
     }
 
     public Optional<Version> version(Version.Name name) {
@@ -96,7 +100,9 @@ public final class RegistryImage {
     }
 
     public List<Version> versionsWith(SchemaId id) {
-        return id instanceof SchemaId.Numeric numeric ? byId.all(numeric.id()) : byGuid.all(((SchemaId.Guid) id).guid());
+        return id instanceof SchemaId.Numeric numeric
+                ? byId.all(numeric.id())
+                : byGuid.all(((SchemaId.Guid) id).guid());
     }
 
     public List<Version> referrers(Version.Name name) {
@@ -106,7 +112,8 @@ public final class RegistryImage {
     /** @throws SchemaException if there is no such version */
     public Version resolve(Reference reference) {
         return (reference.version() == -1 ? latest(reference.subject()) : version(Version.Name.of(reference)))
-                .orElseThrow(() -> new SchemaException("It refers to " + Version.Name.of(reference) + ", which is not registered"));
+                .orElseThrow(() -> new SchemaException(
+                        "It refers to " + Version.Name.of(reference) + ", which is not registered"));
     }
 
     public Optional<Setting> setting(Setting.Kind kind, String subject) {
@@ -116,7 +123,10 @@ public final class RegistryImage {
     /** The subjects that have a configuration of their own, with or without versions. */
     public List<String> configured() {
         String prefix = Setting.Kind.CONFIG + " ";
-        return settings.keys().stream().filter(key -> key.startsWith(prefix)).map(key -> key.substring(prefix.length())).toList();
+        return settings.keys().stream()
+                .filter(key -> key.startsWith(prefix))
+                .map(key -> key.substring(prefix.length()))
+                .toList();
     }
 
     public SubjectConfig config(String subject) {
@@ -124,7 +134,9 @@ public final class RegistryImage {
     }
 
     public String mode(String subject) {
-        return effective(Setting.Kind.MODE, subject, "mode", "READWRITE").get("mode").asText();
+        return effective(Setting.Kind.MODE, subject, "mode", "READWRITE")
+                .get("mode")
+                .asText();
     }
 
     private ObjectNode effective(Setting.Kind kind, String subject, String member, String otherwise) {
@@ -137,9 +149,12 @@ public final class RegistryImage {
 
     /** Changes whenever something changes on which the check of a new version depends. Equal on all nodes. */
     public UUID fingerprint(String subject, List<Reference> references) {
-        StringBuilder state = new StringBuilder(mode(subject)).append(config(subject).json());
-        versions(subject, false).forEach(version -> state.append(version.version()).append(version.guid()));
-        references.forEach(reference -> state.append(version(Version.Name.of(reference)).map(Version::guid).orElse(null)));
+        StringBuilder state =
+                new StringBuilder(mode(subject)).append(config(subject).json());
+        versions(subject, false)
+                .forEach(version -> state.append(version.version()).append(version.guid()));
+        references.forEach(reference -> state.append(
+                version(Version.Name.of(reference)).map(Version::guid).orElse(null)));
         return UUID.nameUUIDFromBytes(state.toString().getBytes(UTF_8));
     }
 
@@ -206,7 +221,8 @@ public final class RegistryImage {
 
     /** The versions of a subject, or all for {@link Setting#GLOBAL}. */
     public Stream<Version> inScope(String subject) {
-        return (subject.equals(Setting.GLOBAL) ? subjects() : Set.of(subject)).stream().flatMap(name -> bySubject.all(name).stream());
+        return (subject.equals(Setting.GLOBAL) ? subjects() : Set.of(subject))
+                .stream().flatMap(name -> bySubject.all(name).stream());
     }
 
     /** @param setting null removes it */
@@ -215,7 +231,8 @@ public final class RegistryImage {
         Optional<Setting> before = setting(kind, subject);
         next.settings = settings.with(kind + " " + subject, setting);
         next.settingCount += (setting == null ? 0 : 1) - (before.isEmpty() ? 0 : 1);
-        next.size += (setting == null ? 0 : setting.size()) - before.map(Setting::size).orElse(0L);
+        next.size += (setting == null ? 0 : setting.size())
+                - before.map(Setting::size).orElse(0L);
         return next;
     }
 }

@@ -2,13 +2,13 @@
 package io.sluice.registry.store;
 
 import io.sluice.cluster.config.BrokerSettings;
-import io.sluice.registry.subject.RegistryError;
 import io.sluice.cluster.metrics.Meters;
+import io.sluice.registry.subject.RegistryError;
 import io.sluice.schemas.SchemaLimits;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.HashMap;
 
 /** The limits of the registry, and how often each has refused something. Thread-safe. */
 public final class RegistryLimits {
@@ -23,10 +23,23 @@ public final class RegistryLimits {
 
     public RegistryLimits(BrokerSettings settings, Meters meters) {
         this.settings = settings;
-        for (String limit : List.of(SCHEMA_BYTES, SUBJECT_LENGTH, WAITING, VERSIONS, TOTAL_BYTES, SchemaLimits.DEPTH,
-                SchemaLimits.REFERENCES, SchemaLimits.STEPS, SchemaLimits.DECODED_BYTES)) {
+        for (String limit : List.of(
+                SCHEMA_BYTES,
+                SUBJECT_LENGTH,
+                WAITING,
+                VERSIONS,
+                TOTAL_BYTES,
+                SchemaLimits.DEPTH,
+                SchemaLimits.REFERENCES,
+                SchemaLimits.STEPS,
+                SchemaLimits.DECODED_BYTES)) {
             refusals.put(limit, new LongAdder());
-            meters.counter("schemas.refused", "schemas, records and requests above a limit", refusals.get(limit), "limit", limit);
+            meters.counter(
+                    "schemas.refused",
+                    "schemas, records and requests above a limit",
+                    refusals.get(limit),
+                    "limit",
+                    limit);
         }
     }
 
@@ -35,7 +48,11 @@ public final class RegistryLimits {
     }
 
     public SchemaLimits ofSchemas() {
-        return new SchemaLimits(value(SchemaLimits.DEPTH), value(SchemaLimits.REFERENCES), value(SchemaLimits.STEPS), value(SchemaLimits.DECODED_BYTES));
+        return new SchemaLimits(
+                value(SchemaLimits.DEPTH),
+                value(SchemaLimits.REFERENCES),
+                value(SchemaLimits.STEPS),
+                value(SchemaLimits.DECODED_BYTES));
     }
 
     public void count(String limit) {

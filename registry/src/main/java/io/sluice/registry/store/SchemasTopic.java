@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.registry.store;
 
-import io.sluice.cluster.metadata.MetadataLevels;
-import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.InternalTopic;
+import io.sluice.cluster.metadata.MetadataImage;
+import io.sluice.cluster.metadata.MetadataLevels;
 import java.util.Map;
 
 /** The topic with the registry's state. Another registry may own it, and then the nodes only read it. */

@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.registry.store;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.sluice.schemas.Json;
 import io.sluice.schemas.SchemaException;
 import io.sluice.schemas.lookup.SchemaSource;
-import io.sluice.schemas.Json;
-import java.util.stream.Stream;
 import java.util.List;
-import java.util.Set;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Optional;
-import com.fasterxml.jackson.core.JsonProcessingException;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A record of {@code _schemas}, in the format of Confluent's registry. Global settings have no subject.
@@ -32,7 +32,8 @@ public record StoredRecord(String key, String value) {
     /** @param version as in {@link Version#json} */
     public static StoredRecord schema(ObjectNode version, boolean deleted) {
         ObjectNode key = keyOf("SCHEMA", version.get("subject").asText()).set("version", version.get("version"));
-        return new StoredRecord(key.put("magic", 1).toString(), version.put("deleted", deleted).toString());
+        return new StoredRecord(
+                key.put("magic", 1).toString(), version.put("deleted", deleted).toString());
     }
 
     public static StoredRecord setting(Setting.Kind kind, String subject, ObjectNode members) {
@@ -50,7 +51,9 @@ public record StoredRecord(String key, String value) {
 
     private static StoredRecord of(String type, String subject, ObjectNode members) {
         ObjectNode value = keyOf(type, subject).without("keytype");
-        return new StoredRecord(keyOf(type, subject).put("magic", 0).toString(), value.setAll(members).toString());
+        return new StoredRecord(
+                keyOf(type, subject).put("magic", 0).toString(),
+                value.setAll(members).toString());
     }
 
     private static ObjectNode keyOf(String type, String subject) {
@@ -65,11 +68,19 @@ public record StoredRecord(String key, String value) {
         String subject = name.path("subject").asText(Setting.GLOBAL);
         ObjectNode members = value == null ? null : object(value);
         return switch (type) {
-            case "SCHEMA" -> applyVersion(image, new Version.Name(subject, name.path("version").asInt()), members);
+            case "SCHEMA" ->
+                applyVersion(
+                        image, new Version.Name(subject, name.path("version").asInt()), members);
             case "CONFIG", "MODE" -> applySetting(image, Setting.Kind.valueOf(type), subject, members);
-            case "DELETE_SUBJECT" -> members == null ? image : image.softDeleting(subject, members.path("version").asInt());
+            case "DELETE_SUBJECT" ->
+                members == null
+                        ? image
+                        : image.softDeleting(subject, members.path("version").asInt());
             case "CLEAR_SUBJECT" -> members == null ? image : image.clearing(subject);
-            case "NOOP" -> members == null ? image : image.withUsedId(members.path("highestId").asInt());
+            case "NOOP" ->
+                members == null
+                        ? image
+                        : image.withUsedId(members.path("highestId").asInt());
             case "CONTEXT" -> image;
             default -> throw new SchemaException("Its keytype is unknown");
         };
@@ -87,18 +98,35 @@ public record StoredRecord(String key, String value) {
         int id = members.get("id").intValue();
         boolean deleted = members.path("deleted").asBoolean();
         String others = members.remove(OF_VERSION).removeNulls().isEmpty() ? "{}" : members.toString();
-        return without.with(new Version(name.subject(), name.version(), id, Version.guidOf(source), source, deleted, others,
+        return without.with(new Version(
+                name.subject(),
+                name.version(),
+                id,
+                Version.guidOf(source),
+                source,
+                deleted,
+                others,
                 withKey(before.map(Version::keys))));
     }
 
     private RegistryImage applySetting(RegistryImage image, Setting.Kind kind, String subject, ObjectNode members) {
         Set<String> keys = withKey(image.setting(kind, subject).map(Setting::keys));
-        return image.withSetting(kind, subject, members == null
-                ? null : new Setting(members.remove(List.of("subject", "offset", "ts")).removeNulls().toString(), keys));
+        return image.withSetting(
+                kind,
+                subject,
+                members == null
+                        ? null
+                        : new Setting(
+                                members.remove(List.of("subject", "offset", "ts"))
+                                        .removeNulls()
+                                        .toString(),
+                                keys));
     }
 
     private Set<String> withKey(Optional<Set<String>> earlier) {
-        return earlier.map(keys -> Set.copyOf(Stream.concat(keys.stream(), Stream.of(key)).toList())).orElse(Set.of(key));
+        return earlier.map(keys ->
+                        Set.copyOf(Stream.concat(keys.stream(), Stream.of(key)).toList()))
+                .orElse(Set.of(key));
     }
 
     static ObjectNode object(String text) {

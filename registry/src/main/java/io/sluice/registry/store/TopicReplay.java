@@ -1,31 +1,31 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.registry.store;
 
-import java.util.Set;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import akka.stream.KillSwitches;
+import akka.stream.RestartSettings;
+import akka.stream.SharedKillSwitch;
+import akka.stream.javadsl.RestartSource;
+import akka.stream.javadsl.Sink;
 import io.sluice.actors.subscription.StartPosition;
+import io.sluice.actors.subscription.SubscriptionEvent;
 import io.sluice.actors.subscription.SubscriptionRequest;
 import io.sluice.cluster.Node;
-import io.sluice.actors.subscription.SubscriptionEvent;
-import io.sluice.registry.subject.RegistryException;
-import io.sluice.schemas.SchemaException;
 import io.sluice.cluster.service.ServiceContext;
 import io.sluice.log.batch.Record;
-import java.util.Map;
-import java.util.UUID;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.CompletableFuture;
-import java.time.Duration;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import java.util.concurrent.ConcurrentHashMap;
-import org.slf4j.Logger;
-import java.util.concurrent.TimeUnit;
-import org.slf4j.LoggerFactory;
+import io.sluice.registry.subject.RegistryException;
+import io.sluice.schemas.SchemaException;
 import java.nio.ByteBuffer;
-import akka.stream.javadsl.Sink;
-import akka.stream.javadsl.RestartSource;
-import akka.stream.RestartSettings;
-import akka.stream.KillSwitches;
-import akka.stream.SharedKillSwitch;
+import java.time.Duration;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Replays the committed records of one {@code _schemas} topic into an image. Thread-safe. */
 final class TopicReplay {
@@ -82,7 +82,8 @@ final class TopicReplay {
         Waiter waiter = new Waiter(offset, new CompletableFuture<>());
         waiters.add(waiter);
         wake();
-        return waiter.reached().completeOnTimeout(false, ImageFollower.WAIT_MS, TimeUnit.MILLISECONDS)
+        return waiter.reached()
+                .completeOnTimeout(false, ImageFollower.WAIT_MS, TimeUnit.MILLISECONDS)
                 .whenComplete((done, failure) -> waiters.remove(waiter));
     }
 
@@ -128,7 +129,11 @@ final class TopicReplay {
             return new StoredRecord(text(record.key()), text(record.value())).applyTo(before);
         } catch (SchemaException | NumberFormatException unreadable) {
             if (skipped.getAndIncrement() == 0) {
-                LOG.warn("Skipped the record {} of {}; further ones are only counted. {}", record.offset(), SchemasTopic.NAME, unreadable.getMessage());
+                LOG.warn(
+                        "Skipped the record {} of {}; further ones are only counted. {}",
+                        record.offset(),
+                        SchemasTopic.NAME,
+                        unreadable.getMessage());
             }
             return before;
         }

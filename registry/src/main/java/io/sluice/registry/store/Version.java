@@ -1,18 +1,19 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.registry.store;
 
-import io.sluice.schemas.lookup.SchemaSource;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sluice.cluster.security.UserText;
 import io.sluice.schemas.lookup.Reference;
+import io.sluice.schemas.lookup.SchemaSource;
 import java.nio.ByteBuffer;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import java.util.Set;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Set;
 import java.util.UUID;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
  * One version of a subject.
@@ -20,7 +21,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
  * @param others the other members of its record, such as {@code metadata}, as a JSON object
  * @param keys of its records. Registries have spelled them in several ways, and a tombstone must repeat each
  */
-public record Version(String subject, int version, int id, UUID guid, SchemaSource source, boolean deleted, String others, Set<String> keys) {
+public record Version(
+        String subject,
+        int version,
+        int id,
+        UUID guid,
+        SchemaSource source,
+        boolean deleted,
+        String others,
+        Set<String> keys) {
     public record Name(String subject, int version) implements Comparable<Name> {
         public static Name of(Reference reference) {
             return new Name(reference.subject(), reference.version());
@@ -69,7 +78,11 @@ public record Version(String subject, int version, int id, UUID guid, SchemaSour
 
     /** As the API and the topic have it, but for {@code guid} and {@code deleted}. */
     public ObjectNode json() {
-        ObjectNode json = JsonNodeFactory.instance.objectNode().put("subject", subject).put("version", version).put("id", id);
+        ObjectNode json = JsonNodeFactory.instance
+                .objectNode()
+                .put("subject", subject)
+                .put("version", version)
+                .put("id", id);
         return source.addTo(json).setAll(StoredRecord.object(others));
     }
 

@@ -20,7 +20,8 @@ record VersionIndex<K extends Comparable<K>>(Index<K, Index<Version.Name, Versio
     }
 
     VersionIndex<K> with(K key, Version version, boolean present) {
-        Index<Version.Name, Version> group = groups.get(key).orElseGet(Index::empty).with(version.name(), present ? version : null);
+        Index<Version.Name, Version> group =
+                groups.get(key).orElseGet(Index::empty).with(version.name(), present ? version : null);
         return new VersionIndex<>(groups.with(key, group.isEmpty() ? null : group));
     }
 }

@@ -2,8 +2,8 @@
 package io.sluice.registry.subject;
 
 import java.util.Map;
-import java.util.function.Supplier;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** How serializers derive the subject of a record. */
 public enum NamingStrategy {

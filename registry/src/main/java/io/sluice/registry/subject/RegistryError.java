@@ -2,8 +2,8 @@
 package io.sluice.registry.subject;
 
 import io.sluice.cluster.security.UserText;
-import java.util.stream.Stream;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** The errors of the API. The first three digits of a code are the HTTP status. Nodes send each other the names. */
 public enum RegistryError {
@@ -43,7 +43,9 @@ public enum RegistryError {
 
     /** @param values for {@code %s}. Strings are users' text, and are put in quotes */
     public RegistryException because(String sentence, Object... values) {
-        Object[] shown = Stream.of(values).map(value -> value instanceof String text ? UserText.quoted(text) : value).toArray();
+        Object[] shown = Stream.of(values)
+                .map(value -> value instanceof String text ? UserText.quoted(text) : value)
+                .toArray();
         return new RegistryException(this, String.format(Locale.ROOT, sentence, shown));
     }
 }

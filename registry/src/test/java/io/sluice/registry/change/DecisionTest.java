@@ -1,29 +1,30 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.registry.change;
 
-import io.sluice.registry.store.Setting;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.cluster.config.BrokerSettings;
+import io.sluice.cluster.metrics.Meters;
+import io.sluice.registry.store.RegistryImage;
+import io.sluice.registry.store.RegistryLimits;
+import io.sluice.registry.store.Setting;
+import io.sluice.registry.store.StoredRecord;
+import io.sluice.registry.store.Version;
+import io.sluice.registry.subject.RegistryError;
 import io.sluice.registry.subject.RegistryException;
 import io.sluice.schemas.Json;
 import io.sluice.schemas.lookup.SchemaSource;
-import io.sluice.cluster.metrics.Meters;
-import io.sluice.registry.store.Version;
-import io.sluice.registry.subject.RegistryError;
 import io.sluice.schemas.lookup.SchemaType;
-import io.sluice.registry.store.RegistryLimits;
-import io.sluice.registry.store.RegistryImage;
-import io.sluice.registry.store.StoredRecord;
-import java.util.ArrayList;
 import io.sluice.testing.Seed;
-import java.util.LinkedHashMap;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import java.util.Map;
-import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
-import java.util.List;
-import java.util.Random;
+import java.util.ArrayList;
 import java.util.HashMap;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
 
 class DecisionTest {
     private final List<StoredRecord> log = new ArrayList<>();
@@ -36,7 +37,8 @@ class DecisionTest {
         carryOut(new Change.DeleteSubject("s", false));
         carryOut(new Change.DeleteSubject("s", true));
 
-        assertThat(log.stream().map(record -> record.key() + " " + record.value())).containsExactlyElementsOf("""
+        assertThat(log.stream().map(record -> record.key() + " " + record.value()))
+                .containsExactlyElementsOf("""
                 {"keytype":"SCHEMA","subject":"s","version":1,"magic":1} {"subject":"s","version":1,"id":1,"schemaType":"AVRO","schema":"x","deleted":false}
                 {"keytype":"MODE","magic":0} {"mode":"READWRITE"}
                 {"keytype":"DELETE_SUBJECT","subject":"s","magic":0} {"subject":"s","version":1}
@@ -47,7 +49,9 @@ class DecisionTest {
 
     @Test
     void aForeignRecordKeepsItsMembersAndGetsATombstoneWithItsOwnKey() {
-        log.add(new StoredRecord("{\"subject\": \"s\", \"version\": 1, \"magic\": 0, \"keytype\": \"SCHEMA\"}", "{\"id\":4,\"schema\":\"x\",\"team\":\"a\"}"));
+        log.add(new StoredRecord(
+                "{\"subject\": \"s\", \"version\": 1, \"magic\": 0, \"keytype\": \"SCHEMA\"}",
+                "{\"id\":4,\"schema\":\"x\",\"team\":\"a\"}"));
         compactAndReload();
         carryOut(new Change.DeleteVersion("s", 1, false));
         assertThat(log.get(1).value()).contains("\"team\":\"a\"");
@@ -89,7 +93,10 @@ class DecisionTest {
             String text = "t" + random.nextInt(6);
             try {
                 switch (random.nextInt(4)) {
-                    case 0 -> assertThat(texts.computeIfAbsent(carryOut(register(subject, text)).get(1), id -> text)).isEqualTo(text);
+                    case 0 ->
+                        assertThat(texts.computeIfAbsent(
+                                        carryOut(register(subject, text)).get(1), id -> text))
+                                .isEqualTo(text);
                     case 1 -> carryOut(new Change.DeleteVersion(subject, 1 + random.nextInt(3), random.nextBoolean()));
                     default -> carryOut(new Change.DeleteSubject(subject, random.nextBoolean()));
                 }
@@ -98,7 +105,8 @@ class DecisionTest {
             }
             RegistryImage before = image;
             compactAndReload();
-            assertThat(image.inScope(Setting.GLOBAL).toList()).isEqualTo(before.inScope(Setting.GLOBAL).toList());
+            assertThat(image.inScope(Setting.GLOBAL).toList())
+                    .isEqualTo(before.inScope(Setting.GLOBAL).toList());
             assertThat(image.size()).isEqualTo(before.size());
         }
         assertThat(texts).hasSizeGreaterThan(50);
@@ -119,16 +127,25 @@ class DecisionTest {
 
         Map.of("versions.max", many, "total.max.bytes", large).forEach((limit, full) -> {
             limits.requireRoom(full);
-            assertThatThrownBy(() -> limits.requireRoom(stored(100_001, "").applyTo(full))).hasMessageContaining(limit);
+            assertThatThrownBy(() -> limits.requireRoom(stored(100_001, "").applyTo(full)))
+                    .hasMessageContaining(limit);
         });
     }
 
     private static StoredRecord stored(int id, String text) {
-        return new StoredRecord("{\"keytype\":\"SCHEMA\",\"subject\":\"s\",\"version\":" + id + "}", "{\"id\":" + id + ",\"schema\":\"" + text + "\"}");
+        return new StoredRecord(
+                "{\"keytype\":\"SCHEMA\",\"subject\":\"s\",\"version\":" + id + "}",
+                "{\"id\":" + id + ",\"schema\":\"" + text + "\"}");
     }
 
     private Change register(String subject, String text) {
-        return new Change.Register(subject, new SchemaSource(SchemaType.AVRO, text, List.of()), Json.MAPPER.createObjectNode(), -1, -1, image.fingerprint(subject, List.of()));
+        return new Change.Register(
+                subject,
+                new SchemaSource(SchemaType.AVRO, text, List.of()),
+                Json.MAPPER.createObjectNode(),
+                -1,
+                -1,
+                image.fingerprint(subject, List.of()));
     }
 
     private List<Integer> carryOut(Change change) {

@@ -2,10 +2,10 @@
 package io.sluice.schemas.avro;
 
 import io.sluice.schemas.SchemaLimits;
-import java.util.List;
-import org.apache.avro.SchemaCompatibility;
-import org.apache.avro.Schema;
 import java.util.IdentityHashMap;
+import java.util.List;
+import org.apache.avro.Schema;
+import org.apache.avro.SchemaCompatibility;
 
 /**
  * Asks Avro's library whether one schema reads another, and explains the answer. The library cannot be interrupted, so
@@ -24,7 +24,10 @@ final class AvroCompatibility {
 
     static List<String> problems(Schema reader, Schema writer, SchemaLimits limits) {
         new AvroCompatibility(limits).differences(reader, writer);
-        return SchemaCompatibility.checkReaderWriterCompatibility(reader, writer).getResult().getIncompatibilities().stream()
+        return SchemaCompatibility.checkReaderWriterCompatibility(reader, writer)
+                .getResult()
+                .getIncompatibilities()
+                .stream()
                 .limit(EXPLAINED_MAX)
                 .map(problem -> path(reader, problem.getLocation()) + ": " + explain(problem))
                 .distinct()
@@ -63,7 +66,8 @@ final class AvroCompatibility {
             case MAP -> differences(reader.getValueType(), writer.getValueType());
             case RECORD -> compareFields(reader, writer);
             case ENUM -> {
-                steps += (long) reader.getEnumSymbols().size() + writer.getEnumSymbols().size();
+                steps += (long) reader.getEnumSymbols().size()
+                        + writer.getEnumSymbols().size();
                 yield reader.equals(writer) ? 0 : 1;
             }
             case FIXED -> reader.equals(writer) ? 0 : 1;
@@ -92,7 +96,9 @@ final class AvroCompatibility {
         Schema at = reader;
         String previous = "";
         for (String step : location.split("/", -1)) {
-            if (previous.equals("fields") && at.getType() == Schema.Type.RECORD && Integer.parseInt(step) < at.getFields().size()) {
+            if (previous.equals("fields")
+                    && at.getType() == Schema.Type.RECORD
+                    && Integer.parseInt(step) < at.getFields().size()) {
                 Schema.Field field = at.getFields().get(Integer.parseInt(step));
                 path.append('.').append(field.name());
                 at = field.schema();
@@ -112,13 +118,21 @@ final class AvroCompatibility {
         Schema reader = problem.getReaderFragment();
         Schema writer = problem.getWriterFragment();
         return switch (problem.getType()) {
-            case READER_FIELD_MISSING_DEFAULT_VALUE -> "the writer lacks this field. Give it a default in the reader, or an alias if it was renamed";
-            case NAME_MISMATCH -> "the reader has the name " + reader.getFullName() + ". Give it the alias " + writer.getFullName();
-            case FIXED_SIZE_MISMATCH -> "the reader has " + reader.getFixedSize() + " bytes and the writer " + writer.getFixedSize() + ". Keep the size";
-            case MISSING_ENUM_SYMBOLS -> "the reader lacks the symbols " + problem.getMessage() + ". Keep them, or give the enum a default";
-            case MISSING_UNION_BRANCH -> "the reader's " + reader.getName() + " can't read every " + writer.getName()
-                    + ". Keep each branch, and give new fields in it a default";
-            case TYPE_MISMATCH -> "the reader's " + reader.getName() + " can't read the writer's " + writer.getName() + ". Keep the type, or add a new field";
+            case READER_FIELD_MISSING_DEFAULT_VALUE ->
+                "the writer lacks this field. Give it a default in the reader, or an alias if it was renamed";
+            case NAME_MISMATCH ->
+                "the reader has the name " + reader.getFullName() + ". Give it the alias " + writer.getFullName();
+            case FIXED_SIZE_MISMATCH ->
+                "the reader has " + reader.getFixedSize() + " bytes and the writer " + writer.getFixedSize()
+                        + ". Keep the size";
+            case MISSING_ENUM_SYMBOLS ->
+                "the reader lacks the symbols " + problem.getMessage() + ". Keep them, or give the enum a default";
+            case MISSING_UNION_BRANCH ->
+                "the reader's " + reader.getName() + " can't read every " + writer.getName()
+                        + ". Keep each branch, and give new fields in it a default";
+            case TYPE_MISMATCH ->
+                "the reader's " + reader.getName() + " can't read the writer's " + writer.getName()
+                        + ". Keep the type, or add a new field";
         };
     }
 }

@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.schemas.avro;
 
-import java.util.function.ToIntFunction;
-import org.apache.avro.LogicalTypes;
-import java.util.concurrent.ConcurrentHashMap;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.io.SerializedString;
 import java.io.IOException;
 import java.util.Map;
-import com.fasterxml.jackson.core.JsonGenerator;
-import org.apache.avro.Schema;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.ToIntFunction;
 import java.util.function.ToLongFunction;
-import com.fasterxml.jackson.core.io.SerializedString;
+import org.apache.avro.LogicalTypes;
+import org.apache.avro.Schema;
 
 /** Turns Avro into JSON. The schema is translated once into a tree of steps, so a record needs no lookups. Thread-safe. */
 final class AvroDecoder {
@@ -50,7 +50,12 @@ final class AvroDecoder {
             case STRING -> (in, out) -> out.writeString(in.readString());
             case BYTES -> binary(type, AvroInput::readInt);
             case FIXED -> binary(type, in -> type.getFixedSize());
-            case ENUM -> (in, out) -> text(type.getEnumSymbols().get(in.readIndex(type.getEnumSymbols().size())), in, out);
+            case ENUM ->
+                (in, out) -> text(
+                        type.getEnumSymbols()
+                                .get(in.readIndex(type.getEnumSymbols().size())),
+                        in,
+                        out);
             case UNION -> union(type.getTypes().stream().map(this::step).toArray(Step[]::new));
             case ARRAY -> array(step(type.getElementType()));
             case MAP -> map(step(type.getValueType()));
@@ -123,13 +128,17 @@ final class AvroDecoder {
 
         RecordStep(Schema type) {
             this.type = type;
-            this.size = type.getFields().stream().mapToLong(field -> field.name().length() + 3L + VALUE_BYTES).sum();
+            this.size = type.getFields().stream()
+                    .mapToLong(field -> field.name().length() + 3L + VALUE_BYTES)
+                    .sum();
         }
 
         @Override
         public void copy(AvroInput in, JsonGenerator out) throws IOException {
             if (members == null) {
-                members = type.getFields().stream().map(field -> new Member(new SerializedString(field.name()), step(field.schema()))).toArray(Member[]::new);
+                members = type.getFields().stream()
+                        .map(field -> new Member(new SerializedString(field.name()), step(field.schema())))
+                        .toArray(Member[]::new);
             }
             in.enter();
             in.count(size);

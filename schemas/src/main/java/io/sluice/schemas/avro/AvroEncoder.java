@@ -1,25 +1,26 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.schemas.avro;
 
-import io.sluice.schemas.SchemaLimits;
-import io.sluice.schemas.SchemaException;
-import java.io.UncheckedIOException;
-import java.util.Base64;
-import org.apache.avro.LogicalTypes;
-import java.util.List;
-import org.apache.avro.util.internal.Accessor;
-import java.io.ByteArrayOutputStream;
-import java.util.stream.Collectors;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import java.io.IOException;
-import java.util.Map;
-import java.math.BigDecimal;
-import org.apache.avro.Schema;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import java.time.DateTimeException;
 import com.fasterxml.jackson.databind.node.NullNode;
-import org.apache.avro.io.EncoderFactory;
+import io.sluice.schemas.SchemaException;
+import io.sluice.schemas.SchemaLimits;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.math.BigDecimal;
+import java.time.DateTimeException;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.apache.avro.LogicalTypes;
+import org.apache.avro.Schema;
 import org.apache.avro.io.Encoder;
+import org.apache.avro.io.EncoderFactory;
+import org.apache.avro.util.internal.Accessor;
 
 /** Turns one JSON value into Avro. A union has no wrapper, so its branches are tried until one fits. */
 final class AvroEncoder {
@@ -77,15 +78,20 @@ final class AvroEncoder {
         try {
             switch (type.getType()) {
                 case NULL -> require(value.isNull(), type, value);
-                case BOOLEAN -> out.writeBoolean(require(value.isBoolean(), type, value).booleanValue());
+                case BOOLEAN ->
+                    out.writeBoolean(require(value.isBoolean(), type, value).booleanValue());
                 case INT -> out.writeInt(Math.toIntExact(integer(type, value)));
                 case LONG -> out.writeLong(integer(type, value));
                 case FLOAT -> out.writeFloat((float) floating(type, value));
                 case DOUBLE -> out.writeDouble(floating(type, value));
-                case STRING -> out.writeString(require(value.isTextual(), type, value).textValue());
+                case STRING ->
+                    out.writeString(require(value.isTextual(), type, value).textValue());
                 case BYTES -> out.writeBytes(binary(type, value));
                 case FIXED -> out.writeFixed(binary(type, value));
-                case ENUM -> out.writeEnum(type.getEnumOrdinal(require(value.isTextual() && type.hasEnumSymbol(value.textValue()), type, value).textValue()));
+                case ENUM ->
+                    out.writeEnum(type.getEnumOrdinal(
+                            require(value.isTextual() && type.hasEnumSymbol(value.textValue()), type, value)
+                                    .textValue()));
                 case UNION -> union(type, value);
                 case ARRAY -> array(type, require(value.isArray(), type, value));
                 case MAP -> map(type, require(value.isObject(), type, value));
@@ -162,7 +168,8 @@ final class AvroEncoder {
                         return;
                     } catch (Mismatch mismatch) {
                         bytes.truncate(start);
-                        deepest = deepest == null || mismatch.path.length() > deepest.path.length() ? mismatch : deepest;
+                        deepest =
+                                deepest == null || mismatch.path.length() > deepest.path.length() ? mismatch : deepest;
                     }
                 }
             }
@@ -189,18 +196,24 @@ final class AvroEncoder {
 
     private static long integer(Schema type, JsonNode value) {
         TimeType time = TimeType.of(type);
-        return time != null && value.isTextual() ? time.parse(value.textValue()) : number(type, value).longValueExact();
+        return time != null && value.isTextual()
+                ? time.parse(value.textValue())
+                : number(type, value).longValueExact();
     }
 
     /** JavaScript can send all digits only in a string. */
     private static BigDecimal number(Schema type, JsonNode value) {
-        return value.isTextual() && type.getType() != Schema.Type.INT && value.textValue().length() <= Decimals.DIGITS_MAX
+        return value.isTextual()
+                        && type.getType() != Schema.Type.INT
+                        && value.textValue().length() <= Decimals.DIGITS_MAX
                 ? new BigDecimal(value.textValue())
                 : require(value.isNumber(), type, value).decimalValue();
     }
 
     private static double floating(Schema type, JsonNode value) {
-        if (value.isDouble() || value.isFloat() || (value.isTextual() && value.textValue().matches("NaN|-?Infinity"))) {
+        if (value.isDouble()
+                || value.isFloat()
+                || (value.isTextual() && value.textValue().matches("NaN|-?Infinity"))) {
             return value.isTextual() ? Double.parseDouble(value.textValue()) : value.doubleValue();
         }
         double number = type.getType() == Schema.Type.FLOAT ? value.floatValue() : value.doubleValue();
@@ -214,7 +227,9 @@ final class AvroEncoder {
         if (!inDefault && type.getLogicalType() instanceof LogicalTypes.Decimal decimal) {
             binary = Decimals.write(number(type, value), decimal, isFixed ? type.getFixedSize() : 0);
         } else if (value.isTextual()) {
-            binary = inDefault ? value.textValue().getBytes(ISO_8859_1) : Base64.getDecoder().decode(value.textValue());
+            binary = inDefault
+                    ? value.textValue().getBytes(ISO_8859_1)
+                    : Base64.getDecoder().decode(value.textValue());
         } else {
             binary = require(value.isBinary(), type, value).binaryValue();
         }
@@ -238,10 +253,12 @@ final class AvroEncoder {
         if (time != null) {
             return "a " + type.getLogicalType().getName() + " such as " + time.format(0);
         } else if (type.getLogicalType() instanceof LogicalTypes.Decimal decimal) {
-            return "a number of at most " + decimal.getPrecision() + " digits, " + decimal.getScale() + " of them after the point";
+            return "a number of at most " + decimal.getPrecision() + " digits, " + decimal.getScale()
+                    + " of them after the point";
         }
         return switch (type.getType()) {
-            case UNION -> type.getTypes().stream().map(AvroEncoder::describe).distinct().collect(Collectors.joining(" or "));
+            case UNION ->
+                type.getTypes().stream().map(AvroEncoder::describe).distinct().collect(Collectors.joining(" or "));
             case ENUM -> "a symbol of the enum " + type.getName();
             case BYTES -> "base64";
             case FIXED -> type.getFixedSize() + " bytes in base64";

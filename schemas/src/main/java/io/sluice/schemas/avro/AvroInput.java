@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.schemas.avro;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.sluice.schemas.SchemaException;
 import io.sluice.schemas.SchemaLimits;
-import java.util.Arrays;
 import java.nio.ByteBuffer;
-import static java.nio.charset.StandardCharsets.UTF_8;
+import java.util.Arrays;
 
 /** Reads one payload. It trusts no length, and keeps count of the depth and of the size of the output. */
 final class AvroInput {

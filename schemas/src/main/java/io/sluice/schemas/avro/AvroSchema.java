@@ -1,28 +1,28 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.schemas.avro;
 
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.sluice.schemas.Codec;
+import io.sluice.schemas.Json;
 import io.sluice.schemas.LimitException;
 import io.sluice.schemas.ParsedSchema;
-import io.sluice.schemas.SchemaLimits;
-import io.sluice.schemas.Codec;
 import io.sluice.schemas.SchemaException;
-import io.sluice.schemas.Json;
-import java.io.UncheckedIOException;
-import java.util.stream.Stream;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import java.util.List;
-import java.util.Comparator;
-import java.util.function.Supplier;
+import io.sluice.schemas.SchemaLimits;
 import java.io.IOException;
-import java.util.Map;
-import com.fasterxml.jackson.core.JsonGenerator;
-import java.util.Optional;
 import java.io.OutputStream;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import org.apache.avro.Schema;
-import com.fasterxml.jackson.databind.JsonNode;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.avro.NameValidator;
+import org.apache.avro.Schema;
 
 /** An Avro schema, and the codec of its records. */
 public final class AvroSchema implements ParsedSchema, Codec {
@@ -47,13 +47,16 @@ public final class AvroSchema implements ParsedSchema, Codec {
         return guarded(() -> {
             // The library refuses a comment after the schema.
             String plain = Json.readSchema(text, limits).toString();
-            Schema.Parser parser = new Schema.Parser(strict ? NameValidator.UTF_VALIDATOR : NameValidator.NO_VALIDATION).setValidateDefaults(false);
+            Schema.Parser parser = new Schema.Parser(strict ? NameValidator.UTF_VALIDATOR : NameValidator.NO_VALIDATION)
+                    .setValidateDefaults(false);
             imports.values().stream().distinct().forEach(parser::parse);
             Map<String, Schema> imported = Map.copyOf(parser.getTypes());
             Schema schema = parser.parse(plain);
             if (strict) {
                 Defaults defaults = new Defaults(limits);
-                parser.getTypes().values().stream().filter(type -> !imported.containsKey(type.getFullName())).forEach(defaults::requireValid);
+                parser.getTypes().values().stream()
+                        .filter(type -> !imported.containsKey(type.getFullName()))
+                        .forEach(defaults::requireValid);
             }
             return new AvroSchema(schema, schema.toString(imported.values(), false), imports, limits);
         });
@@ -95,7 +98,10 @@ public final class AvroSchema implements ParsedSchema, Codec {
             node.forEach(AvroSchema::sortAliases);
         } else if (node instanceof ObjectNode object) {
             if (object.get("aliases") instanceof ArrayNode aliases) {
-                object.putArray("aliases").addAll(aliases.valueStream().sorted(Comparator.comparing(JsonNode::toString)).toList());
+                object.putArray("aliases")
+                        .addAll(aliases.valueStream()
+                                .sorted(Comparator.comparing(JsonNode::toString))
+                                .toList());
             }
             Stream.of("type", "fields", "items", "values").map(object::path).forEach(AvroSchema::sortAliases);
         }

@@ -2,16 +2,17 @@
 package io.sluice.schemas.avro;
 
 import io.sluice.schemas.SchemaException;
-import org.apache.avro.LogicalTypes;
-import java.util.Arrays;
-import java.math.BigInteger;
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.math.RoundingMode;
+import java.util.Arrays;
+import org.apache.avro.LogicalTypes;
 
 /** The logical type {@code decimal}: the digits as one integer in two's complement, big-endian. */
 final class Decimals {
     /** The longest number that Jackson reads. Converting longer ones takes more than linear time. */
     static final int DIGITS_MAX = 1000;
+
     private static final int BYTES_MAX = 416;
 
     private Decimals() {}
@@ -33,7 +34,9 @@ final class Decimals {
         if (value.scale() > type.getScale() || digits > Math.min(DIGITS_MAX, type.getPrecision()) || size > BYTES_MAX) {
             throw new ArithmeticException();
         }
-        byte[] least = value.setScale(type.getScale(), RoundingMode.UNNECESSARY).unscaledValue().toByteArray();
+        byte[] least = value.setScale(type.getScale(), RoundingMode.UNNECESSARY)
+                .unscaledValue()
+                .toByteArray();
         byte[] bytes = new byte[Math.max(size, least.length)];
         Arrays.fill(bytes, (byte) (value.signum() < 0 ? -1 : 0));
         System.arraycopy(least, 0, bytes, bytes.length - least.length, least.length);

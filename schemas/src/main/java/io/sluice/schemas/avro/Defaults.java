@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.schemas.avro;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.schemas.SchemaException;
 import io.sluice.schemas.SchemaLimits;
-import com.fasterxml.jackson.databind.JsonNode;
-import org.apache.avro.util.internal.Accessor;
 import org.apache.avro.Schema;
+import org.apache.avro.util.internal.Accessor;
 
 /** Checks the defaults of fields. The library's own check takes exponential time if defaults rely on other defaults. */
 final class Defaults {
@@ -23,8 +23,8 @@ final class Defaults {
         for (Schema.Field field : type.getFields()) {
             JsonNode value = Accessor.defaultValue(field);
             if (value != null && !fits(field.schema(), value)) {
-                throw new SchemaException("The default of " + type.getName() + "." + field.name() + " does not fit its type "
-                        + field.schema().getName() + ": " + value);
+                throw new SchemaException("The default of " + type.getName() + "." + field.name()
+                        + " does not fit its type " + field.schema().getName() + ": " + value);
             }
         }
     }
@@ -35,7 +35,9 @@ final class Defaults {
             case UNION -> type.getTypes().stream().anyMatch(branch -> fits(branch, value));
             case ARRAY -> value.isArray() && value.valueStream().allMatch(item -> fits(type.getElementType(), item));
             case MAP -> value.isObject() && value.valueStream().allMatch(item -> fits(type.getValueType(), item));
-            case RECORD -> value.isObject() && type.getFields().stream().allMatch(field -> fitsField(field, value.get(field.name())));
+            case RECORD ->
+                value.isObject()
+                        && type.getFields().stream().allMatch(field -> fitsField(field, value.get(field.name())));
             default -> type.isValidDefault(value);
         };
     }

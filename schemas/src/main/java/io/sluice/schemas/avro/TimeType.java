@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.schemas.avro;
 
-import java.time.LocalDate;
-import java.time.ZoneOffset;
-import java.time.LocalTime;
 import java.math.BigInteger;
-import java.time.LocalDateTime;
-import java.time.OffsetDateTime;
-import org.apache.avro.Schema;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import org.apache.avro.Schema;
 
 /** A logical type for dates or times: a number in Avro, and ISO 8601 text in JSON. */
 record TimeType(Kind kind, long perSecond) {
@@ -24,7 +24,9 @@ record TimeType(Kind kind, long perSecond) {
 
     /** Null for other types. */
     static TimeType of(Schema type) {
-        return switch (type.getLogicalType() == null ? "" : type.getLogicalType().getName()) {
+        return switch (type.getLogicalType() == null
+                ? ""
+                : type.getLogicalType().getName()) {
             case "date" -> new TimeType(Kind.DATE, 1);
             case "time-millis" -> new TimeType(Kind.TIME, 1_000);
             case "time-micros" -> new TimeType(Kind.TIME, 1_000_000);
@@ -50,10 +52,21 @@ record TimeType(Kind kind, long perSecond) {
         }
         int nanos = (int) (Math.floorMod(number, perSecond) * (NANOS / perSecond));
         LocalDateTime at = LocalDateTime.ofEpochSecond(Math.floorDiv(number, perSecond), nanos, ZoneOffset.UTC);
-        String seconds = nanos == 0 && at.getSecond() == 0 ? ":00" : "";
-        return kind == Kind.TIME
-                ? at.toLocalTime() + seconds
-                : at.toLocalDate() + "T" + at.toLocalTime() + seconds + (kind == Kind.TIMESTAMP ? "Z" : "");
+        StringBuilder text = new StringBuilder(32);
+        if (kind != Kind.TIME) {
+            text.append(at.toLocalDate()).append('T');
+        }
+        twoDigits(text, at.getHour()).append(':');
+        twoDigits(text, at.getMinute()).append(':');
+        twoDigits(text, at.getSecond()).append(nanos == 0 ? "" : ".");
+        for (int rest = nanos; rest > 0; rest = rest % 1_000_000 * 1_000) {
+            twoDigits(text, rest / 10_000_000).append((char) ('0' + rest / 1_000_000 % 10));
+        }
+        return (kind == Kind.TIMESTAMP ? text.append('Z') : text).toString();
+    }
+
+    private static StringBuilder twoDigits(StringBuilder text, int number) {
+        return text.append((char) ('0' + number / 10)).append((char) ('0' + number % 10));
     }
 
     /** Cuts off what is finer than the type. */
@@ -67,7 +80,9 @@ record TimeType(Kind kind, long perSecond) {
     }
 
     private long number(Instant at) {
-        return BigInteger.valueOf(at.getEpochSecond()).multiply(BigInteger.valueOf(perSecond))
-                .add(BigInteger.valueOf(at.getNano() / (NANOS / perSecond))).longValueExact();
+        return BigInteger.valueOf(at.getEpochSecond())
+                .multiply(BigInteger.valueOf(perSecond))
+                .add(BigInteger.valueOf(at.getNano() / (NANOS / perSecond)))
+                .longValueExact();
     }
 }

@@ -89,7 +89,9 @@ public final class RegistryClient implements SchemaLookup {
                 },
                 SchemaLimits.DEFAULTS,
                 false);
-        int number = id instanceof SchemaId.Numeric numeric ? numeric.id() : json.path("id").asInt(-1);
+        int number = id instanceof SchemaId.Numeric numeric
+                ? numeric.id()
+                : json.path("id").asInt(-1);
         RegisteredSchema schema = new RegisteredSchema(number, source.type(), parsed);
         cache.put(id, schema, chars.get());
         return schema;

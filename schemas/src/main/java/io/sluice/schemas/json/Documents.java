@@ -37,7 +37,11 @@ final class Documents {
      * @param dynamicAnchors has {@code $recursiveAnchor} under the empty name
      */
     record Resource(
-            String address, Draft draft, JsonNode root, Map<String, JsonNode> anchors, Map<String, JsonNode> dynamicAnchors) {
+            String address,
+            Draft draft,
+            JsonNode root,
+            Map<String, JsonNode> anchors,
+            Map<String, JsonNode> dynamicAnchors) {
         Resource(String address, Draft draft, JsonNode root) {
             this(address, draft, root, new HashMap<>(), new HashMap<>());
         }
@@ -80,7 +84,8 @@ final class Documents {
 
     private Optional<Resource> find(Resource from, String address) {
         String absolute = absolute(from.address(), address);
-        return Optional.ofNullable(byAddress.getOrDefault(absolute, byAddress.get(address))).or(() -> builtIn(absolute));
+        return Optional.ofNullable(byAddress.getOrDefault(absolute, byAddress.get(address)))
+                .or(() -> builtIn(absolute));
     }
 
     private Optional<Resource> builtIn(String address) {
@@ -143,7 +148,8 @@ final class Documents {
 
     private static void addAnchors(JsonNode node, Resource resource) {
         String dynamic = node.path("$dynamicAnchor").asText();
-        for (String name : List.of(fragment(id(node, resource.draft())), node.path("$anchor").asText(), dynamic)) {
+        for (String name : List.of(
+                fragment(id(node, resource.draft())), node.path("$anchor").asText(), dynamic)) {
             resource.anchors().putIfAbsent(name, node);
         }
         if (!dynamic.isEmpty() || node.path("$recursiveAnchor").booleanValue()) {

@@ -17,7 +17,8 @@ final class Evaluation extends ExecutionContext {
     /** References and combinations nest schemas without entering the value. */
     private static final int SCHEMAS_PER_LEVEL = 8;
 
-    private static final ExecutionConfig CONFIG = ExecutionConfig.builder().locale(Locale.ENGLISH).build();
+    private static final ExecutionConfig CONFIG =
+            ExecutionConfig.builder().locale(Locale.ENGLISH).build();
 
     final Steps steps;
     private final long nestingMax;
@@ -82,7 +83,10 @@ final class Evaluation extends ExecutionContext {
     }
 
     void fail(NodePath at, String message) {
-        addError(com.networknt.schema.Error.builder().instanceLocation(at).messageSupplier(() -> message).build());
+        addError(com.networknt.schema.Error.builder()
+                .instanceLocation(at)
+                .messageSupplier(() -> message)
+                .build());
     }
 
     @Override

@@ -22,8 +22,16 @@ final class LibraryCheck implements Check {
         this.keyword = keyword;
         this.validator = validator;
         argument = schema.get(keyword);
-        namePatterns = schema.get("patternProperties").propertyStream().map(entry -> patterns.get(entry.getKey())).toList();
-        fixedSteps = (argument.size() + argument.valueStream().filter(JsonNode::isArray).mapToLong(JsonNode::size).sum()) / 4;
+        namePatterns = schema.get("patternProperties")
+                .propertyStream()
+                .map(entry -> patterns.get(entry.getKey()))
+                .toList();
+        fixedSteps = (argument.size()
+                        + argument.valueStream()
+                                .filter(JsonNode::isArray)
+                                .mapToLong(JsonNode::size)
+                                .sum())
+                / 4;
     }
 
     @Override
@@ -31,7 +39,8 @@ final class LibraryCheck implements Check {
         Steps steps = evaluation.steps;
         steps.take(fixedSteps + (evaluation.keepsAnnotations() && value.isContainerNode() ? STEPS_PER_ANNOTATION : 0));
         switch (keyword) {
-            case "minLength", "maxLength" -> steps.take(value.isTextual() ? value.asText().length() / 256 : 0);
+            case "minLength", "maxLength" ->
+                steps.take(value.isTextual() ? value.asText().length() / 256 : 0);
             case "items", "contains" -> steps.take(value.size() / 4);
             case "propertyNames" -> value.fieldNames().forEachRemaining(name -> steps.take(4 + name.length() / 16));
             case "patternProperties", "additionalProperties" -> matchNames(value, steps);
@@ -56,14 +65,16 @@ final class LibraryCheck implements Check {
     private void matchNames(JsonNode value, Steps steps) {
         if (value.isObject()) {
             steps.take(value.size());
-            namePatterns.forEach(pattern -> value.fieldNames().forEachRemaining(name -> steps.take(pattern.stepsFor(name))));
+            namePatterns.forEach(
+                    pattern -> value.fieldNames().forEachRemaining(name -> steps.take(pattern.stepsFor(name))));
         }
     }
 
     /** If only one branch is for values of this type, as in an optional object, its error says the most. */
     private void explainUnion(Evaluation evaluation, NodePath at) {
         var errors = evaluation.getErrors();
-        boolean several = keyword.equals("oneOf") && "oneOf.indexes".equals(errors.remove(0).getMessageKey());
+        boolean several = keyword.equals("oneOf")
+                && "oneOf.indexes".equals(errors.remove(0).getMessageKey());
         errors.removeIf(error -> "type".equals(error.getKeyword()) && at.equals(error.getInstanceLocation()));
         if (several || errors.size() != 1) {
             errors.clear();

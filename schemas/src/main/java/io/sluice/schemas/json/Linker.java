@@ -97,7 +97,9 @@ final class Linker {
                 .resolve(from.resource, ref)
                 .orElseThrow(() -> new SchemaException(at + " names " + Values.brief(ref)
                         + ", which is not in the schema or its references"
-                        + (ref.startsWith("#") ? "" : ". URLs and files are never opened: register it and add a reference")));
+                        + (ref.startsWith("#")
+                                ? ""
+                                : ". URLs and files are never opened: register it and add a reference")));
         return reach(target, Pointer.of(ref.contains("#") ? ref : ref + "#"));
     }
 

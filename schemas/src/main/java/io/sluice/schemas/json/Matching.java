@@ -61,7 +61,8 @@ final class Matching {
             }
             for (int placed = 0; placed < newcomer; placed++) {
                 int candidate = partnerOf[placed];
-                if (fit.test(seekers.get(seeker), candidates.get(candidate)) && wantedBy.putIfAbsent(candidate, seeker) == null) {
+                if (fit.test(seekers.get(seeker), candidates.get(candidate))
+                        && wantedBy.putIfAbsent(candidate, seeker) == null) {
                     displaced.add(placed);
                 }
             }

@@ -41,7 +41,8 @@ final class ObjectRules {
                 compareAdded(name, writer, property, problems);
             }
             if (required.contains(name) && !present.contains(name) && !hasDefault(property)) {
-                problems.add(at(name),
+                problems.add(
+                        at(name),
                         "the reader requires this property, but the writer does not. Give it a default, or make it optional");
             }
         });
@@ -62,17 +63,21 @@ final class ObjectRules {
                 .filter(schema -> !comparison.compare(schema, property).isEmpty())
                 .toList();
         // A value had to fit all schemas that applied, so it is enough to cover one.
-        if (uncovered.isEmpty() || (before.certain() && uncovered.size() < before.schemas().size())) {
+        if (uncovered.isEmpty()
+                || (before.certain() && uncovered.size() < before.schemas().size())) {
             return;
         }
         if (comparison.shapes.of(uncovered.get(0)).is(Shape.Kind.ANYTHING)) {
-            problems.add(at(name),
+            problems.add(
+                    at(name),
                     "only the reader has this property. The writer's object is open, so its records may have any value"
                             + " under this name. Close the object with \"additionalProperties\": false from its first version on"
                             + OR_LENIENT);
         } else {
-            problems.add(at(name),
-                    "only the reader has this property, and the writer allows %s under this name. Accept that too" + OR_LENIENT,
+            problems.add(
+                    at(name),
+                    "only the reader has this property, and the writer allows %s under this name. Accept that too"
+                            + OR_LENIENT,
                     uncovered.get(0).source);
         }
     }
@@ -80,7 +85,8 @@ final class ObjectRules {
     private void compareRemoved(String name, Subschema property, Subschema reader, Problems problems) {
         for (Subschema schema : applicable(reader, name).schemas()) {
             if (!comparison.compare(property, schema).isEmpty()) {
-                problems.add(at(name),
+                problems.add(
+                        at(name),
                         "only the writer has this property, and the reader's schema for other properties is %s. Give the"
                                 + " reader the property, open its object" + OR_LENIENT,
                         schema.source);
@@ -105,14 +111,17 @@ final class ObjectRules {
         for (String keyword : List.of("dependentRequired", "dependentSchemas")) {
             reader.get(keyword).forEachEntry((name, read) -> {
                 comparison.steps.take(1);
-                Pointer at = Problems.here().to(reader.source.has("dependencies") ? "dependencies" : keyword).to(name);
+                Pointer at = Problems.here()
+                        .to(reader.source.has("dependencies") ? "dependencies" : keyword)
+                        .to(name);
                 JsonNode written = writer.get(keyword).path(name);
                 if (written.isMissingNode()) {
                     problems.add(at, "only the reader has this dependency. Remove it");
                 } else if (!read.isArray()) {
                     problems.addAll(at, comparison.compare(writer.child(written), reader.child(read)));
                 } else if (!names(written).containsAll(names(read))) {
-                    problems.add(at, "the reader requires %s, but the writer only %s. Remove the others", read, written);
+                    problems.add(
+                            at, "the reader requires %s, but the writer only %s. Remove the others", read, written);
                 }
             });
         }
@@ -145,7 +154,8 @@ final class ObjectRules {
     }
 
     private boolean hasDefault(Subschema property) {
-        return property.source.has("default") || comparison.shapes.of(property).schema().source.has("default");
+        return property.source.has("default")
+                || comparison.shapes.of(property).schema().source.has("default");
     }
 
     private Set<String> names(JsonNode array) {

@@ -13,6 +13,8 @@ record Pointer(Pointer parent, String name) {
 
     @Override
     public String toString() {
-        return parent == null ? Values.brief(name) : parent + "/" + Values.brief(name).replace("~", "~0").replace("/", "~1");
+        return parent == null
+                ? Values.brief(name)
+                : parent + "/" + Values.brief(name).replace("~", "~0").replace("/", "~1");
     }
 }

@@ -54,6 +54,9 @@ final class Problems {
                 path.replace(PATH_MAX / 2, path.length() - PATH_MAX / 2, "...");
             }
         }
-        return path + ": " + problem.message().formatted(problem.arguments().stream().map(Values::brief).toArray());
+        return path + ": "
+                + problem.message()
+                        .formatted(
+                                problem.arguments().stream().map(Values::brief).toArray());
     }
 }

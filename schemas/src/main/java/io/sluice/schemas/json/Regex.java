@@ -33,7 +33,8 @@ final class Regex {
         steps.take(source.length());
         String translated = translate(source, steps);
         // RE2/J 1.8 loops forever when it folds the case of a letter that its tables lack, such as U+1C80.
-        if (IGNORES_CASE.matcher(translated).find() && BEYOND_LATIN_1.matcher(translated).find()) {
+        if (IGNORES_CASE.matcher(translated).find()
+                && BEYOND_LATIN_1.matcher(translated).find()) {
             throw new PatternSyntaxException("case can be ignored only for Latin-1 characters");
         }
         try {
@@ -67,7 +68,8 @@ final class Regex {
             if (token.group("flags") != null && token.start() > 0) {
                 throw new PatternSyntaxException("flags must be at its start");
             } else if (token.group("count") != null) {
-                length += (length - operandStart) * Math.max(0, Math.min(LENGTH_MAX, Double.parseDouble(token.group("count")) - 1));
+                length += (length - operandStart)
+                        * Math.max(0, Math.min(LENGTH_MAX, Double.parseDouble(token.group("count")) - 1));
             } else {
                 if (text.equals("(")) {
                     groupStarts.push(length);
@@ -78,7 +80,7 @@ final class Regex {
             requireLength(length);
             out.append(text.equals("[") ? characterClass(token, steps) : character(token, steps));
         }
-        steps.take((long) length * STEPS_PER_CHARACTER);
+        steps.take((long) (length * STEPS_PER_CHARACTER));
         return out.toString();
     }
 

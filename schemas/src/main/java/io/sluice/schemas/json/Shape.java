@@ -57,8 +57,16 @@ record Shape(Subschema schema, Kind kind) {
     List<Shape> parts() {
         return switch (kind) {
             case ASPECTS -> aspects();
-            case TYPES -> Values.oneOrMany(argument()).map(type -> ofType(type.asText())).distinct().toList();
-            case ALL_OF, ANY_OF, ONE_OF -> argument().valueStream().map(branch -> new Shape(schema.child(branch), Kind.ASPECTS)).toList();
+            case TYPES ->
+                Values.oneOrMany(argument())
+                        .map(type -> ofType(type.asText()))
+                        .distinct()
+                        .toList();
+            case ALL_OF, ANY_OF, ONE_OF ->
+                argument()
+                        .valueStream()
+                        .map(branch -> new Shape(schema.child(branch), Kind.ASPECTS))
+                        .toList();
             default -> List.of();
         };
     }
@@ -73,7 +81,8 @@ record Shape(Subschema schema, Kind kind) {
                     .distinct()
                     .forEach(type -> aspects.add(ofType(type)));
         }
-        for (Kind aspect : List.of(Kind.TYPES, Kind.ENUM, Kind.CONST, Kind.NOT, Kind.ALL_OF, Kind.ANY_OF, Kind.ONE_OF)) {
+        for (Kind aspect :
+                List.of(Kind.TYPES, Kind.ENUM, Kind.CONST, Kind.NOT, Kind.ALL_OF, Kind.ANY_OF, Kind.ONE_OF)) {
             if (schema.has(aspect.word)) {
                 aspects.add(new Shape(schema, aspect));
             }

@@ -25,7 +25,8 @@ final class Shapes {
     }
 
     List<Shape> parts(Shape combination) {
-        return parts.computeIfAbsent(combination, shape -> shape.parts().stream().map(this::unwrap).toList());
+        return parts.computeIfAbsent(
+                combination, shape -> shape.parts().stream().map(this::unwrap).toList());
     }
 
     /** The values of an enum or const, by {@link Values#key}. */

@@ -24,7 +24,8 @@ enum Syntax {
     NAMED_SCHEMAS("an object with schemas"),
     DEPENDENCIES("an object with schemas or arrays of strings");
 
-    private static final Set<String> TYPE_NAMES = Set.of("null", "boolean", "integer", "number", "string", "array", "object");
+    private static final Set<String> TYPE_NAMES =
+            Set.of("null", "boolean", "integer", "number", "string", "array", "object");
 
     private final String description;
 
@@ -47,13 +48,16 @@ enum Syntax {
             case NUMBER -> value.isNumber();
             case NUMBER_OR_FLAG -> value.isNumber() || value.isBoolean();
             case POSITIVE -> value.isNumber() && value.decimalValue().signum() > 0;
-            case COUNT -> value.canConvertToExactIntegral() && value.decimalValue().signum() >= 0;
-            case TYPES -> Values.oneOrMany(value).allMatch(type -> type.isTextual() && TYPE_NAMES.contains(type.asText()));
+            case COUNT ->
+                value.canConvertToExactIntegral() && value.decimalValue().signum() >= 0;
+            case TYPES ->
+                Values.oneOrMany(value).allMatch(type -> type.isTextual() && TYPE_NAMES.contains(type.asText()));
             case NAMES -> value.isArray() && value.valueStream().allMatch(JsonNode::isTextual);
             case NAMED_NAMES -> value.isObject() && value.valueStream().allMatch(NAMES::allows);
             case SCHEMA -> value.isObject() || value.isBoolean();
             case NAMED_SCHEMAS -> value.isObject();
-            case DEPENDENCIES -> value.isObject() && value.valueStream().allMatch(one -> NAMES.allows(one) || SCHEMA.allows(one));
+            case DEPENDENCIES ->
+                value.isObject() && value.valueStream().allMatch(one -> NAMES.allows(one) || SCHEMA.allows(one));
         };
     }
 }

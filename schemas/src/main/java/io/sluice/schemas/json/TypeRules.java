@@ -20,9 +20,11 @@ final class TypeRules {
         if (writer.listsValues() && reader.listsValues()) {
             compareValues(writer, reader, problems);
         } else if (!writer.is(reader.kind()) && !(writer.is(Shape.Kind.INTEGER) && reader.is(Shape.Kind.NUMBER))) {
-            problems.add(Problems.here(),
+            problems.add(
+                    Problems.here(),
                     "the writer allows %s, but the reader has %s. Keep the type, or give the reader a union of both",
-                    writer, reader);
+                    writer,
+                    reader);
         } else {
             compareBounds(writer.schema(), reader, problems);
             switch (reader.kind()) {
@@ -40,8 +42,10 @@ final class TypeRules {
         comparison.shapes.values(writer).forEach((key, value) -> {
             comparison.steps.take(1);
             if (!read.containsKey(key)) {
-                problems.add(Problems.here().to(reader.kind().word),
-                        "the writer allows %s, but the reader does not. List it in an enum of the reader", value);
+                problems.add(
+                        Problems.here().to(reader.kind().word),
+                        "the writer allows %s, but the reader does not. List it in an enum of the reader",
+                        value);
             }
         });
     }
@@ -50,9 +54,11 @@ final class TypeRules {
         Subschema narrower = reader.child("not");
         Subschema wider = writer.child("not");
         if (!comparison.compare(narrower, wider).isEmpty()) {
-            problems.add(Problems.here().to("not"),
+            problems.add(
+                    Problems.here().to("not"),
                     "the reader excludes %s, but the writer only %s. Exclude no more than the writer does",
-                    narrower.source, wider.source);
+                    narrower.source,
+                    wider.source);
         }
     }
 
@@ -60,9 +66,11 @@ final class TypeRules {
         reader.schema().keywords.forEachEntry((name, read) -> {
             JsonNode written = writer.get(name);
             if (Keyword.named(name).appliesTo(reader.kind().word) && isTighter(name, written, read)) {
-                problems.add(Problems.here().to(name),
+                problems.add(
+                        Problems.here().to(name),
                         "the reader has %s and the writer %s, so the reader may refuse its values. Remove it, or use the same in both",
-                        read, written.isMissingNode() ? "none" : written);
+                        read,
+                        written.isMissingNode() ? "none" : written);
             }
         });
     }
@@ -74,7 +82,8 @@ final class TypeRules {
             case "maximum", "exclusiveMaximum", "maxLength", "maxItems", "maxContains", "maxProperties" ->
                 written.isMissingNode() || read.decimalValue().compareTo(written.decimalValue()) < 0;
             case "multipleOf" ->
-                written.isMissingNode() || !Values.isMultiple(written.decimalValue(), read.decimalValue(), comparison.steps);
+                written.isMissingNode()
+                        || !Values.isMultiple(written.decimalValue(), read.decimalValue(), comparison.steps);
             case "pattern" -> !read.equals(written);
             case "uniqueItems" -> read.booleanValue() && !written.booleanValue();
             default -> false;
@@ -83,7 +92,8 @@ final class TypeRules {
 
     private void compareItems(Subschema writer, Subschema reader, Problems problems) {
         // Before 2020-12, a schema for all items is compared only with its like, and not with a tuple.
-        boolean older = writer.resource.draft().isBefore(Draft.V2020) && reader.resource.draft().isBefore(Draft.V2020);
+        boolean older = writer.resource.draft().isBefore(Draft.V2020)
+                && reader.resource.draft().isBefore(Draft.V2020);
         if (older) {
             problems.addAll(Problems.here().to("items"), comparison.compare(allItems(writer), allItems(reader)));
         }

@@ -42,12 +42,13 @@ final class Validator {
         this.root = root;
         this.limits = limits;
         compiling = new Steps(limits);
-        root.all().forEach(schema -> schema.get("patternProperties").fieldNames().forEachRemaining(this::regex));
+        root.all()
+                .forEach(schema -> schema.get("patternProperties").fieldNames().forEachRemaining(this::regex));
         SchemaRegistryConfig config = SchemaRegistryConfig.builder()
                 .regularExpressionFactory(pattern -> regex(pattern)::isFoundIn)
                 .build();
-        Compilation compilation = new Compilation(
-                SchemaRegistry.withDialect(Dialects.getDraft202012(), registry -> registry.schemaRegistryConfig(config)));
+        Compilation compilation = new Compilation(SchemaRegistry.withDialect(
+                Dialects.getDraft202012(), registry -> registry.schemaRegistryConfig(config)));
         root.all().forEach(schema -> compilation.newSchema(SchemaLocation.DOCUMENT, schema.source, null));
     }
 
@@ -59,23 +60,29 @@ final class Validator {
         try {
             return patterns.computeIfAbsent(pattern, source -> new Regex(source, compiling));
         } catch (PatternSyntaxException e) {
-            throw new SchemaException("RE2/J cannot run the pattern " + Values.brief(pattern) + " (" + e.getDescription()
-                    + "). Register a version without it");
+            throw new SchemaException("RE2/J cannot run the pattern " + Values.brief(pattern) + " ("
+                    + e.getDescription() + "). Register a version without it");
         }
     }
 
     private Check reference(Subschema from, String keyword) {
         Subschema target = from.references.get(keyword);
         String anchor = Documents.fragment(from.get(keyword).asText());
-        boolean dynamic = !keyword.equals("$ref") && target.resource != null && target.resource.dynamicAnchors().containsKey(anchor);
-        return (evaluation, value, at) ->
-                compiled.get(dynamic ? outermost(anchor, evaluation).orElse(target) : target).validate(evaluation, value, value, at);
+        boolean dynamic = !keyword.equals("$ref")
+                && target.resource != null
+                && target.resource.dynamicAnchors().containsKey(anchor);
+        return (evaluation, value, at) -> compiled.get(
+                        dynamic ? outermost(anchor, evaluation).orElse(target) : target)
+                .validate(evaluation, value, value, at);
     }
 
     private Optional<Subschema> outermost(String anchor, Evaluation evaluation) {
         for (Schema entered : evaluation.getEvaluationSchema()) {
             evaluation.steps.take(1);
-            JsonNode found = origins.get(entered.getSchemaNode()).resource.dynamicAnchors().get(anchor);
+            JsonNode found = origins.get(entered.getSchemaNode())
+                    .resource
+                    .dynamicAnchors()
+                    .get(anchor);
             if (found != null) {
                 return Optional.of(root.child(found));
             }
@@ -103,12 +110,14 @@ final class Validator {
         }
 
         @Override
-        public KeywordValidator newValidator(SchemaLocation location, String keyword, JsonNode argument, Schema parent) {
+        public KeywordValidator newValidator(
+                SchemaLocation location, String keyword, JsonNode argument, Schema parent) {
             Subschema schema = origins.get(parent.getSchemaNode());
             Check check =
                     switch (keyword) {
                         // These are read by their neighbours, or mean nothing.
-                        case "true", "then", "else", "minContains", "maxContains", "additionalItems" -> (evaluation, value, at) -> {};
+                        case "true", "then", "else", "minContains", "maxContains", "additionalItems" ->
+                            (evaluation, value, at) -> {};
                         case "false" -> (evaluation, value, at) -> evaluation.fail(at, "no value is allowed here");
                         case "$ref", "$recursiveRef", "$dynamicRef" -> reference(schema, keyword);
                         case "enum" -> ValueChecks.among(argument, compiling);
@@ -120,7 +129,8 @@ final class Validator {
                         case "maximum" -> ValueChecks.bound("at most", argument, order -> order <= 0);
                         case "exclusiveMinimum" -> ValueChecks.bound("above", argument, order -> order > 0);
                         case "exclusiveMaximum" -> ValueChecks.bound("below", argument, order -> order < 0);
-                        default -> new LibraryCheck(keyword, schema, library(location, keyword, argument, parent), patterns);
+                        default ->
+                            new LibraryCheck(keyword, schema, library(location, keyword, argument, parent), patterns);
                     };
             return new AbstractKeywordValidator(keyword, argument, location) {
                 @Override

@@ -18,7 +18,8 @@ final class ValueChecks {
     static Check among(Iterable<JsonNode> allowed, Steps compiling) {
         Set<String> keys = new HashSet<>();
         allowed.forEach(value -> keys.add(Values.key(value, compiling)));
-        return require("must be one of " + Values.brief(allowed), (value, steps) -> keys.contains(Values.key(value, steps)));
+        return require(
+                "must be one of " + Values.brief(allowed), (value, steps) -> keys.contains(Values.key(value, steps)));
     }
 
     static Check unique(boolean demanded) {
@@ -27,7 +28,11 @@ final class ValueChecks {
                 return true;
             }
             steps.take(value.size());
-            return value.valueStream().map(item -> Values.key(item, steps)).distinct().count() == value.size();
+            return value.valueStream()
+                            .map(item -> Values.key(item, steps))
+                            .distinct()
+                            .count()
+                    == value.size();
         });
     }
 
@@ -53,7 +58,8 @@ final class ValueChecks {
         BigDecimal bound = argument.decimalValue();
         return require(
                 "must be " + relation + " " + Values.brief(bound),
-                (value, steps) -> !value.isNumber() || allows.test(value.decimalValue().compareTo(bound)));
+                (value, steps) ->
+                        !value.isNumber() || allows.test(value.decimalValue().compareTo(bound)));
     }
 
     private static Check require(String message, BiPredicate<JsonNode, Steps> condition) {

@@ -61,7 +61,8 @@ final class Values {
         if (shift >= 0) {
             above = above.multiply(BigInteger.TEN.pow((int) Math.min(shift, below.bitLength())));
         } else {
-            below = below.multiply(BigInteger.TEN.pow((int) Math.min(-shift, above.abs().bitLength())));
+            below = below.multiply(
+                    BigInteger.TEN.pow((int) Math.min(-shift, above.abs().bitLength())));
         }
         return above.mod(below).signum() == 0;
     }
@@ -72,7 +73,9 @@ final class Values {
 
     static String brief(Object value) {
         String text = value.toString();
-        return (text.length() > QUOTE_MAX ? text.substring(0, QUOTE_MAX) + "..." : text).replace('\n', ' ').replace('\r', ' ');
+        return (text.length() > QUOTE_MAX ? text.substring(0, QUOTE_MAX) + "..." : text)
+                .replace('\n', ' ')
+                .replace('\r', ' ');
     }
 
     static SchemaException exponentTooLarge() {

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.schemas.lookup;
 
-
 /**
  * A schema that another one imports.
  *

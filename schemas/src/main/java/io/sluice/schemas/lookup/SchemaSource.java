@@ -1,17 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.schemas.lookup;
 
-import java.util.function.Function;
-import java.util.LinkedHashMap;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.Set;
-import java.util.HashSet;
-import java.util.Map;
-import java.util.List;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.sluice.schemas.ParsedSchema;
 import io.sluice.schemas.SchemaException;
 import io.sluice.schemas.SchemaLimits;
-import io.sluice.schemas.ParsedSchema;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
 
 /** A schema as text. Requests, responses and stored records have it in the same three members. */
 public record SchemaSource(SchemaType type, String text, List<Reference> references) {
@@ -27,7 +27,9 @@ public record SchemaSource(SchemaType type, String text, List<Reference> referen
         return new SchemaSource(
                 json.hasNonNull("schemaType") ? type(json.get("schemaType").asText()) : SchemaType.AVRO,
                 json.get("schema").textValue(),
-                references.isEmpty() ? List.of() : references.valueStream().map(SchemaSource::reference).toList());
+                references.isEmpty()
+                        ? List.of()
+                        : references.valueStream().map(SchemaSource::reference).toList());
     }
 
     private static SchemaType type(String name) {
@@ -39,10 +41,15 @@ public record SchemaSource(SchemaType type, String text, List<Reference> referen
     }
 
     private static Reference reference(JsonNode json) {
-        if (!json.path("name").isTextual() || !json.path("subject").isTextual() || json.path("version").asInt() == 0) {
+        if (!json.path("name").isTextual()
+                || !json.path("subject").isTextual()
+                || json.path("version").asInt() == 0) {
             throw new SchemaException("Each reference needs a name, a subject and a version");
         }
-        return new Reference(json.get("name").asText(), json.get("subject").asText(), json.get("version").asInt());
+        return new Reference(
+                json.get("name").asText(),
+                json.get("subject").asText(),
+                json.get("version").asInt());
     }
 
     public ObjectNode addTo(ObjectNode json) {
@@ -70,13 +77,17 @@ public record SchemaSource(SchemaType type, String text, List<Reference> referen
 
     /** If several references have one name, the first counts. */
     private void collect(
-            Function<Reference, SchemaSource> resolver, SchemaLimits limits, Map<String, String> imports, Set<String> seen) {
+            Function<Reference, SchemaSource> resolver,
+            SchemaLimits limits,
+            Map<String, String> imports,
+            Set<String> seen) {
         for (Reference reference : references) {
             if (seen.add(reference.name())) {
                 limits.requireReferences(seen.size());
                 SchemaSource imported = resolver.apply(reference);
                 if (imported.type != type) {
-                    throw new SchemaException("The reference " + reference.name() + " is " + imported.type + ", not " + type);
+                    throw new SchemaException(
+                            "The reference " + reference.name() + " is " + imported.type + ", not " + type);
                 }
                 imported.collect(resolver, limits, imports, seen);
                 imports.put(reference.name(), imported.text);

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.schemas.lookup;
 
-import java.util.Map;
-import io.sluice.schemas.protobuf.ProtobufSchema;
-import io.sluice.schemas.json.JsonSchema;
-import io.sluice.schemas.avro.AvroSchema;
-import io.sluice.schemas.SchemaLimits;
 import io.sluice.schemas.ParsedSchema;
+import io.sluice.schemas.SchemaLimits;
+import io.sluice.schemas.avro.AvroSchema;
+import io.sluice.schemas.json.JsonSchema;
+import io.sluice.schemas.protobuf.ProtobufSchema;
+import java.util.Map;
 
 /** The languages of schemas. The library of each is loaded when its first schema is parsed. */
 public enum SchemaType {

@@ -109,6 +109,8 @@ final class BuiltInFiles {
     }
 
     private static FileDescriptor link(String path, String text) {
-        return new Linker(Map.of(), SchemaLimits.DEFAULTS).link(path, text, true).resolved();
+        return new Linker(Map.of(), SchemaLimits.DEFAULTS)
+                .link(path, text, true)
+                .resolved();
     }
 }

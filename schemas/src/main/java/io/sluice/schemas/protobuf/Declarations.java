@@ -59,14 +59,17 @@ final class Declarations {
         return field.getType() == FieldDescriptor.Type.GROUP
                 || (field.isMapField()
                         && !field.isExtension()
-                        && field.getContainingType().equals(field.getMessageType().getContainingType())
+                        && field.getContainingType()
+                                .equals(field.getMessageType().getContainingType())
                         && field.getMessageType().getName().equals(entryName(field.getName())));
     }
 
     /** The nested messages that have a declaration of their own. */
     static List<Descriptor> nestedMessages(Descriptor type) {
         Set<Descriptor> nested = new LinkedHashSet<>(type.getNestedTypes());
-        type.getFields().stream().filter(Declarations::declaresType).forEach(field -> nested.remove(field.getMessageType()));
+        type.getFields().stream()
+                .filter(Declarations::declaresType)
+                .forEach(field -> nested.remove(field.getMessageType()));
         return List.copyOf(nested);
     }
 
@@ -77,7 +80,8 @@ final class Declarations {
         } else if (field.isRequired()) {
             return "required";
         }
-        boolean written = isProto3(field.getFile()) ? field.toProto().getProto3Optional() : field.getContainingOneof() == null;
+        boolean written =
+                isProto3(field.getFile()) ? field.toProto().getProto3Optional() : field.getContainingOneof() == null;
         return written ? "optional" : "";
     }
 

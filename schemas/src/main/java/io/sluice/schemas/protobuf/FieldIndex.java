@@ -127,7 +127,8 @@ final class FieldIndex {
         int actual = WireFormat.getTagWireType(tag);
         boolean delimited = actual == WireFormat.WIRETYPE_LENGTH_DELIMITED;
         if (actual != expected && !(delimited && field.isPackable())) {
-            throw path.problem("has a field " + field.getName() + " that is not encoded as " + Declarations.keyword(field));
+            throw path.problem(
+                    "has a field " + field.getName() + " that is not encoded as " + Declarations.keyword(field));
         } else if (!delimited) {
             return add(position, skip(tag, end), previous);
         }

@@ -32,7 +32,8 @@ import java.util.regex.Pattern;
 final class Linker {
     private static final Pattern BASE64 = Pattern.compile("\\s*+[A-Za-z0-9+/][A-Za-z0-9+/\\r\\n]*+[=\\s]*+");
     private static final Pattern PACKAGE = Pattern.compile("(?:[A-Za-z_]\\w*+(?:\\.[A-Za-z_]\\w*+)*+)?");
-    private static final Set<JavaType> MAP_KEYS = Set.of(JavaType.INT, JavaType.LONG, JavaType.BOOLEAN, JavaType.STRING);
+    private static final Set<JavaType> MAP_KEYS =
+            Set.of(JavaType.INT, JavaType.LONG, JavaType.BOOLEAN, JavaType.STRING);
     /** What a descriptor has below its deepest message: a field, its options, and so on. */
     private static final int DESCRIPTOR_LEVELS = 5;
 
@@ -59,7 +60,8 @@ final class Linker {
             return ProtoReader.read(ProtoText.parse(text, limits));
         }
         try {
-            CodedInputStream in = CodedInputStream.newInstance(Base64.getMimeDecoder().decode(text));
+            CodedInputStream in =
+                    CodedInputStream.newInstance(Base64.getMimeDecoder().decode(text));
             in.setRecursionLimit(limits.depth() + DESCRIPTOR_LEVELS);
             FileDescriptorProto file = FileDescriptorProto.parseFrom(in);
             if (!Set.of("", "proto2", "proto3").contains(file.getSyntax())) {
@@ -82,7 +84,9 @@ final class Linker {
         try {
             Linked linked = build(read(text, limits).setName(name), strict);
             // The text is what gets stored, so it decides what a descriptor means.
-            return BASE64.matcher(text).matches() ? link(name, ProtoPrinter.print(linked.resolved(), false), strict) : linked;
+            return BASE64.matcher(text).matches()
+                    ? link(name, ProtoPrinter.print(linked.resolved(), false), strict)
+                    : linked;
         } catch (DescriptorValidationException e) {
             throw new SchemaException(e.getMessage().replaceFirst("\\.$", ""));
         } catch (SchemaException e) {
@@ -97,12 +101,14 @@ final class Linker {
         if (!PACKAGE.matcher(file.getPackage()).matches()) {
             throw new SchemaException("The name of the package is invalid: " + file.getPackage());
         }
-        limits.requireDepth((int) file.getPackage().chars().filter(c -> c == '.').count());
+        limits.requireDepth(
+                (int) file.getPackage().chars().filter(c -> c == '.').count());
         Declarations.forEach(file, this::check);
         List<FileDescriptor> found = new ArrayList<>();
         for (String path : new LinkedHashSet<>(file.getDependencyList())) {
             if (strict && !BuiltInFiles.has(path) && !references.containsKey(path)) {
-                throw new SchemaException("It imports " + path + "; register that file and add a reference with this name");
+                throw new SchemaException(
+                        "It imports " + path + "; register that file and add a reference with this name");
             }
             found.add(importFile(path));
         }
@@ -110,7 +116,9 @@ final class Linker {
         FileDescriptor written = FileDescriptor.buildFrom(file.build(), imports);
         resolve(file, written);
         FileDescriptor resolved = FileDescriptor.buildFrom(file.build(), imports);
-        Declarations.fields(resolved).values().stream().filter(FieldDescriptor::isMapField).forEach(Linker::checkMap);
+        Declarations.fields(resolved).values().stream()
+                .filter(FieldDescriptor::isMapField)
+                .forEach(Linker::checkMap);
         return new Linked(written, resolved);
     }
 
@@ -130,7 +138,8 @@ final class Linker {
         }
         limits.requireReferences(begun.size());
         try {
-            return link(path, references.getOrDefault(path, "syntax = 'proto3';"), false).resolved();
+            return link(path, references.getOrDefault(path, "syntax = 'proto3';"), false)
+                    .resolved();
         } catch (LimitException e) {
             throw e;
         } catch (SchemaException e) {
@@ -160,7 +169,8 @@ final class Linker {
     private void resolveField(FieldDescriptorProto.Builder out, FieldDescriptor field) {
         out.setType(field.getType().toProto()).setJsonName(field.getJsonName());
         if (out.hasTypeName()) {
-            out.setTypeName(absolute(field.getJavaType() == JavaType.ENUM ? field.getEnumType() : field.getMessageType()));
+            out.setTypeName(
+                    absolute(field.getJavaType() == JavaType.ENUM ? field.getEnumType() : field.getMessageType()));
         }
         if (field.isExtension()) {
             out.setExtendee(absolute(field.getContainingType()));
@@ -168,8 +178,10 @@ final class Linker {
         // A group is printed in place, so one that shares its type or contains itself would never end.
         if (field.getType() == FieldDescriptor.Type.GROUP
                 && (field.isExtension()
-                        || !field.getContainingType().equals(field.getMessageType().getContainingType())
-                        || !field.getName().equals(field.getMessageType().getName().toLowerCase(Locale.ROOT)))) {
+                        || !field.getContainingType()
+                                .equals(field.getMessageType().getContainingType())
+                        || !field.getName()
+                                .equals(field.getMessageType().getName().toLowerCase(Locale.ROOT)))) {
             throw new SchemaException(field.getFullName() + ": this form of group is not supported; use a message");
         }
     }
@@ -183,7 +195,8 @@ final class Linker {
         countName(name);
         if (declaration instanceof FieldDescriptorProto.Builder field) {
             countName(field.getExtendee());
-            boolean text = field.getType() == FieldDescriptorProto.Type.TYPE_STRING || field.getType() == FieldDescriptorProto.Type.TYPE_BYTES;
+            boolean text = field.getType() == FieldDescriptorProto.Type.TYPE_STRING
+                    || field.getType() == FieldDescriptorProto.Type.TYPE_BYTES;
             if (!field.hasType() && !field.hasTypeName()) {
                 throw new SchemaException(name + ": the field has no type");
             } else if (field.getNumber() > ProtoReader.FIELD_NUMBER_MAX) {
@@ -191,7 +204,8 @@ final class Linker {
             } else if (!text && field.getDefaultValue().length() > ProtoText.NUMBER_LENGTH_MAX) {
                 throw new SchemaException(name + ": the default is too long for its type");
             } else if (field.getTypeName().startsWith("map<")) {
-                throw new SchemaException(name + ": a map cannot be in a map, a oneof or an extension; put it in a message");
+                throw new SchemaException(
+                        name + ": a map cannot be in a map, a oneof or an extension; put it in a message");
             }
         }
     }
@@ -202,7 +216,8 @@ final class Linker {
                 || entry.getFields().stream().anyMatch(FieldDescriptor::isRepeated)
                 || entry.getNestedTypeCount() + entry.getEnumTypeCount() > 0
                 || !MAP_KEYS.contains(entry.getField(0).getJavaType())) {
-            throw new SchemaException(map.getFullName() + ": a map needs an integer, bool or string as key, and one value");
+            throw new SchemaException(
+                    map.getFullName() + ": a map needs an integer, bool or string as key, and one value");
         }
     }
 
@@ -211,7 +226,8 @@ final class Linker {
         long max = Math.max(limits.decodedBytes(), SchemaLimits.DEFAULTS.decodedBytes());
         nameBytes += name.length();
         if (nameBytes > max) {
-            throw new LimitException("Written in full, its names have more than " + max + " bytes", SchemaLimits.DECODED_BYTES);
+            throw new LimitException(
+                    "Written in full, its names have more than " + max + " bytes", SchemaLimits.DECODED_BYTES);
         }
     }
 }

@@ -69,11 +69,16 @@ final class OptionInterpreter {
                 parts.add(options.buildPartial().toByteString());
             }
             try {
-                countNames(options.clear().mergeFrom(ByteString.copyFrom(parts), extensions).buildPartial());
+                countNames(options.clear()
+                        .mergeFrom(ByteString.copyFrom(parts), extensions)
+                        .buildPartial());
             } catch (InvalidProtocolBufferException e) {
                 throw new SchemaException("The options of " + scope + " are damaged: " + e.getMessage());
             }
-            options.getAllFields().keySet().stream().filter(OptionInterpreter::isForSourceOnly).toList().forEach(options::clearField);
+            options.getAllFields().keySet().stream()
+                    .filter(OptionInterpreter::isForSourceOnly)
+                    .toList()
+                    .forEach(options::clearField);
         });
     }
 
@@ -98,10 +103,14 @@ final class OptionInterpreter {
 
     private boolean set(UninterpretedOption option, String scope, Message.Builder options) {
         String path = option.getNameList().stream()
-                .map(part -> part.getIsExtension() ? "[" + resolve(part.getNamePart(), scope) + "]" : part.getNamePart())
+                .map(part ->
+                        part.getIsExtension() ? "[" + resolve(part.getNamePart(), scope) + "]" : part.getNamePart())
                 .collect(Collectors.joining("{"));
         try {
-            TextFormat.merge(path + ":" + option.getAggregateValue() + "}".repeat(option.getNameCount() - 1), extensions, options);
+            TextFormat.merge(
+                    path + ":" + option.getAggregateValue() + "}".repeat(option.getNameCount() - 1),
+                    extensions,
+                    options);
             NamePart first = option.getName(0);
             return first.getIsExtension() || !INTERNAL.contains(first.getNamePart());
         } catch (TextFormat.ParseException unknown) {
@@ -124,7 +133,9 @@ final class OptionInterpreter {
     }
 
     private static Optional<Message.Builder> options(Message.Builder declaration) {
-        return Optional.ofNullable(optionsField(declaration)).filter(declaration::hasField).map(declaration::getFieldBuilder);
+        return Optional.ofNullable(optionsField(declaration))
+                .filter(declaration::hasField)
+                .map(declaration::getFieldBuilder);
     }
 
     private static FieldDescriptor optionsField(Message.Builder declaration) {

@@ -55,7 +55,8 @@ final class OptionText {
         if (value instanceof OptionElement.OptionPrimitive primitive) {
             return parsed(primitive.getKind(), primitive.getValue());
         } else if (value instanceof Map<?, ?> members) {
-            return braces(members.entrySet().stream().map(member -> member.getKey() + ": " + inner.apply(member.getValue())));
+            return braces(
+                    members.entrySet().stream().map(member -> member.getKey() + ": " + inner.apply(member.getValue())));
         } else if (value instanceof List<?> items) {
             return brackets(items.stream().map(inner));
         } else if (value instanceof String text) {
@@ -70,15 +71,18 @@ final class OptionText {
         options.getAllFields().forEach((field, values) -> {
             String name = field.isExtension() ? "(" + field.getFullName() + ")" : field.getName();
             for (Object value : values instanceof List<?> list ? list : List.of(values)) {
-                all.add(value instanceof UninterpretedOption option
-                        ? Map.entry(name(option), option.getAggregateValue())
-                        : Map.entry(name, value(field, value)));
+                all.add(
+                        value instanceof UninterpretedOption option
+                                ? Map.entry(name(option), option.getAggregateValue())
+                                : Map.entry(name, value(field, value)));
             }
         });
         if (sorted) {
             all.sort(Map.Entry.comparingByKey());
         }
-        return all.stream().map(option -> option.getKey() + " = " + option.getValue()).toList();
+        return all.stream()
+                .map(option -> option.getKey() + " = " + option.getValue())
+                .toList();
     }
 
     private static String name(UninterpretedOption option) {
@@ -93,8 +97,11 @@ final class OptionText {
             return brackets(field.isMapField() ? texts.sorted() : texts);
         }
         return switch (field.getType()) {
-            case MESSAGE, GROUP -> braces(((Message) value).getAllFields().entrySet().stream()
-                    .map(member -> key(member.getKey()) + ": " + value(member.getKey(), member.getValue())));
+            case MESSAGE, GROUP ->
+                braces(((Message) value)
+                        .getAllFields().entrySet().stream()
+                                .map(member ->
+                                        key(member.getKey()) + ": " + value(member.getKey(), member.getValue())));
             case STRING -> quote((String) value);
             case BYTES -> quote((ByteString) value);
             case ENUM -> constant((EnumValueDescriptor) value);
@@ -112,7 +119,9 @@ final class OptionText {
         if (field.isExtension()) {
             return "[" + field.getFullName() + "]";
         }
-        return field.getType() == FieldDescriptor.Type.GROUP ? field.getMessageType().getName() : field.getName();
+        return field.getType() == FieldDescriptor.Type.GROUP
+                ? field.getMessageType().getName()
+                : field.getName();
     }
 
     private static String braces(Stream<String> members) {

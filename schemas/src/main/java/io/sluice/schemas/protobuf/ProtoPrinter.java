@@ -82,7 +82,9 @@ final class ProtoPrinter {
     private void body(Descriptor type) {
         DescriptorProto proto = type.toProto();
         reserved(
-                proto.getReservedRangeList().stream().map(range -> new Range(range.getStart(), range.getEnd() - 1)).toList(),
+                proto.getReservedRangeList().stream()
+                        .map(range -> new Range(range.getStart(), range.getEnd() - 1))
+                        .toList(),
                 ProtoReader.FIELD_NUMBER_MAX,
                 proto.getReservedNameList());
         options(type.getOptions());
@@ -143,7 +145,8 @@ final class ProtoPrinter {
 
     private static String type(FieldDescriptor field) {
         if (Declarations.declaresType(field)) {
-            return "map<" + type(field.getMessageType().getField(0)) + ", " + type(field.getMessageType().getField(1)) + ">";
+            return "map<" + type(field.getMessageType().getField(0)) + ", "
+                    + type(field.getMessageType().getField(1)) + ">";
         }
         return field.toProto().hasTypeName() ? field.toProto().getTypeName() : Declarations.keyword(field);
     }
@@ -151,31 +154,41 @@ final class ProtoPrinter {
     private void enumeration(EnumDescriptor type) {
         block("enum " + type.getName(), () -> {
             reserved(
-                    type.toProto().getReservedRangeList().stream().map(range -> new Range(range.getStart(), range.getEnd())).toList(),
+                    type.toProto().getReservedRangeList().stream()
+                            .map(range -> new Range(range.getStart(), range.getEnd()))
+                            .toList(),
                     Integer.MAX_VALUE,
                     type.toProto().getReservedNameList());
             options(type.getOptions());
             for (EnumValueDescriptor value : type.getValues()) {
-                line(value.getName() + " = " + value.getNumber() + inline(OptionText.print(value.getOptions(), sorted)) + ";");
+                line(value.getName() + " = " + value.getNumber() + inline(OptionText.print(value.getOptions(), sorted))
+                        + ";");
             }
         });
     }
 
     private void reserved(List<Range> ranges, int max, List<String> names) {
         if (!ranges.isEmpty()) {
-            line(order(ranges, Range::first).stream().map(range -> range.text(max)).collect(Collectors.joining(", ", "reserved ", ";")));
+            line(order(ranges, Range::first).stream()
+                    .map(range -> range.text(max))
+                    .collect(Collectors.joining(", ", "reserved ", ";")));
         }
         if (!names.isEmpty()) {
-            line(order(names, name -> name).stream().map(OptionText::quote).collect(Collectors.joining(", ", "reserved ", ";")));
+            line(order(names, name -> name).stream()
+                    .map(OptionText::quote)
+                    .collect(Collectors.joining(", ", "reserved ", ";")));
         }
     }
 
     private void extensions(List<FieldDescriptor> fields) {
         Map<String, List<FieldDescriptor>> byType = sorted ? new TreeMap<>() : new LinkedHashMap<>();
         for (FieldDescriptor field : order(fields, FieldDescriptor::getNumber)) {
-            byType.computeIfAbsent(field.toProto().getExtendee(), type -> new ArrayList<>()).add(field);
+            byType.computeIfAbsent(field.toProto().getExtendee(), type -> new ArrayList<>())
+                    .add(field);
         }
-        section(byType.keySet(), type -> block("extend " + type, () -> byType.get(type).forEach(this::field)));
+        section(
+                byType.keySet(),
+                type -> block("extend " + type, () -> byType.get(type).forEach(this::field)));
     }
 
     private void service(ServiceDescriptor service) {
@@ -186,8 +199,9 @@ final class ProtoPrinter {
     }
 
     private void method(MethodDescriptorProto method) {
-        String head = "rpc " + method.getName() + (method.getClientStreaming() ? " (stream " : " (") + method.getInputType()
-                + ") returns " + (method.getServerStreaming() ? "(stream " : "(") + method.getOutputType() + ")";
+        String head = "rpc " + method.getName() + (method.getClientStreaming() ? " (stream " : " (")
+                + method.getInputType() + ") returns " + (method.getServerStreaming() ? "(stream " : "(")
+                + method.getOutputType() + ")";
         if (method.getOptions().getAllFields().isEmpty()) {
             line(head + ";");
         } else {
@@ -224,7 +238,10 @@ final class ProtoPrinter {
     }
 
     private void line(String text) {
-        out.append(newSection && !blockIsEmpty ? "\n" : "").append("  ".repeat(depth)).append(text).append('\n');
+        out.append(newSection && !blockIsEmpty ? "\n" : "")
+                .append("  ".repeat(depth))
+                .append(text)
+                .append('\n');
         newSection = false;
         blockIsEmpty = false;
     }

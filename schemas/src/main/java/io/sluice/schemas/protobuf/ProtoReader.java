@@ -45,7 +45,8 @@ import kotlin.ranges.IntRange;
 final class ProtoReader {
     static final int FIELD_NUMBER_MAX = (1 << 29) - 1;
 
-    private static final Pattern SCALAR = Pattern.compile("[us]?int(32|64)|s?fixed(32|64)|float|double|bool|string|bytes");
+    private static final Pattern SCALAR =
+            Pattern.compile("[us]?int(32|64)|s?fixed(32|64)|float|double|bool|string|bytes");
     private static final Pattern MAP = Pattern.compile("map<([^<,]+), ([^<,]+)>");
     private static final Comparator<Location> SOURCE_ORDER =
             Comparator.comparingInt(Location::getLine).thenComparingInt(Location::getColumn);
@@ -105,19 +106,21 @@ final class ProtoReader {
         extensions(message.getExtendDeclarations(), out::addExtensionBuilder);
         for (ExtensionsElement ranges : message.getExtensions()) {
             if (ranges.getValues().size() > 1 && !ranges.getOptions().isEmpty()) {
-                throw new SchemaException(message.getName() + ": give each extension range with options its own statement");
+                throw new SchemaException(
+                        message.getName() + ": give each extension range with options its own statement");
             }
             for (Object value : ranges.getValues()) {
                 IntRange range = range(value);
                 OptionText.read(
                         ranges.getOptions(),
-                        out.addExtensionRangeBuilder().setStart(range.getFirst()).setEnd(range.getLast() + 1));
+                        out.addExtensionRangeBuilder()
+                                .setStart(range.getFirst())
+                                .setEnd(range.getLast() + 1));
             }
         }
-        reserved(
-                message.getReserveds(),
-                out::addReservedName,
-                range -> out.addReservedRangeBuilder().setStart(range.getFirst()).setEnd(range.getLast() + 1));
+        reserved(message.getReserveds(), out::addReservedName, range -> out.addReservedRangeBuilder()
+                .setStart(range.getFirst())
+                .setEnd(range.getLast() + 1));
     }
 
     /** Wire sorts members by kind. But maps and groups declare messages too, and records name those by position. */
@@ -129,7 +132,9 @@ final class ProtoReader {
             int index = out.getOneofDeclCount();
             OptionText.read(oneof.getOptions(), out.addOneofDeclBuilder().setName(oneof.getName()));
             for (FieldElement field : oneof.getFields()) {
-                members.put(field.getLocation(), () -> field(field, out.addFieldBuilder().setOneofIndex(index)));
+                members.put(
+                        field.getLocation(),
+                        () -> field(field, out.addFieldBuilder().setOneofIndex(index)));
             }
             for (GroupElement group : oneof.getGroups()) {
                 members.put(group.getLocation(), () -> group(group, out).setOneofIndex(index));
@@ -150,10 +155,15 @@ final class ProtoReader {
         field(field, out);
         Matcher map = MAP.matcher(field.getType());
         if (map.matches()) {
-            DescriptorProto.Builder entry = message.addNestedTypeBuilder().setName(Declarations.entryName(field.getName()));
+            DescriptorProto.Builder entry =
+                    message.addNestedTypeBuilder().setName(Declarations.entryName(field.getName()));
             entry.getOptionsBuilder().setMapEntry(true);
-            type(map.group(1), entry.addFieldBuilder().setName("key").setNumber(1).setLabel(Label.LABEL_OPTIONAL));
-            type(map.group(2), entry.addFieldBuilder().setName("value").setNumber(2).setLabel(Label.LABEL_OPTIONAL));
+            type(
+                    map.group(1),
+                    entry.addFieldBuilder().setName("key").setNumber(1).setLabel(Label.LABEL_OPTIONAL));
+            type(
+                    map.group(2),
+                    entry.addFieldBuilder().setName("value").setNumber(2).setLabel(Label.LABEL_OPTIONAL));
             out.setLabel(Label.LABEL_REPEATED).setTypeName(entry.getName());
         }
     }
@@ -173,7 +183,9 @@ final class ProtoReader {
     }
 
     private void field(FieldElement field, FieldDescriptorProto.Builder out) {
-        type(field.getType(), out.setName(field.getName()).setNumber(field.getTag()).setLabel(label(field.getLabel())));
+        type(
+                field.getType(),
+                out.setName(field.getName()).setNumber(field.getTag()).setLabel(label(field.getLabel())));
         if (proto3 && field.getLabel() == Field.Label.OPTIONAL) {
             out.setProto3Optional(true);
         }
@@ -227,7 +239,8 @@ final class ProtoReader {
         OptionText.read(type.getOptions(), out.setName(type.getName()));
         for (EnumConstantElement constant : type.getConstants()) {
             OptionText.read(
-                    constant.getOptions(), out.addValueBuilder().setName(constant.getName()).setNumber(constant.getTag()));
+                    constant.getOptions(),
+                    out.addValueBuilder().setName(constant.getName()).setNumber(constant.getTag()));
         }
         // Wire reads "max" as the highest number of a field.
         reserved(type.getReserveds(), out::addReservedName, range -> out.addReservedRangeBuilder()

@@ -28,8 +28,7 @@ final class ProtoText {
     static final int NUMBER_LENGTH_MAX = 1000;
 
     private static final int COMPARISONS_PER_STEP = 100;
-    private static final Pattern TOKEN = Pattern.compile(
-            """
+    private static final Pattern TOKEN = Pattern.compile("""
             (?xs) //[^\\n]*+ | /\\*.*?\\*/ | /\\*
             | "(?:[^"\\\\\\n]++|\\\\.)*+" | '(?:[^'\\\\\\n]++|\\\\.)*+'
             | \\d[\\w.+-]*+ | \\w++ | \\x20++ | .
@@ -126,7 +125,8 @@ final class ProtoText {
         } else if (Character.isWhitespace(first) || first == '\uFEFF' || first == '+') {
             return " ";
         } else if (first < ' ' || first > '~' || first == '/') {
-            throw here(String.format(Locale.ROOT, "U+%04X is only allowed in strings and comments", token.codePointAt(0)));
+            throw here(
+                    String.format(Locale.ROOT, "U+%04X is only allowed in strings and comments", token.codePointAt(0)));
         }
         return token;
     }

@@ -85,7 +85,8 @@ final class ProtobufCompatibility {
                 problem(read, "the writer lacks this required field; make it optional, or keep it in both schemas");
             }
         }
-        Set<String> oneofs = reader.getRealOneofs().stream().map(OneofDescriptor::getName).collect(Collectors.toSet());
+        Set<String> oneofs =
+                reader.getRealOneofs().stream().map(OneofDescriptor::getName).collect(Collectors.toSet());
         writer.getRealOneofs().forEach(oneof -> removedMembers(reader, oneof, oneofs.contains(oneof.getName())));
         reader.getRealOneofs().forEach(oneof -> joinedFields(oneof, writer));
     }
@@ -94,11 +95,18 @@ final class ProtobufCompatibility {
         String readLabel = Declarations.label(reader);
         String writtenLabel = Declarations.label(writer);
         if (!compareTypes(reader, writer)) {
-            problem(reader, "the reader has " + type(reader) + " where the writer has " + type(writer)
-                    + "; keep the type, or use a new field number");
-        } else if (reader.getLiteType().isPackable() && !readLabel.isEmpty() && !writtenLabel.isEmpty() && !readLabel.equals(writtenLabel)) {
-            problem(reader, "it is " + readLabel + " for the reader and " + writtenLabel
-                    + " for the writer; keep the label, or use a new field number");
+            problem(
+                    reader,
+                    "the reader has " + type(reader) + " where the writer has " + type(writer)
+                            + "; keep the type, or use a new field number");
+        } else if (reader.getLiteType().isPackable()
+                && !readLabel.isEmpty()
+                && !writtenLabel.isEmpty()
+                && !readLabel.equals(writtenLabel)) {
+            problem(
+                    reader,
+                    "it is " + readLabel + " for the reader and " + writtenLabel
+                            + " for the writer; keep the label, or use a new field number");
         }
     }
 
@@ -111,7 +119,8 @@ final class ProtobufCompatibility {
         Descriptor read = reader.getMessageType();
         Descriptor written = writer.getMessageType();
         if (reader.isMapField()) {
-            return compareTypes(read.getField(0), written.getField(0)) && compareTypes(read.getField(1), written.getField(1));
+            return compareTypes(read.getField(0), written.getField(0))
+                    && compareTypes(read.getField(1), written.getField(1));
         } else if (!localName(read).equals(localName(written))) {
             return false;
         }
@@ -136,7 +145,10 @@ final class ProtobufCompatibility {
                 .filter(member -> reader.findFieldByNumber(member.getNumber()) == null)
                 .toList();
         if (!removed.isEmpty() && (nameStays || removed.size() < written.getFieldCount())) {
-            problem(written, "the reader lacks " + names(removed) + " of this oneof; keep all its members, or remove the whole oneof");
+            problem(
+                    written,
+                    "the reader lacks " + names(removed)
+                            + " of this oneof; keep all its members, or remove the whole oneof");
         }
     }
 
@@ -145,12 +157,15 @@ final class ProtobufCompatibility {
         for (FieldDescriptor member : read.getFields()) {
             FieldDescriptor written = writer.findFieldByNumber(member.getNumber());
             if (written != null) {
-                byOrigin.putIfAbsent(written.getContainingOneof() == null ? written : written.getContainingOneof(), member);
+                byOrigin.putIfAbsent(
+                        written.getContainingOneof() == null ? written : written.getContainingOneof(), member);
             }
         }
         if (byOrigin.size() > 1) {
-            problem(read, "the writer can set " + names(List.copyOf(byOrigin.values()))
-                    + " together, but the reader's oneof keeps only one; use new field numbers");
+            problem(
+                    read,
+                    "the writer can set " + names(List.copyOf(byOrigin.values()))
+                            + " together, but the reader's oneof keeps only one; use new field numbers");
         }
     }
 
@@ -160,9 +175,11 @@ final class ProtobufCompatibility {
 
     private static String type(FieldDescriptor field) {
         if (field.isMapField()) {
-            return "map<" + type(field.getMessageType().getField(0)) + ", " + type(field.getMessageType().getField(1)) + ">";
+            return "map<" + type(field.getMessageType().getField(0)) + ", "
+                    + type(field.getMessageType().getField(1)) + ">";
         }
-        return Declarations.keyword(field) + (field.getJavaType() == JavaType.MESSAGE ? " " + localName(field.getMessageType()) : "");
+        return Declarations.keyword(field)
+                + (field.getJavaType() == JavaType.MESSAGE ? " " + localName(field.getMessageType()) : "");
     }
 
     private static String localName(Descriptor type) {

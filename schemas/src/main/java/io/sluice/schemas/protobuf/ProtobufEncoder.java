@@ -130,7 +130,8 @@ final class ProtobufEncoder {
     private DynamicMessage entry(Descriptor type, String key, JsonNode value) {
         path.at(key);
         DynamicMessage.Builder entry = DynamicMessage.newBuilder(type);
-        boolean flag = type.getField(0).getJavaType() == JavaType.BOOLEAN && (key.equals("true") || key.equals("false"));
+        boolean flag =
+                type.getField(0).getJavaType() == JavaType.BOOLEAN && (key.equals("true") || key.equals("false"));
         field(type.getField(0), flag ? BooleanNode.valueOf(key.equals("true")) : TextNode.valueOf(key), entry);
         field(type.getField(1), value, entry);
         return entry.buildPartial();
@@ -154,7 +155,10 @@ final class ProtobufEncoder {
                 yield json.textValue();
             }
             case BYTES -> bytes(json);
-            case ENUM -> json.isNull() && WellKnownType.isNull(field) ? field.getEnumType().getValue(0) : constant(field.getEnumType(), json);
+            case ENUM ->
+                json.isNull() && WellKnownType.isNull(field)
+                        ? field.getEnumType().getValue(0)
+                        : constant(field.getEnumType(), json);
             case MESSAGE, GROUP -> message(field.getMessageType(), json);
         };
     }
@@ -162,7 +166,9 @@ final class ProtobufEncoder {
     private BigInteger integer(JsonNode json, int bits, boolean signed) {
         BigInteger number;
         try {
-            number = json.isIntegralNumber() ? json.bigIntegerValue() : WellKnownType.decimal(json.asText()).toBigIntegerExact();
+            number = json.isIntegralNumber()
+                    ? json.bigIntegerValue()
+                    : WellKnownType.decimal(json.asText()).toBigIntegerExact();
         } catch (NumberFormatException | ArithmeticException e) {
             throw path.problem("must be an integer");
         }
@@ -173,14 +179,17 @@ final class ProtobufEncoder {
     }
 
     private String floating(JsonNode json, boolean inRange) {
-        require((json.isNumber() && inRange) || NOT_FINITE.contains(json.asText()), "a number in the range of its type");
+        require(
+                (json.isNumber() && inRange) || NOT_FINITE.contains(json.asText()),
+                "a number in the range of its type");
         return json.asText();
     }
 
     private ByteString bytes(JsonNode json) {
         require(json.isTextual() || json.isBinary(), "bytes in base64");
         try {
-            return ByteString.copyFrom(json.isBinary() ? json.binaryValue() : Base64.getDecoder().decode(json.textValue()));
+            return ByteString.copyFrom(
+                    json.isBinary() ? json.binaryValue() : Base64.getDecoder().decode(json.textValue()));
         } catch (IOException | IllegalArgumentException e) {
             throw path.problem("must be bytes in base64");
         }
@@ -188,7 +197,8 @@ final class ProtobufEncoder {
 
     private EnumValueDescriptor constant(EnumDescriptor type, JsonNode json) {
         EnumValueDescriptor constant = json.isNumber()
-                ? type.findValueByNumberCreatingIfUnknown(integer(json, Integer.SIZE, true).intValue())
+                ? type.findValueByNumberCreatingIfUnknown(
+                        integer(json, Integer.SIZE, true).intValue())
                 : type.findValueByName(json.asText());
         if (constant == null) {
             throw path.problem("must be one of " + type.getValues());

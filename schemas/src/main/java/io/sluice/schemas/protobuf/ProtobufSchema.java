@@ -93,7 +93,11 @@ public final class ProtobufSchema implements ParsedSchema {
             throw new SchemaException("The schema has no message at position " + index);
         } else if (types.get(index).getOptions().getMapEntry()) {
             // No record is a map entry, so this serializer is one of those that do not count them.
-            return at(types.stream().filter(type -> !type.getOptions().getMapEntry()).toList(), index);
+            return at(
+                    types.stream()
+                            .filter(type -> !type.getOptions().getMapEntry())
+                            .toList(),
+                    index);
         }
         return types.get(index);
     }

@@ -44,11 +44,12 @@ enum WellKnownType {
     static WellKnownType of(Descriptor type) {
         return switch (type.getFile().getName()) {
             case "google/protobuf/wrappers.proto" -> WRAPPER;
-            case "google/protobuf/struct.proto" -> switch (type.getName()) {
-                case "Struct", "ListValue" -> WRAPPER;
-                case "Value" -> VALUE;
-                default -> NONE;
-            };
+            case "google/protobuf/struct.proto" ->
+                switch (type.getName()) {
+                    case "Struct", "ListValue" -> WRAPPER;
+                    case "Value" -> VALUE;
+                    default -> NONE;
+                };
             case "google/protobuf/timestamp.proto" -> TIMESTAMP;
             case "google/protobuf/duration.proto" -> DURATION;
             case "google/type/date.proto" -> DATE;
@@ -60,7 +61,8 @@ enum WellKnownType {
     }
 
     static boolean isNull(FieldDescriptor field) {
-        return field.getJavaType() == JavaType.ENUM && field.getEnumType().getFile().getName().equals("google/protobuf/struct.proto");
+        return field.getJavaType() == JavaType.ENUM
+                && field.getEnumType().getFile().getName().equals("google/protobuf/struct.proto");
     }
 
     String form() {
@@ -70,18 +72,28 @@ enum WellKnownType {
     /** The text or number for these fields. Empty if there is none, as for a date without a year. */
     Optional<Object> toScalar(IntFunction<Object> field) {
         try {
-            return Optional.ofNullable(switch (this) {
-                case TIMESTAMP -> Instant.ofEpochSecond((long) field.apply(0), (int) field.apply(1)).toString();
-                case DURATION -> Duration.ofSeconds((long) field.apply(0), (int) field.apply(1)).toString();
-                case DATE -> (int) field.apply(0) == 0
-                        ? null
-                        : LocalDate.of((int) field.apply(0), (int) field.apply(1), (int) field.apply(2)).toString();
-                case TIME_OF_DAY -> DateTimeFormatter.ISO_LOCAL_TIME.format(
-                        LocalTime.of((int) field.apply(0), (int) field.apply(1), (int) field.apply(2), (int) field.apply(3)));
-                case TEXT_DECIMAL -> field.apply(0).equals("") ? BigDecimal.ZERO : decimal((String) field.apply(0));
-                case BINARY_DECIMAL -> decimal((ByteString) field.apply(0), (int) field.apply(2));
-                case NONE, WRAPPER, VALUE -> null;
-            });
+            return Optional.ofNullable(
+                    switch (this) {
+                        case TIMESTAMP ->
+                            Instant.ofEpochSecond((long) field.apply(0), (int) field.apply(1))
+                                    .toString();
+                        case DURATION ->
+                            Duration.ofSeconds((long) field.apply(0), (int) field.apply(1))
+                                    .toString();
+                        case DATE ->
+                            (int) field.apply(0) == 0
+                                    ? null
+                                    : LocalDate.of((int) field.apply(0), (int) field.apply(1), (int) field.apply(2))
+                                            .toString();
+                        case TIME_OF_DAY ->
+                            DateTimeFormatter.ISO_LOCAL_TIME.format(
+                                    LocalTime.of((int) field.apply(0), (int) field.apply(1), (int) field.apply(2), (int)
+                                            field.apply(3)));
+                        case TEXT_DECIMAL ->
+                            field.apply(0).equals("") ? BigDecimal.ZERO : decimal((String) field.apply(0));
+                        case BINARY_DECIMAL -> decimal((ByteString) field.apply(0), (int) field.apply(2));
+                        case NONE, WRAPPER, VALUE -> null;
+                    });
         } catch (DateTimeException | ArithmeticException | NumberFormatException none) {
             return Optional.empty();
         }
@@ -107,7 +119,10 @@ enum WellKnownType {
                 case TEXT_DECIMAL -> List.of(decimal(scalar).toString());
                 case BINARY_DECIMAL -> {
                     BigDecimal number = decimal(scalar);
-                    yield List.of(ByteString.copyFrom(number.unscaledValue().toByteArray()), number.precision(), number.scale());
+                    yield List.of(
+                            ByteString.copyFrom(number.unscaledValue().toByteArray()),
+                            number.precision(),
+                            number.scale());
                 }
                 case NONE, WRAPPER, VALUE -> List.of();
             };
@@ -131,7 +146,8 @@ enum WellKnownType {
 
     private static BigDecimal decimal(ByteString unscaled, int scale) {
         require(unscaled.size() <= DIGITS_MAX);
-        return bounded(new BigDecimal(unscaled.isEmpty() ? BigInteger.ZERO : new BigInteger(unscaled.toByteArray()), scale));
+        return bounded(
+                new BigDecimal(unscaled.isEmpty() ? BigInteger.ZERO : new BigInteger(unscaled.toByteArray()), scale));
     }
 
     private static BigDecimal bounded(BigDecimal number) {

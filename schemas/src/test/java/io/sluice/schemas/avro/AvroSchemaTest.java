@@ -1,37 +1,41 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.schemas.avro;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.core.JsonGenerator;
 import io.sluice.schemas.Json;
 import io.sluice.schemas.SchemaException;
 import io.sluice.schemas.SchemaLimits;
 import io.sluice.testing.Seed;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.HexFormat;
-import com.fasterxml.jackson.core.JsonGenerator;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import java.util.Map;
-import org.junit.jupiter.params.provider.CsvSource;
-import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import org.junit.jupiter.params.provider.ValueSource;
-import java.util.List;
-import java.util.Arrays;
-import java.nio.ByteBuffer;
-import java.util.Random;
-import java.io.StringWriter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import org.apache.avro.io.EncoderFactory;
-import org.apache.avro.io.DecoderFactory;
-import org.apache.avro.generic.GenericDatumWriter;
+import java.io.StringWriter;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
 import org.apache.avro.generic.GenericDatumReader;
+import org.apache.avro.generic.GenericDatumWriter;
+import org.apache.avro.io.DecoderFactory;
+import org.apache.avro.io.EncoderFactory;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AvroSchemaTest {
-    private static final String ORDER = record("Order", "{'name':'item','type':'string'}, {'name':'next','type':['null','Order']},"
-            + "{'name':'tags','type':{'type':'map','values':{'type':'array','items':['long','double']}}},"
-            + "{'name':'size','type':{'type':'enum','name':'Size','symbols':['S','L']},'default':'L'}");
-    private static final String VALUE = "{'item':'Füller','next':{'item':'','next':null,'tags':{},'size':'S'},'tags':{'a':[-1,2.5]},'size':'L'}";
+    private static final String ORDER = record(
+            "Order",
+            "{'name':'item','type':'string'}, {'name':'next','type':['null','Order']},"
+                    + "{'name':'tags','type':{'type':'map','values':{'type':'array','items':['long','double']}}},"
+                    + "{'name':'size','type':{'type':'enum','name':'Size','symbols':['S','L']},'default':'L'}");
+    private static final String VALUE =
+            "{'item':'Füller','next':{'item':'','next':null,'tags':{},'size':'S'},'tags':{'a':[-1,2.5]},'size':'L'}";
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
@@ -58,7 +62,8 @@ class AvroSchemaTest {
     @Test
     void theLibraryReadsOurRecordsAndWeReadItsBlocks() throws IOException {
         AvroSchema schema = parse(ORDER);
-        Object read = new GenericDatumReader<>(schema.avro()).read(null, DecoderFactory.get().binaryDecoder(encode(schema, VALUE), null));
+        Object read = new GenericDatumReader<>(schema.avro())
+                .read(null, DecoderFactory.get().binaryDecoder(encode(schema, VALUE), null));
         var bytes = new ByteArrayOutputStream();
         var blocks = EncoderFactory.get().blockingBinaryEncoder(bytes, null);
         new GenericDatumWriter<>(schema.avro()).write(read, blocks);
@@ -69,7 +74,8 @@ class AvroSchemaTest {
 
     @Test
     void missingFieldsGetTheirDefaultsOrNull() throws IOException {
-        AvroSchema schema = parse(record("R", "{'name':'a','type':'bytes','default':'ÿ'}, {'name':'b','type':['int','null']}"));
+        AvroSchema schema =
+                parse(record("R", "{'name':'a','type':'bytes','default':'ÿ'}, {'name':'b','type':['int','null']}"));
 
         assertThat(decode(schema, encode(schema, "{}"))).isEqualTo("{'a':'/w==','b':null}");
     }
@@ -88,7 +94,9 @@ class AvroSchemaTest {
     @ParameterizedTest
     @ValueSource(strings = {"1.001", "100", "1e999999999", "1e-999999999", "'x'"})
     void aDecimalLosesNoDigit(String json) {
-        assertThatThrownBy(() -> encode(parse("{'type':'bytes','logicalType':'decimal','precision':4,'scale':2}"), json)).hasMessageContaining("at most 4 digits");
+        assertThatThrownBy(
+                        () -> encode(parse("{'type':'bytes','logicalType':'decimal','precision':4,'scale':2}"), json))
+                .hasMessageContaining("at most 4 digits");
     }
 
     @ParameterizedTest
@@ -107,7 +115,8 @@ class AvroSchemaTest {
             'a','type':{'type':'fixed','name':'F','size':1} | 'a','type':{'type':'fixed','name':'F','size':2} | Keep the size
             """)
     void aChangeOfAFieldIsJudged(String written, String read, String problem) {
-        List<String> problems = parse(record("R", "{'name':" + read + "}")).problemsReading(parse(record("R", "{'name':" + written + "}")), false);
+        List<String> problems = parse(record("R", "{'name':" + read + "}"))
+                .problemsReading(parse(record("R", "{'name':" + written + "}")), false);
 
         assertThat(problems).hasSize(problem == null ? 0 : 1).allMatch(line -> line.contains(problem));
     }
@@ -117,14 +126,20 @@ class AvroSchemaTest {
         String text = record("R", "{'name':'a','type':'int','default':null}");
 
         assertThatThrownBy(() -> parse(text)).hasMessageContaining("default of R.a");
-        assertThat(AvroSchema.parse(text.replace('\'', '"'), Map.of(), SchemaLimits.DEFAULTS, false).name()).contains("R");
+        assertThat(AvroSchema.parse(text.replace('\'', '"'), Map.of(), SchemaLimits.DEFAULTS, false)
+                        .name())
+                .contains("R");
     }
 
     @Test
     void theNormalFormSortsAliasesAndAttributesButNoFields() {
-        String normal = parse(record("R", "{'z':1,'y':2,'name':'b','type':['null','int'],'aliases':['d','c']},{'name':'a','type':'int'}")).normalized();
+        String normal = parse(record(
+                        "R",
+                        "{'z':1,'y':2,'name':'b','type':['null','int'],'aliases':['d','c']},{'name':'a','type':'int'}"))
+                .normalized();
 
-        assertThat(normal.replace('"', '\'')).containsSubsequence("'b'", "['null','int']", "['c','d']", "'y'", "'z'", "'a'");
+        assertThat(normal.replace('"', '\''))
+                .containsSubsequence("'b'", "['null','int']", "['c','d']", "'y'", "'z'", "'a'");
     }
 
     @Test
@@ -137,7 +152,8 @@ class AvroSchemaTest {
         assertThat(decode(list, encode(list, value))).isEqualTo(value);
         assertThatThrownBy(() -> parse("[" + deepest + "]")).hasMessageContaining(SchemaLimits.DEPTH);
         assertThatThrownBy(() -> encode(list, "{'n':" + value + "}")).hasMessageContaining(SchemaLimits.DEPTH);
-        assertThatThrownBy(() -> decode(list, HexFormat.of().parseHex("02".repeat(100) + "00"))).hasMessageContaining(SchemaLimits.DEPTH);
+        assertThatThrownBy(() -> decode(list, HexFormat.of().parseHex("02".repeat(100) + "00")))
+                .hasMessageContaining(SchemaLimits.DEPTH);
     }
 
     @Test
@@ -146,14 +162,18 @@ class AvroSchemaTest {
         long most = SchemaLimits.DEFAULTS.decodedBytes() / "null,".length();
 
         nulls.validate(ByteBuffer.wrap(Arrays.copyOf(encode(parse("'long'"), "" + most), 5)));
-        assertThatThrownBy(() -> decode(nulls, encode(parse("'long'"), "" + (most + 1)))).hasMessageContaining(SchemaLimits.DECODED_BYTES);
+        assertThatThrownBy(() -> decode(nulls, encode(parse("'long'"), "" + (most + 1))))
+                .hasMessageContaining(SchemaLimits.DECODED_BYTES);
     }
 
     @Test
     void aCheckEndsAfterAMillionSteps() {
-        assertThat(doubled(18, "int").problemsReading(doubled(18, "long"), false)).isNotEmpty();
-        assertThat(doubled(30, "int").problemsReading(doubled(30, "int"), false)).isEmpty();
-        assertThatThrownBy(() -> doubled(19, "int").problemsReading(doubled(19, "long"), false)).hasMessageContaining(SchemaLimits.STEPS);
+        assertThat(doubled(18, "int").problemsReading(doubled(18, "long"), false))
+                .isNotEmpty();
+        assertThat(doubled(30, "int").problemsReading(doubled(30, "int"), false))
+                .isEmpty();
+        assertThatThrownBy(() -> doubled(19, "int").problemsReading(doubled(19, "long"), false))
+                .hasMessageContaining(SchemaLimits.STEPS);
         assertThatThrownBy(() -> encode(doubled(30, "int"), "{}")).hasMessageContaining(SchemaLimits.STEPS);
     }
 
@@ -167,7 +187,8 @@ class AvroSchemaTest {
             try {
                 if (run % 4 == 0) {
                     AvroSchema schema = parse(new String(damage(ORDER.getBytes(UTF_8), random), UTF_8));
-                    assertThat(parse(schema.normalized()).problemsReading(schema, false)).isEmpty();
+                    assertThat(parse(schema.normalized()).problemsReading(schema, false))
+                            .isEmpty();
                     decode(schema, record);
                 } else {
                     decode(intact, damage(record, random));
@@ -181,8 +202,10 @@ class AvroSchemaTest {
     }
 
     private static byte[] damage(byte[] intact, Random random) {
-        byte[] bytes = Arrays.copyOf(intact, random.nextInt(8) == 0 ? 1 + random.nextInt(intact.length) : intact.length);
-        bytes[random.nextInt(bytes.length)] = random.nextBoolean() ? (byte) random.nextInt() : intact[random.nextInt(intact.length)];
+        byte[] bytes =
+                Arrays.copyOf(intact, random.nextInt(8) == 0 ? 1 + random.nextInt(intact.length) : intact.length);
+        bytes[random.nextInt(bytes.length)] =
+                random.nextBoolean() ? (byte) random.nextInt() : intact[random.nextInt(intact.length)];
         return bytes;
     }
 
@@ -190,7 +213,10 @@ class AvroSchemaTest {
     private static AvroSchema doubled(int levels, String leaf) {
         String type = record("R0", "{'name':'a','type':'" + leaf + "','default':0}");
         for (int i = 1; i <= levels; i++) {
-            type = record("R" + i, "{'name':'a','type':" + type + ",'default':{}},{'name':'b','type':'R" + (i - 1) + "','default':{}}");
+            type = record(
+                    "R" + i,
+                    "{'name':'a','type':" + type + ",'default':{}},{'name':'b','type':'R" + (i - 1)
+                            + "','default':{}}");
         }
         return parse(type);
     }

@@ -26,7 +26,8 @@ class JsonCodecTest {
         ByteBuffer payload = bytes("head " + value).position(5).asReadOnlyBuffer();
 
         assertThat(decode(codec("{}"), payload)).isEqualTo(value);
-        assertThat(ByteBuffer.wrap(codec("{}").encode(Json.MAPPER.readTree(value)))).isEqualTo(payload);
+        assertThat(ByteBuffer.wrap(codec("{}").encode(Json.MAPPER.readTree(value))))
+                .isEqualTo(payload);
     }
 
     @Test
@@ -75,7 +76,9 @@ class JsonCodecTest {
         Codec codec = codec(schema);
 
         codec.validate(bytes(valid));
-        assertThatThrownBy(() -> codec.validate(bytes(invalid))).isExactlyInstanceOf(SchemaException.class).hasMessageContaining(message);
+        assertThatThrownBy(() -> codec.validate(bytes(invalid)))
+                .isExactlyInstanceOf(SchemaException.class)
+                .hasMessageContaining(message);
     }
 
     @ParameterizedTest
@@ -84,6 +87,7 @@ class JsonCodecTest {
         Codec codec = codec("{items:{pattern:'" + pattern + "'}}");
 
         assertThat(decode(codec, bytes("[]"))).isEqualTo("[]");
-        assertThatThrownBy(() -> codec.validate(bytes("[]"))).hasMessageStartingWith("Its schema cannot validate records. RE2/J");
+        assertThatThrownBy(() -> codec.validate(bytes("[]")))
+                .hasMessageStartingWith("Its schema cannot validate records. RE2/J");
     }
 }

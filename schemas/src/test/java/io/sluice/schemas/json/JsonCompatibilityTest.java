@@ -129,8 +129,9 @@ class JsonCompatibilityTest {
     @Test
     void aVerdictThatReliedOnAFailedPairIsDiscarded() {
         // Given: b is first judged inside a, whose failure the union forgives
-        String schema = "{properties:{first:{anyOf:[{$ref:'#/a'},{type:'object'},{type:'object'}]},second:{$ref:'#/b'}},"
-                + "a:{properties:{b:{$ref:'#/b'},n:LEAF}},b:{items:{$ref:'#/a'}}}";
+        String schema =
+                "{properties:{first:{anyOf:[{$ref:'#/a'},{type:'object'},{type:'object'}]},second:{$ref:'#/b'}},"
+                        + "a:{properties:{b:{$ref:'#/b'},n:LEAF}},b:{items:{$ref:'#/a'}}}";
         String writer = schema.replace("LEAF", "@num").replace(",{type:'object'}", "");
 
         // When, Then
@@ -147,7 +148,8 @@ class JsonCompatibilityTest {
                 + join(2000, i -> ("{anyOf:[" + link + "," + link + "]}").replace("NEXT", "" + (i + 1)))
                 + ",{items:[{$ref:'#'},LEAF]}]}";
 
-        assertThat(problems(schema.replace("LEAF", "@int"), schema.replace("LEAF", "@num"))).isEmpty();
+        assertThat(problems(schema.replace("LEAF", "@int"), schema.replace("LEAF", "@num")))
+                .isEmpty();
         assertThat(problems(schema.replace("LEAF", "@num"), schema.replace("LEAF", "@int")))
                 .isNotEmpty()
                 .allMatch(line -> line.length() < 700);
@@ -155,10 +157,12 @@ class JsonCompatibilityTest {
 
     @Test
     void referencesAreComparedByTheirContents() {
-        Function<String, JsonSchema> with = price ->
-                JsonSchema.parse(json("{items:{$ref:'price'}}"), Map.of("price", json(price)), SchemaLimits.DEFAULTS, true);
+        Function<String, JsonSchema> with = price -> JsonSchema.parse(
+                json("{items:{$ref:'price'}}"), Map.of("price", json(price)), SchemaLimits.DEFAULTS, true);
 
-        assertThat(with.apply("@num").problemsReading(with.apply("@int"), false)).isEmpty();
-        assertThat(with.apply("@int").problemsReading(with.apply("@num"), false)).hasSize(1);
+        assertThat(with.apply("@num").problemsReading(with.apply("@int"), false))
+                .isEmpty();
+        assertThat(with.apply("@int").problemsReading(with.apply("@num"), false))
+                .hasSize(1);
     }
 }

@@ -25,14 +25,49 @@ class JsonFuzzTest {
 
     /** Each ? becomes a schema, each % a number, and each ! a value. */
     private static final String[] KEYWORDS = {
-        "type:'object'", "type:'array'", "type:'integer'", "type:['null','string']", "type:[]", "enum:[!,!]", "const:!",
-        "minimum:%", "exclusiveMaximum:%", "exclusiveMinimum:true", "multipleOf:%", "maxLength:%", "minItems:%",
-        "pattern:'^(a|[b-c]){1,3}'", "uniqueItems:true", "items:?", "items:[?,?]", "prefixItems:[?]", "additionalItems:?",
-        "unevaluatedItems:?", "contains:?", "maxContains:%", "properties:{a:?,b:?}", "patternProperties:{'^a':?}",
-        "additionalProperties:?", "unevaluatedProperties:?", "propertyNames:?", "required:['a']", "not:?",
-        "dependencies:{a:?,b:['a']}", "allOf:[?,?]", "anyOf:[?,?]", "oneOf:[?,?,?]", "allOf:[]", "anyOf:[]", "oneOf:[]",
-        "if:?,then:?,else:?", "$ref:'#'", "$ref:'#/default',default:?", "$id:!", "$recursiveAnchor:!",
-        "$recursiveRef:'#'", "$dynamicAnchor:'a',items:{$dynamicRef:'#a'}"
+        "type:'object'",
+        "type:'array'",
+        "type:'integer'",
+        "type:['null','string']",
+        "type:[]",
+        "enum:[!,!]",
+        "const:!",
+        "minimum:%",
+        "exclusiveMaximum:%",
+        "exclusiveMinimum:true",
+        "multipleOf:%",
+        "maxLength:%",
+        "minItems:%",
+        "pattern:'^(a|[b-c]){1,3}'",
+        "uniqueItems:true",
+        "items:?",
+        "items:[?,?]",
+        "prefixItems:[?]",
+        "additionalItems:?",
+        "unevaluatedItems:?",
+        "contains:?",
+        "maxContains:%",
+        "properties:{a:?,b:?}",
+        "patternProperties:{'^a':?}",
+        "additionalProperties:?",
+        "unevaluatedProperties:?",
+        "propertyNames:?",
+        "required:['a']",
+        "not:?",
+        "dependencies:{a:?,b:['a']}",
+        "allOf:[?,?]",
+        "anyOf:[?,?]",
+        "oneOf:[?,?,?]",
+        "allOf:[]",
+        "anyOf:[]",
+        "oneOf:[]",
+        "if:?,then:?,else:?",
+        "$ref:'#'",
+        "$ref:'#/default',default:?",
+        "$id:!",
+        "$recursiveAnchor:!",
+        "$recursiveRef:'#'",
+        "$dynamicAnchor:'a',items:{$dynamicRef:'#a'}"
     };
 
     private final Random random = new Random(Seed.get());
@@ -43,7 +78,8 @@ class JsonFuzzTest {
         List<JsonSchema> valid = new ArrayList<>(List.of(parse("{}")));
         for (int round = 0; round < ROUNDS; round++) {
             String notation = expand("{" + pick("", "@4,", "@6,", "@2019,", "@2020,") + keywords() + "}", 2);
-            String text = StandardCharsets.UTF_8.decode(sometimesDamaged(notation)).toString();
+            String text =
+                    StandardCharsets.UTF_8.decode(sometimesDamaged(notation)).toString();
             JsonSchema previous = valid.get(valid.size() - 1);
             endsClearly(text + " after " + previous.text(), () -> {
                 JsonSchema schema = JsonSchema.parse(text, Map.of(), limits, true);
@@ -51,7 +87,8 @@ class JsonFuzzTest {
                 JsonSchema normal = JsonSchema.parse(schema.normalized(), Map.of(), limits, false);
                 assertThat(schema.problemsReading(schema, false)).as(text).isEmpty();
                 assertThat(normal.normalized()).isEqualTo(schema.normalized());
-                assertThat(schema.problemsReading(previous, random.nextBoolean())).allMatch(line -> line.startsWith("#"));
+                assertThat(schema.problemsReading(previous, random.nextBoolean()))
+                        .allMatch(line -> line.startsWith("#"));
                 tryRecords(schema);
             });
         }
@@ -91,16 +128,23 @@ class JsonFuzzTest {
     private String expand(String template, int depth) {
         return template.chars()
                 .mapToObj(c -> switch (c) {
-                    case '?' -> depth <= 0 ? pick("true", "false", "{}", "@int") : expand("{" + keywords() + "}", depth - 1);
-                    case '!' -> depth <= 0 ? "1" : expand(pick("%", "null", "true", "'a'", "[]", "[!,!,!]", "{a:!,c:!}"), depth - 1);
-                    case '%' -> pick("0", "1", "2.0", "-0.5", "4294967296", "1e999999999", "1e-999999999", "0e999999999");
+                    case '?' ->
+                        depth <= 0 ? pick("true", "false", "{}", "@int") : expand("{" + keywords() + "}", depth - 1);
+                    case '!' ->
+                        depth <= 0
+                                ? "1"
+                                : expand(pick("%", "null", "true", "'a'", "[]", "[!,!,!]", "{a:!,c:!}"), depth - 1);
+                    case '%' ->
+                        pick("0", "1", "2.0", "-0.5", "4294967296", "1e999999999", "1e-999999999", "0e999999999");
                     default -> Character.toString(c);
                 })
                 .collect(Collectors.joining());
     }
 
     private String keywords() {
-        return join(1 + random.nextInt(3), i -> random.nextInt(30) == 0 ? pick(KEYWORDS).replaceFirst(":.*", ":!") : pick(KEYWORDS));
+        return join(
+                1 + random.nextInt(3),
+                i -> random.nextInt(30) == 0 ? pick(KEYWORDS).replaceFirst(":.*", ":!") : pick(KEYWORDS));
     }
 
     private String pick(String... choices) {

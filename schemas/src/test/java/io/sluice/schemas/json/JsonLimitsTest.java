@@ -62,36 +62,44 @@ class JsonLimitsTest {
         ByteBuffer hundred = bytes("[" + join(100, Integer::toString) + "]");
 
         parse(schema, steps(226)).codec(List.of()).validate(hundred);
-        assertExceeds(SchemaLimits.STEPS, () -> parse(schema, steps(225)).codec(List.of()).validate(hundred));
-        assertExceeds(SchemaLimits.STEPS, () -> parse("{}", steps(101)).codec(List.of()).validate(hundred));
+        assertExceeds(
+                SchemaLimits.STEPS,
+                () -> parse(schema, steps(225)).codec(List.of()).validate(hundred));
+        assertExceeds(
+                SchemaLimits.STEPS,
+                () -> parse("{}", steps(101)).codec(List.of()).validate(hundred));
     }
 
     @Test
     void aComparisonEndsAtItsLastStep() {
         String schema = "{enum:[" + join(100, Integer::toString) + "]}";
 
-        assertThat(parse(schema, steps(114)).problemsReading(parse(schema), false)).isEmpty();
+        assertThat(parse(schema, steps(114)).problemsReading(parse(schema), false))
+                .isEmpty();
         assertExceeds(SchemaLimits.STEPS, () -> parse(schema, steps(113)).problemsReading(parse(schema), false));
     }
 
     @Test
     void largeOrdinarySchemasStayBelowTheLimit() {
-        String schema = "{properties:{" + join(10_000, i -> "p" + i + ":{type:['null','string']}")
-                + ",code:{oneOf:[" + join(2000, i -> "{const:" + i + "}") + "]}}}";
+        String schema = "{properties:{" + join(10_000, i -> "p" + i + ":{type:['null','string']}") + ",code:{oneOf:["
+                + join(2000, i -> "{const:" + i + "}") + "]}}}";
 
-        assertThat(parse(schema.replace("oneOf:[", "oneOf:[@null,")).problemsReading(parse(schema), false)).isEmpty();
+        assertThat(parse(schema.replace("oneOf:[", "oneOf:[@null,")).problemsReading(parse(schema), false))
+                .isEmpty();
     }
 
     @Test
     void endlessReferencesEndAtTheDepth() {
-        assertExceeds(SchemaLimits.DEPTH, () -> codec("{anyOf:[@null,{$ref:'#'}]}").validate(bytes("1")));
+        assertExceeds(
+                SchemaLimits.DEPTH, () -> codec("{anyOf:[@null,{$ref:'#'}]}").validate(bytes("1")));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"allOf", "oneOf", "unevaluatedProperties:false,anyOf"})
     void anExponentialSchemaEndsAtTheSteps(String keyword) {
         String link = "{" + keyword + ":[{$ref:'#/chain/NEXT'},{$ref:'#/chain/NEXT'}]}";
-        Codec codec = codec("{@2020,$ref:'#/chain/0',chain:[" + join(60, i -> link.replace("NEXT", "" + (i + 1))) + ",{}]}");
+        Codec codec =
+                codec("{@2020,$ref:'#/chain/0',chain:[" + join(60, i -> link.replace("NEXT", "" + (i + 1))) + ",{}]}");
 
         assertExceeds(SchemaLimits.STEPS, () -> codec.validate(bytes("{}")));
     }
@@ -103,7 +111,8 @@ class JsonLimitsTest {
         Codec many = codec("{allOf:[" + join(100, i -> "{pattern:'a{1000}" + i + "'}") + "]}");
 
         codec.validate(bytes("1"));
-        assertThatThrownBy(() -> codec("{pattern:'b" + longest + "'}").validate(bytes("1"))).hasMessageContaining("more than 10000");
+        assertThatThrownBy(() -> codec("{pattern:'b" + longest + "'}").validate(bytes("1")))
+                .hasMessageContaining("more than 10000");
         assertExceeds(SchemaLimits.STEPS, () -> codec.validate(bytes("'" + "a".repeat(100_000) + "'")));
         assertExceeds(SchemaLimits.STEPS, () -> many.validate(bytes("1")));
     }

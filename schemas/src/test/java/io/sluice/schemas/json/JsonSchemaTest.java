@@ -51,29 +51,33 @@ class JsonSchemaTest {
             {maximum:1e99999999999} | exponent
             """)
     void anInvalidSchemaIsRefusedWithThePlace(String schema, String message) {
-        assertThatThrownBy(() -> parse(schema)).isInstanceOf(SchemaException.class).hasMessageContaining(message);
+        assertThatThrownBy(() -> parse(schema))
+                .isInstanceOf(SchemaException.class)
+                .hasMessageContaining(message);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "{$ref:'common/count.json'}",
-        "{$ref:'./common/units.json#/definitions/count'}",
-        "{$ref:'my count'}",
-        "{$ref:'urn:shop:count'}",
-        "{$id:'shop:/v1/order.json',allOf:[{$ref:'common/count.json'}]}",
-        "{$ref:'#/definitions/List<a~1b> %25+',definitions:{'List<a/b> %+':@int}}",
-        "{@4,$ref:'#n',definitions:{default:{id:'#n',type:'integer'}}}",
-        "{@2019,$ref:'#n',$defs:{x:{$anchor:'n',type:'integer'}}}",
-        "{@2020,$ref:'inner',$defs:{x:{$id:'inner',$ref:'#/$defs/x',$defs:{x:@int}}}}",
-        "{$ref:'http://json-schema.org/draft-07/schema#/definitions/nonNegativeInteger'}"
-    })
+    @ValueSource(
+            strings = {
+                "{$ref:'common/count.json'}",
+                "{$ref:'./common/units.json#/definitions/count'}",
+                "{$ref:'my count'}",
+                "{$ref:'urn:shop:count'}",
+                "{$id:'shop:/v1/order.json',allOf:[{$ref:'common/count.json'}]}",
+                "{$ref:'#/definitions/List<a~1b> %25+',definitions:{'List<a/b> %+':@int}}",
+                "{@4,$ref:'#n',definitions:{default:{id:'#n',type:'integer'}}}",
+                "{@2019,$ref:'#n',$defs:{x:{$anchor:'n',type:'integer'}}}",
+                "{@2020,$ref:'inner',$defs:{x:{$id:'inner',$ref:'#/$defs/x',$defs:{x:@int}}}}",
+                "{$ref:'http://json-schema.org/draft-07/schema#/definitions/nonNegativeInteger'}"
+            })
     void aRefFindsItsTarget(String schema) {
         Map<String, String> imports = Map.of(
                 "common/count.json", json("@int"),
                 "common/units.json", json("{definitions:{count:{$ref:'count.json'}}}"),
                 "my count", json("{$id:'urn:shop:count',type:'integer'}"));
 
-        Codec counts = JsonSchema.parse(json(schema), imports, SchemaLimits.DEFAULTS, true).codec(List.of());
+        Codec counts = JsonSchema.parse(json(schema), imports, SchemaLimits.DEFAULTS, true)
+                .codec(List.of());
 
         counts.validate(bytes("3"));
         assertThatThrownBy(() -> counts.validate(bytes("3.5"))).hasMessageContaining("integer expected");
@@ -82,12 +86,16 @@ class JsonSchemaTest {
     @Test
     void noUrlOrFileIsOpened(@TempDir Path folder) throws IOException {
         try (ServerSocketChannel server = ServerSocketChannel.open()) {
-            server.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)).configureBlocking(false);
+            server.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+                    .configureBlocking(false);
             Path file = Files.writeString(folder.resolve("nothing.json"), "false");
 
-            for (String address : List.of("http://127.0.0.1:" + server.socket().getLocalPort() + "/a", file.toUri().toString())) {
+            for (String address : List.of(
+                    "http://127.0.0.1:" + server.socket().getLocalPort() + "/a",
+                    file.toUri().toString())) {
                 assertThatThrownBy(() -> parse("{$ref:'" + address + "'}")).hasMessageContaining("never opened");
-                codec("{$schema:'AT',$id:'AT',id:'AT',items:{$ref:'AT'}}".replace("AT", address)).validate(bytes("[1]"));
+                codec("{$schema:'AT',$id:'AT',id:'AT',items:{$ref:'AT'}}".replace("AT", address))
+                        .validate(bytes("[1]"));
             }
 
             assertThat(server.accept()).isNull();
@@ -100,6 +108,9 @@ class JsonSchemaTest {
 
         assertThat(decode(stored.codec(List.of()), bytes("7"))).isEqualTo("7");
         assertThatThrownBy(() -> stored.codec(List.of()).validate(bytes("7"))).hasMessageContaining("elsewhere");
-        assertThat(parse("@int").problemsReading(stored, false)).singleElement().asString().contains("elsewhere", "NONE");
+        assertThat(parse("@int").problemsReading(stored, false))
+                .singleElement()
+                .asString()
+                .contains("elsewhere", "NONE");
     }
 }

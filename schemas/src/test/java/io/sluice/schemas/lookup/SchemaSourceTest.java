@@ -1,21 +1,27 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.schemas.lookup;
 
-import io.sluice.schemas.SchemaLimits;
-import io.sluice.schemas.ParsedSchema;
-import java.util.stream.IntStream;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.sluice.schemas.ParsedSchema;
+import io.sluice.schemas.SchemaLimits;
 import java.util.List;
-import java.util.function.IntUnaryOperator;
 import java.util.function.IntFunction;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 
 class SchemaSourceTest {
     /** Version N of the subject imports the given other version, if that is above 0. */
     private static ParsedSchema chain(int version, IntUnaryOperator imported) {
-        IntFunction<SchemaSource> source = number -> new SchemaSource(SchemaType.AVRO, "{\"type\":\"fixed\",\"size\":1,\"name\":\"F" + number + "\"}",
-                IntStream.of(imported.applyAsInt(number)).filter(next -> next > 0).mapToObj(next -> new Reference("F" + next, "s", next)).toList());
+        IntFunction<SchemaSource> source = number -> new SchemaSource(
+                SchemaType.AVRO,
+                "{\"type\":\"fixed\",\"size\":1,\"name\":\"F" + number + "\"}",
+                IntStream.of(imported.applyAsInt(number))
+                        .filter(next -> next > 0)
+                        .mapToObj(next -> new Reference("F" + next, "s", next))
+                        .toList());
         return source.apply(version).parse(reference -> source.apply(reference.version()), SchemaLimits.DEFAULTS, true);
     }
 
@@ -32,8 +38,10 @@ class SchemaSourceTest {
 
     @Test
     void aByteOrderMarkCommentsAndCarriageReturnsChangeNothing() {
-        var saved = new SchemaSource(SchemaType.AVRO, "\uFEFF// a count\r\n{\"type\": /* small */ \"int\"}\r\n// the end\r\n", List.of());
+        var saved = new SchemaSource(
+                SchemaType.AVRO, "\uFEFF// a count\r\n{\"type\": /* small */ \"int\"}\r\n// the end\r\n", List.of());
 
-        assertThat(saved.parse(reference -> null, SchemaLimits.DEFAULTS, true).text()).isEqualTo("\"int\"");
+        assertThat(saved.parse(reference -> null, SchemaLimits.DEFAULTS, true).text())
+                .isEqualTo("\"int\"");
     }
 }

@@ -103,7 +103,8 @@ class ProtobufCodecTest {
             Timestamp | "noon" | $.v must be a time like
             """)
     void refusesAValueWithItsPath(String type, String json, String problem) {
-        assertThatThrownBy(() -> encode(withField(type), "{\"v\":" + json + "}")).hasMessageStartingWith(problem);
+        assertThatThrownBy(() -> encode(withField(type), "{\"v\":" + json + "}"))
+                .hasMessageStartingWith(problem);
     }
 
     @ParameterizedTest
@@ -112,7 +113,8 @@ class ProtobufCodecTest {
             map<int32, int32> | 0a0408011002 0a00 0a0410030801 | {"1":3,"0":0}
             """)
     void readsAnyOrderAndSkipsUnknownFields(String type, String hex, String json) throws IOException {
-        assertThat(decode(withField(type), HexFormat.of().parseHex(hex.replace(" ", "")))).isEqualTo("{\"v\":" + json + "}");
+        assertThat(decode(withField(type), HexFormat.of().parseHex(hex.replace(" ", ""))))
+                .isEqualTo("{\"v\":" + json + "}");
     }
 
     @ParameterizedTest
@@ -124,15 +126,18 @@ class ProtobufCodecTest {
             int64 | 08ffffffffffffffffffff01 | $ has a number of more than ten bytes
             """)
     void refusesAPayloadWithItsPath(String type, String hex, String problem) {
-        ByteBuffer payload = ByteBuffer.wrap(HexFormat.of().parseHex("ff" + hex)).position(1).asReadOnlyBuffer();
+        ByteBuffer payload =
+                ByteBuffer.wrap(HexFormat.of().parseHex("ff" + hex)).position(1).asReadOnlyBuffer();
 
-        assertThatThrownBy(() -> withField(type).codec(List.of()).validate(payload)).hasMessageStartingWith(problem);
+        assertThatThrownBy(() -> withField(type).codec(List.of()).validate(payload))
+                .hasMessageStartingWith(problem);
         assertThat(payload.position()).isEqualTo(1);
     }
 
     @Test
     void proto2HasGroupsDefaultsAndRequiredFields() throws IOException {
-        ProtobufSchema schema = schema("message M { required group G = 1 { optional int32 a = 1 [default = 7]; optional int32 b = 2; } }");
+        ProtobufSchema schema = schema(
+                "message M { required group G = 1 { optional int32 a = 1 [default = 7]; optional int32 b = 2; } }");
 
         assertThat(decode(schema, encode(schema, "{\"g\":{}}"))).isEqualTo("{\"g\":{\"a\":7}}");
         assertThatThrownBy(() -> encode(schema, "{}")).hasMessage("$.g is required");

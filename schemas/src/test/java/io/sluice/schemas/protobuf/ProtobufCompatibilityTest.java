@@ -54,15 +54,23 @@ class ProtobufCompatibilityTest {
     @Test
     void scalarsStayInTheirGroup() {
         Map<ProtobufSchema, String> groups = new LinkedHashMap<>();
-        for (String group : List.of("int32 int64 uint32 uint64 bool E F", "sint32 sint64", "fixed32 sfixed32",
-                "fixed64 sfixed64", "string bytes", "float", "double")) {
+        for (String group : List.of(
+                "int32 int64 uint32 uint64 bool E F",
+                "sint32 sint64",
+                "fixed32 sfixed32",
+                "fixed64 sfixed64",
+                "string bytes",
+                "float",
+                "double")) {
             for (String type : group.split(" ", -1)) {
                 groups.put(proto3("enum E { X = 0; } enum F { Y = 0; } message M { " + type + " a = 1; }"), group);
             }
         }
 
-        groups.forEach((reader, read) -> groups.forEach((writer, written) ->
-                assertThat(reader.problemsReading(writer, false)).as(reader.text() + writer.text()).hasSize(read.equals(written) ? 0 : 1)));
+        groups.forEach(
+                (reader, read) -> groups.forEach((writer, written) -> assertThat(reader.problemsReading(writer, false))
+                        .as(reader.text() + writer.text())
+                        .hasSize(read.equals(written) ? 0 : 1)));
     }
 
     @Test
@@ -79,13 +87,18 @@ class ProtobufCompatibilityTest {
         ProtobufSchema writer = importing("v1", "sint32");
 
         assertThat(importing("v2", "sint64").problemsReading(writer, false)).isEmpty();
-        assertThat(importing("v1", "float").problemsReading(writer, false)).singleElement().asString().startsWith("v1.Leg.km");
+        assertThat(importing("v1", "float").problemsReading(writer, false))
+                .singleElement()
+                .asString()
+                .startsWith("v1.Leg.km");
     }
 
     private static ProtobufSchema importing(String version, String type) {
         String route = "syntax = 'proto3'; package " + version
                 + "; message Route { Route rest = 1; Leg leg = 2; } message Leg { " + type + " km = 1; }";
         return ProtobufSchema.parse(
-                "import 'r'; message Trip { map<string, " + version + ".Route> routes = 1; }", Map.of("r", route), SchemaLimits.DEFAULTS);
+                "import 'r'; message Trip { map<string, " + version + ".Route> routes = 1; }",
+                Map.of("r", route),
+                SchemaLimits.DEFAULTS);
     }
 }

@@ -40,7 +40,8 @@ class ProtobufFuzzTest {
         int accepted = 0;
         for (int round = 0; round < ROUNDS; round++) {
             byte[] bytes = damage(intact);
-            String text = descriptor ? Base64.getEncoder().encodeToString(bytes) : new String(bytes, StandardCharsets.UTF_8);
+            String text =
+                    descriptor ? Base64.getEncoder().encodeToString(bytes) : new String(bytes, StandardCharsets.UTF_8);
             ProtobufSchema schema;
             try {
                 schema = schema(text);
@@ -51,7 +52,9 @@ class ProtobufFuzzTest {
             accepted++;
             assertThat(schema(schema.text()).text()).isEqualTo(schema.text());
             assertThat(schema(schema.normalized()).normalized()).isEqualTo(schema.normalized());
-            assertThat(schema(schema.serialized()).problemsReading(schema, false)).as(text).isEmpty();
+            assertThat(schema(schema.serialized()).problemsReading(schema, false))
+                    .as(text)
+                    .isEmpty();
         }
         assertThat(accepted).isBetween(1, ROUNDS - 1);
     }
@@ -61,11 +64,16 @@ class ProtobufFuzzTest {
         ProtobufSchema schema = proto3(Protos.EVERY_TYPE);
         Descriptor type = schema.descriptor(List.of());
         for (int round = 0; round < ROUNDS; round++) {
-            byte[] payload = message(type, 3).toByteString().concat(message(type, 3).toByteString()).toByteArray();
+            byte[] payload = message(type, 3)
+                    .toByteString()
+                    .concat(message(type, 3).toByteString())
+                    .toByteArray();
 
             byte[] again = encode(schema, decode(schema, payload));
 
-            assertThat(again).as(HexFormat.of().formatHex(payload)).isEqualTo(DynamicMessage.parseFrom(type, payload).toByteArray());
+            assertThat(again)
+                    .as(HexFormat.of().formatHex(payload))
+                    .isEqualTo(DynamicMessage.parseFrom(type, payload).toByteArray());
         }
     }
 
@@ -76,21 +84,25 @@ class ProtobufFuzzTest {
         for (int round = 0; round < ROUNDS * 5; round++) {
             String json;
             try {
-                json = decode(schema, damage(message(schema.descriptor(List.of()), 2).toByteArray()));
+                json = decode(
+                        schema, damage(message(schema.descriptor(List.of()), 2).toByteArray()));
             } catch (SchemaException refused) {
                 assertThat(refused).hasMessageStartingWith("$");
                 continue;
             }
             accepted++;
-            assertThat(Json.MAPPER.readTree(decode(schema, encode(schema, json)))).isEqualTo(Json.MAPPER.readTree(json));
+            assertThat(Json.MAPPER.readTree(decode(schema, encode(schema, json))))
+                    .isEqualTo(Json.MAPPER.readTree(json));
         }
         assertThat(accepted).isBetween(1, ROUNDS * 5 - 1);
     }
 
     private byte[] damage(byte[] intact) {
-        byte[] bytes = Arrays.copyOf(intact, random.nextInt(10) == 0 ? random.nextInt(intact.length + 1) : intact.length);
+        byte[] bytes =
+                Arrays.copyOf(intact, random.nextInt(10) == 0 ? random.nextInt(intact.length + 1) : intact.length);
         for (int left = random.nextInt(1, 3); left > 0 && bytes.length > 0; left--) {
-            bytes[random.nextInt(bytes.length)] = random.nextInt(4) == 0 ? (byte) random.nextInt() : intact[random.nextInt(intact.length)];
+            bytes[random.nextInt(bytes.length)] =
+                    random.nextInt(4) == 0 ? (byte) random.nextInt() : intact[random.nextInt(intact.length)];
         }
         return bytes;
     }

@@ -29,7 +29,9 @@ class ProtobufLimitsTest {
 
     private static void allowsUpTo(int size, String setting, Sized action) throws IOException {
         action.run(size);
-        assertThatThrownBy(() -> action.run(size + 1)).isInstanceOf(LimitException.class).hasMessageContaining(setting);
+        assertThatThrownBy(() -> action.run(size + 1))
+                .isInstanceOf(LimitException.class)
+                .hasMessageContaining(setting);
     }
 
     private static ProtobufSchema limited(String text, int depth, long steps, long bytes) {
@@ -42,10 +44,14 @@ class ProtobufLimitsTest {
 
     @Test
     void depthOfASchemaInBothForms() throws IOException {
-        IntFunction<String> nested = levels -> "package a.b;" + "message M {".repeat(levels) + "optional M m = 1;" + "}".repeat(levels);
+        IntFunction<String> nested =
+                levels -> "package a.b;" + "message M {".repeat(levels) + "optional M m = 1;" + "}".repeat(levels);
 
         allowsUpTo(100, SchemaLimits.DEPTH, levels -> schema(nested.apply(levels)));
-        allowsUpTo(100, SchemaLimits.DEPTH, levels -> schema(limited(nested.apply(levels), 200, 1, 1).serialized()));
+        allowsUpTo(
+                100,
+                SchemaLimits.DEPTH,
+                levels -> schema(limited(nested.apply(levels), 200, 1, 1).serialized()));
     }
 
     @ParameterizedTest
@@ -56,14 +62,18 @@ class ProtobufLimitsTest {
 
     @Test
     void topLevelDeclarations() throws IOException {
-        allowsUpTo(100, SchemaLimits.STEPS, count -> limited(numbered(count, i -> "message M" + i + " {}"), 100, 100, 1));
+        allowsUpTo(
+                100, SchemaLimits.STEPS, count -> limited(numbered(count, i -> "message M" + i + " {}"), 100, 100, 1));
     }
 
     @Test
     void fullNames() throws IOException {
         String start = "message " + "M".repeat(500_000) + "{";
 
-        allowsUpTo(32, SchemaLimits.DECODED_BYTES, count -> schema(start + numbered(count, i -> "message N" + i + " {}") + "}"));
+        allowsUpTo(
+                32,
+                SchemaLimits.DECODED_BYTES,
+                count -> schema(start + numbered(count, i -> "message N" + i + " {}") + "}"));
     }
 
     @Test
@@ -80,20 +90,35 @@ class ProtobufLimitsTest {
         IntFunction<String> nested = levels -> "{\"m\":".repeat(levels) + "null" + "}".repeat(levels);
 
         allowsUpTo(100, SchemaLimits.DEPTH, levels -> encode(schema(chain), nested.apply(levels)));
-        allowsUpTo(100, SchemaLimits.DEPTH, levels -> decode(schema(chain), encode(limited(chain, 200, 999, 999), nested.apply(levels))));
-        allowsUpTo(100, SchemaLimits.DEPTH, levels -> decode(schema(chain), HexFormat.of().parseHex("13".repeat(levels) + "14".repeat(levels))));
+        allowsUpTo(
+                100,
+                SchemaLimits.DEPTH,
+                levels -> decode(schema(chain), encode(limited(chain, 200, 999, 999), nested.apply(levels))));
+        allowsUpTo(
+                100,
+                SchemaLimits.DEPTH,
+                levels -> decode(schema(chain), HexFormat.of().parseHex("13".repeat(levels) + "14".repeat(levels))));
     }
 
     @Test
     void stepsOfEncoding() throws IOException {
-        allowsUpTo(50, SchemaLimits.STEPS, count -> encode(limited(TREE, 100, 50, 1000), "{\"b\":" + Collections.nCopies(count, true) + "}"));
+        allowsUpTo(
+                50,
+                SchemaLimits.STEPS,
+                count -> encode(limited(TREE, 100, 50, 1000), "{\"b\":" + Collections.nCopies(count, true) + "}"));
     }
 
     @Test
     void decodedSize() throws IOException {
         ProtobufSchema schema = limited(TREE, 100, 1000, 1000);
 
-        allowsUpTo(973, SchemaLimits.DECODED_BYTES, length -> decode(schema, encode(schema, "{\"s\":\"" + "x".repeat(length) + "\"}")));
-        allowsUpTo(123, SchemaLimits.DECODED_BYTES, count -> decode(schema, encode(schema, "{\"b\":" + Collections.nCopies(count, true) + "}")));
+        allowsUpTo(
+                973,
+                SchemaLimits.DECODED_BYTES,
+                length -> decode(schema, encode(schema, "{\"s\":\"" + "x".repeat(length) + "\"}")));
+        allowsUpTo(
+                123,
+                SchemaLimits.DECODED_BYTES,
+                count -> decode(schema, encode(schema, "{\"b\":" + Collections.nCopies(count, true) + "}")));
     }
 }

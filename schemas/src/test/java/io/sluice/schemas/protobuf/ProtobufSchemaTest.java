@@ -48,21 +48,22 @@ class ProtobufSchemaTest {
 
     @Test
     void keepsEveryDeclaration() {
-        assertThat(schema(schema(Protos.EVERY_DECLARATION).serialized()).normalized()).contains(
-                "import public \"google/type/money.proto\";\nimport weak",
-                "option java_package = \"org.port\";\noption optimize_for = CODE_SIZE;",
-                "option (port.yard.rule) = {grades: [LOW, HIGH], bounds: [1.5, -inf], next: {strict: true}};",
-                "reserved 30, 40 to 45;\n  reserved \"aged\", \"old\";",
-                "map<string, .port.yard.Crate.Lid> spare_lids = 9;",
-                "id = 8 [default = 18446744073709551615, json_name = \"ID\"];",
-                "[default = \"\\377\\000\\\"%+\"]",
-                "[(confluent.field_meta) = {tags: [\"PII\"]}, default = \"café // \\n\"]",
-                "[default = 1.0E30]",
-                "oneof owner {\n    group Person = 10 {",
-                "extensions 500 to max;",
-                "extend .port.yard.Crate {",
-                "reserved 9 to max;",
-                "rpc Lift (stream .port.yard.Crate) returns (.google.type.Money) {");
+        assertThat(schema(schema(Protos.EVERY_DECLARATION).serialized()).normalized())
+                .contains(
+                        "import public \"google/type/money.proto\";\nimport weak",
+                        "option java_package = \"org.port\";\noption optimize_for = CODE_SIZE;",
+                        "option (port.yard.rule) = {grades: [LOW, HIGH], bounds: [1.5, -inf], next: {strict: true}};",
+                        "reserved 30, 40 to 45;\n  reserved \"aged\", \"old\";",
+                        "map<string, .port.yard.Crate.Lid> spare_lids = 9;",
+                        "id = 8 [default = 18446744073709551615, json_name = \"ID\"];",
+                        "[default = \"\\377\\000\\\"%+\"]",
+                        "[(confluent.field_meta) = {tags: [\"PII\"]}, default = \"café // \\n\"]",
+                        "[default = 1.0E30]",
+                        "oneof owner {\n    group Person = 10 {",
+                        "extensions 500 to max;",
+                        "extend .port.yard.Crate {",
+                        "reserved 9 to max;",
+                        "rpc Lift (stream .port.yard.Crate) returns (.google.type.Money) {");
     }
 
     @Test
@@ -78,12 +79,16 @@ class ProtobufSchemaTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"google/protobuf/struct.proto", "google/protobuf/descriptor.proto", "google/type/datetime.proto"})
+    @ValueSource(
+            strings = {"google/protobuf/struct.proto", "google/protobuf/descriptor.proto", "google/type/datetime.proto"
+            })
     void agreesWithProtoc(String path) throws IOException {
-        String compiled = Base64.getEncoder().encodeToString(BuiltInFiles.get(path).toProto().toByteArray());
+        String compiled = Base64.getEncoder()
+                .encodeToString(BuiltInFiles.get(path).toProto().toByteArray());
 
         try (InputStream source = getClass().getResourceAsStream("/" + path)) {
-            assertThat(schema(new String(source.readAllBytes(), StandardCharsets.UTF_8)).normalized())
+            assertThat(schema(new String(source.readAllBytes(), StandardCharsets.UTF_8))
+                            .normalized())
                     .isEqualTo(schema(compiled).normalized());
         }
     }
@@ -114,7 +119,8 @@ class ProtobufSchemaTest {
     void spellingsHaveOneNormalForm(String one, String other) {
         String start = "import 'confluent/meta.proto'; message M {";
 
-        assertThat(proto3(start + one + "}").normalized()).isEqualTo(proto3(start + other + "}").normalized());
+        assertThat(proto3(start + one + "}").normalized())
+                .isEqualTo(proto3(start + other + "}").normalized());
     }
 
     @Test
@@ -129,7 +135,10 @@ class ProtobufSchemaTest {
     void linksReferencesOfBothForms() {
         String text = "import 'a/b.proto'; import 'google/type/date.proto'; message M { optional c.C c = 1; }";
         Map<String, String> imports = Map.of(
-                "a/b.proto", "import public 'c.proto';", "c.proto", proto3("package c; message C {}").serialized());
+                "a/b.proto",
+                "import public 'c.proto';",
+                "c.proto",
+                proto3("package c; message C {}").serialized());
 
         ProtobufSchema schema = ProtobufSchema.parse(text, imports, SchemaLimits.DEFAULTS);
 
@@ -146,7 +155,9 @@ class ProtobufSchemaTest {
 
     @Test
     void readsAStoredSchemaWhoseUnusedImportIsMissing() {
-        assertThat(ProtobufSchema.parseStored("import 'gone';", Map.of(), SchemaLimits.DEFAULTS).text()).contains("gone");
+        assertThat(ProtobufSchema.parseStored("import 'gone';", Map.of(), SchemaLimits.DEFAULTS)
+                        .text())
+                .contains("gone");
     }
 
     @Test
@@ -177,6 +188,8 @@ class ProtobufSchemaTest {
             message M { extensions 1; } extend M { optional group G = 1 {} } | group as an extension
             """)
     void refusesWithTheCause(String text, String cause) {
-        assertThatThrownBy(() -> schema(text.replace('~', '\n'))).isInstanceOf(SchemaException.class).hasMessageContaining(cause);
+        assertThatThrownBy(() -> schema(text.replace('~', '\n')))
+                .isInstanceOf(SchemaException.class)
+                .hasMessageContaining(cause);
     }
 }

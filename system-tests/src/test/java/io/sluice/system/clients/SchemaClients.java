@@ -34,15 +34,22 @@ final class SchemaClients implements AutoCloseable {
         Path interpreter = Installed.folder("confluent-kafka-2.14").resolve("bin/python");
         node = new Daemon(
                 "schemas-node",
-                Command.of("node", "--experimental-websocket", file("clients.cjs").toString())
+                Command.of(
+                                "node",
+                                "--experimental-websocket",
+                                file("clients.cjs").toString())
                         .withEnvironment("NODE_PATH", modules.toString()));
-        python = new Daemon("schemas-python", Command.of(interpreter.toString(), file("client.py").toString()));
+        python = new Daemon(
+                "schemas-python",
+                Command.of(interpreter.toString(), file("client.py").toString()));
     }
 
     /** A request for an order, whose schema refers to that of a customer. */
     static ObjectNode order(String type) throws IOException {
-        String ending = Map.of("AVRO", ".avsc", "PROTOBUF", ".proto", "JSON", ".json").get(type);
-        String name = Map.of("AVRO", "shop.Customer", "PROTOBUF", "shop/customer.proto", "JSON", "customer.json").get(type);
+        String ending =
+                Map.of("AVRO", ".avsc", "PROTOBUF", ".proto", "JSON", ".json").get(type);
+        String name = Map.of("AVRO", "shop.Customer", "PROTOBUF", "shop/customer.proto", "JSON", "customer.json")
+                .get(type);
         ObjectNode request = JSON.createObjectNode()
                 .put("type", type)
                 .put("message", "shop.Order")
@@ -71,7 +78,9 @@ final class SchemaClients implements AutoCloseable {
 
     JsonNode run(SchemaClient client, String user, String action, ObjectNode request) throws IOException {
         JsonNode answer = attempt(client, user, action, request);
-        assertThat(answer.path("error").textValue()).as("%s with %s", action, client).isNull();
+        assertThat(answer.path("error").textValue())
+                .as("%s with %s", action, client)
+                .isNull();
         return answer.get("result");
     }
 

@@ -82,7 +82,15 @@ abstract class JdbcSinkCases {
         sluice.create(name, "--from", url("shop"), "--tables=types", "--format", format);
 
         sluice.create(
-                "to_" + name, "--to", url("copy"), "--topics", topic, "--format", format, "table=" + name, "errors.tolerance=none");
+                "to_" + name,
+                "--to",
+                url("copy"),
+                "--topics",
+                topic,
+                "--format",
+                format,
+                "table=" + name,
+                "errors.tolerance=none");
 
         awaitRows("SELECT count(*) FROM sluice_offsets WHERE topic = '" + topic + "' AND next_offset > 0", "1");
         awaitEqual(comparableRows("types"), comparableRows(name));

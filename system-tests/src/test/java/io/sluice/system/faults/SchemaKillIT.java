@@ -45,7 +45,10 @@ class SchemaKillIT {
         static Version of(JsonNode json) {
             assertThat(json.has("id")).as("%s is a version", json).isTrue();
             return new Version(
-                    json.get("subject").asText(), json.get("version").asInt(), json.get("id").asInt(), json.get("schema").asText());
+                    json.get("subject").asText(),
+                    json.get("version").asInt(),
+                    json.get("id").asInt(),
+                    json.get("schema").asText());
         }
     }
 
@@ -71,19 +74,28 @@ class SchemaKillIT {
 
         for (int kill = 0; kill < KILLS; kill++) {
             cluster.awaitTrusted();
-            TestNode leader = await().until(() -> leaders.ofPartition(0), Optional::isPresent).orElseThrow();
+            TestNode leader = await().until(() -> leaders.ofPartition(0), Optional::isPresent)
+                    .orElseThrow();
             registerDuring(leader::kill);
             cluster.makeWhole();
         }
         registerDuring(() -> {});
 
-        assertThat(acknowledged).map(each -> List.of(each.subject(), each.version())).doesNotHaveDuplicates();
-        assertThat(acknowledged).map(each -> List.of(each.subject(), each.schema())).doesNotHaveDuplicates();
-        var ids = acknowledged.stream().map(each -> Map.entry(each.id(), each.schema())).distinct().toList();
+        assertThat(acknowledged)
+                .map(each -> List.of(each.subject(), each.version()))
+                .doesNotHaveDuplicates();
+        assertThat(acknowledged)
+                .map(each -> List.of(each.subject(), each.schema()))
+                .doesNotHaveDuplicates();
+        var ids = acknowledged.stream()
+                .map(each -> Map.entry(each.id(), each.schema()))
+                .distinct()
+                .toList();
         assertThat(ids).map(Map.Entry::getKey).as("ids of different schemas").doesNotHaveDuplicates();
         assertThat(ids).map(Map.Entry::getValue).as("schemas of different ids").doesNotHaveDuplicates();
         for (TestNode node : cluster.nodes()) {
-            await().untilAsserted(() -> assertThat(node.get("/schemas?limit=-1").valueStream().map(Version::of))
+            await().untilAsserted(() -> assertThat(
+                            node.get("/schemas?limit=-1").valueStream().map(Version::of))
                     .as("the versions on %s", node)
                     .containsExactlyInAnyOrderElementsOf(acknowledged));
         }
@@ -99,7 +111,8 @@ class SchemaKillIT {
             Random own = new Random(random.nextLong());
             clients[i] = CompletableFuture.runAsync(() -> runClient(own, busy, over), threads);
         }
-        await().until(() -> busy.getCount() == 0 || CompletableFuture.anyOf(clients).isDone());
+        await().until(() ->
+                busy.getCount() == 0 || CompletableFuture.anyOf(clients).isDone());
         fault.run();
         over.set(true);
         CompletableFuture.allOf(clients).get();
@@ -129,7 +142,8 @@ class SchemaKillIT {
 
         acknowledged.add(written);
         assertThat(written.schema()).isEqualTo(schema);
-        assertThat(Version.of(retry(() -> anyNode.get().get(versions + "/" + written.version())))).isEqualTo(written);
+        assertThat(Version.of(retry(() -> anyNode.get().get(versions + "/" + written.version()))))
+                .isEqualTo(written);
         JsonNode byId = retry(() -> anyNode.get().get("/schemas/ids/" + written.id()));
         assertThat(byId.path("schema").asText()).as("%s", byId).isEqualTo(schema);
     }

@@ -58,7 +58,8 @@ class SchemasGuideIT {
 
         // When
         follow(part(MOVE, "## Move back"));
-        user.type("echo '\"long\"' | ./sluice schemas register counts-value - --type avro").awaitEnd();
+        user.type("echo '\"long\"' | ./sluice schemas register counts-value - --type avro")
+                .awaitEnd();
         follow(part("## Move back", ""));
 
         // Then
@@ -72,10 +73,12 @@ class SchemasGuideIT {
     void aSourceWritesAvro() throws Exception {
         // Given
         user.export("SLUICE_CONNECT_PASSWORD", "change-me");
-        Terminal postgres = user.type(Path.of("postgres.sh").toAbsolutePath() + " \"$PWD/postgres\" -c wal_level=logical");
+        Terminal postgres =
+                user.type(Path.of("postgres.sh").toAbsolutePath() + " \"$PWD/postgres\" -c wal_level=logical");
         user.typeOnline("./sluice connect install postgres").awaitEnd();
         postgres.awaitOutput(Pattern.compile("ready to accept connections"));
-        user.type("psql -q -h \"$PWD/postgres\" -U postgres -f examples/connect/shop.sql").awaitEnd();
+        user.type("psql -q -h \"$PWD/postgres\" -U postgres -f examples/connect/shop.sql")
+                .awaitEnd();
 
         // When
         follow(part("## Connectors", MOVE));

@@ -47,7 +47,12 @@ public final class Worker {
     private CompletableFuture<?> taking = CompletableFuture.completedFuture(null);
     private CompletableFuture<?> acknowledging = CompletableFuture.completedFuture(null);
 
-    Worker(Queues queues, SharedMember member, SharedMember.Registration registration, boolean autoAccept, RecordDecoder decoder) {
+    Worker(
+            Queues queues,
+            SharedMember member,
+            SharedMember.Registration registration,
+            boolean autoAccept,
+            RecordDecoder decoder) {
         this.queues = queues;
         this.member = member;
         this.registration = registration;

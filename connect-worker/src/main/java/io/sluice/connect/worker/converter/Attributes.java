@@ -68,8 +68,10 @@ final class Attributes {
     static boolean keepsDefault(Schema schema, JsonNode value) {
         return switch (schema.type()) {
             case STRUCT -> false;
-            case ARRAY, MAP -> value.isEmpty()
-                    || (schema.valueSchema().type().isPrimitive() && schema.valueSchema().type() != Schema.Type.BYTES);
+            case ARRAY, MAP ->
+                value.isEmpty()
+                        || (schema.valueSchema().type().isPrimitive()
+                                && schema.valueSchema().type() != Schema.Type.BYTES);
             default -> true;
         };
     }

@@ -33,7 +33,8 @@ final class AvroValues {
         this.in = DecoderFactory.get().binaryDecoder(valid, null);
     }
 
-    static SchemaAndValue read(org.apache.avro.Schema avro, Schema schema, WireFormat.Payload payload) throws IOException {
+    static SchemaAndValue read(org.apache.avro.Schema avro, Schema schema, WireFormat.Payload payload)
+            throws IOException {
         // Avro's decoder would believe any length.
         payload.codec().validate(payload.bytes());
         byte[] bytes = Utils.toArray(payload.bytes());
@@ -78,12 +79,13 @@ final class AvroValues {
             case Date.LOGICAL_NAME -> Date.toLogical(schema, Math.toIntExact(number));
             case Time.LOGICAL_NAME -> Time.toLogical(schema, Math.toIntExact(number));
             case Timestamp.LOGICAL_NAME -> Timestamp.toLogical(schema, number);
-            default -> switch (schema.type()) {
-                case INT8 -> BigInteger.valueOf(number).byteValueExact();
-                case INT16 -> BigInteger.valueOf(number).shortValueExact();
-                case INT32 -> Math.toIntExact(number);
-                default -> number;
-            };
+            default ->
+                switch (schema.type()) {
+                    case INT8 -> BigInteger.valueOf(number).byteValueExact();
+                    case INT16 -> BigInteger.valueOf(number).shortValueExact();
+                    case INT32 -> Math.toIntExact(number);
+                    default -> number;
+                };
         };
     }
 
@@ -109,7 +111,9 @@ final class AvroValues {
                 map.put(in.readString(), value(avro.getValueType(), schema.valueSchema()));
             } else {
                 var entry = avro.getElementType().getFields();
-                map.put(value(entry.get(0).schema(), schema.keySchema()), value(entry.get(1).schema(), schema.valueSchema()));
+                map.put(
+                        value(entry.get(0).schema(), schema.keySchema()),
+                        value(entry.get(1).schema(), schema.valueSchema()));
             }
         }
         return map;

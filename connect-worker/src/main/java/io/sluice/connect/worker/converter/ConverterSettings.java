@@ -42,14 +42,27 @@ final class ConverterSettings {
         return new ConfigDef()
                 .define(FORMAT, text, "avro", formats, HIGH, "What a source writes. A sink reads all types.")
                 .define(STRATEGY, text, "topic", strategies, LOW, "What a source names its subjects after.")
-                .define(RETRY_TIMEOUT, ConfigDef.Type.INT, 60_000, ConfigDef.Range.atLeast(0), LOW, "How long a task waits for the registry before it fails.")
-                .define(CACHE_SIZE, ConfigDef.Type.INT, 1000, ConfigDef.Range.atLeast(1), LOW, "How many schemas a source task remembers.")
+                .define(
+                        RETRY_TIMEOUT,
+                        ConfigDef.Type.INT,
+                        60_000,
+                        ConfigDef.Range.atLeast(0),
+                        LOW,
+                        "How long a task waits for the registry before it fails.")
+                .define(
+                        CACHE_SIZE,
+                        ConfigDef.Type.INT,
+                        1000,
+                        ConfigDef.Range.atLeast(1),
+                        LOW,
+                        "How many schemas a source task remembers.")
                 .define(URL, text, "", ConverterSettings::requireUrl, LOW, "A registry other than this cluster's.")
                 .define(LOGIN, ConfigDef.Type.PASSWORD, null, LOW, "USER:PASSWORD for that other registry.");
     }
 
     private static void requireUrl(String name, Object value) {
-        if (!String.valueOf(value).matches("|https?://([a-zA-Z\\d.-]+|\\[[\\p{XDigit}:.]+])(:\\d{1,5})?(/[\\w./~-]*)?")) {
+        if (!String.valueOf(value)
+                .matches("|https?://([a-zA-Z\\d.-]+|\\[[\\p{XDigit}:.]+])(:\\d{1,5})?(/[\\w./~-]*)?")) {
             throw new ConfigException(name + " must be one address such as https://HOST:PORT, without a login");
         }
     }
@@ -87,10 +100,15 @@ final class ConverterSettings {
 
     Optional<RegistryClient> otherRegistry() {
         Optional<String> login = Optional.ofNullable(config.getPassword(LOGIN))
-                .map(given -> "Basic " + Base64.getEncoder().encodeToString(given.value().getBytes(UTF_8)));
+                .map(given -> "Basic "
+                        + Base64.getEncoder().encodeToString(given.value().getBytes(UTF_8)));
         return Optional.of(config.getString(URL))
                 .filter(url -> !url.isEmpty())
                 .map(url -> new RegistryClient(
-                        HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build(), URI.create(url), login));
+                        HttpClient.newBuilder()
+                                .version(HttpClient.Version.HTTP_1_1)
+                                .build(),
+                        URI.create(url),
+                        login));
     }
 }

@@ -44,24 +44,28 @@ final class FromAvro {
     private SchemaBuilder type(org.apache.avro.Schema avro, int depth) {
         JsonNode json = attributes.computeIfAbsent(avro, type -> Json.MAPPER.valueToTree(type.getObjectProps()));
         size.addType(depth, json);
-        SchemaBuilder schema = switch (avro.getType()) {
-            case NULL -> SchemaBuilder.string().optional();
-            case BOOLEAN -> SchemaBuilder.bool();
-            case INT -> integer(json.path(Attributes.TYPE).asText());
-            case LONG -> SchemaBuilder.int64();
-            case FLOAT -> SchemaBuilder.float32();
-            case DOUBLE -> SchemaBuilder.float64();
-            case STRING, ENUM -> SchemaBuilder.string();
-            case BYTES -> SchemaBuilder.bytes();
-            case FIXED -> {
-                size.addBytes(avro.getFixedSize());
-                yield SchemaBuilder.bytes();
-            }
-            case MAP -> SchemaBuilder.map(Schema.STRING_SCHEMA, type(avro.getValueType(), depth + 1).build());
-            case ARRAY -> array(avro.getElementType(), depth + 1);
-            case RECORD -> record(avro, depth + 1);
-            case UNION -> union(avro, depth + 1);
-        };
+        SchemaBuilder schema =
+                switch (avro.getType()) {
+                    case NULL -> SchemaBuilder.string().optional();
+                    case BOOLEAN -> SchemaBuilder.bool();
+                    case INT -> integer(json.path(Attributes.TYPE).asText());
+                    case LONG -> SchemaBuilder.int64();
+                    case FLOAT -> SchemaBuilder.float32();
+                    case DOUBLE -> SchemaBuilder.float64();
+                    case STRING, ENUM -> SchemaBuilder.string();
+                    case BYTES -> SchemaBuilder.bytes();
+                    case FIXED -> {
+                        size.addBytes(avro.getFixedSize());
+                        yield SchemaBuilder.bytes();
+                    }
+                    case MAP ->
+                        SchemaBuilder.map(
+                                Schema.STRING_SCHEMA,
+                                type(avro.getValueType(), depth + 1).build());
+                    case ARRAY -> array(avro.getElementType(), depth + 1);
+                    case RECORD -> record(avro, depth + 1);
+                    case UNION -> union(avro, depth + 1);
+                };
         if (avro.getLogicalType() instanceof LogicalTypes.Decimal decimal) {
             schema.parameter(Decimal.SCALE_FIELD, Integer.toString(decimal.getScale()));
             if (!json.has(Attributes.NAME)) {
@@ -91,7 +95,8 @@ final class FromAvro {
         boolean entry = Attributes.MAP_ENTRY.equals(avro.getProp(Attributes.INTERNAL_TYPE))
                 || avro.getFullName().equals("io.confluent.connect.avro.MapEntry");
         return entry && item.type() == Schema.Type.STRUCT && item.fields().size() == 2
-                ? SchemaBuilder.map(item.fields().get(0).schema(), item.fields().get(1).schema())
+                ? SchemaBuilder.map(
+                        item.fields().get(0).schema(), item.fields().get(1).schema())
                 : SchemaBuilder.array(item);
     }
 
@@ -111,7 +116,8 @@ final class FromAvro {
 
     /** A real choice becomes a struct with an optional field for each branch. */
     private SchemaBuilder union(org.apache.avro.Schema avro, int depth) {
-        var branches = avro.getTypes().stream().filter(branch -> !branch.isNullable()).toList();
+        var branches =
+                avro.getTypes().stream().filter(branch -> !branch.isNullable()).toList();
         SchemaBuilder schema = branches.size() == 1 ? type(branches.get(0), depth) : SchemaBuilder.struct();
         if (branches.size() > 1) {
             for (var branch : branches) {

@@ -76,25 +76,37 @@ final class FromJson {
             case Decimal.LOGICAL_NAME ->
                 json.isNumber() ? decimal(schema, json.decimalValue()) : Decimal.toLogical(schema, bytes(json));
             case Date.LOGICAL_NAME ->
-                Date.toLogical(schema, Math.toIntExact(text == null ? whole(json) : LocalDate.parse(text).toEpochDay()));
+                Date.toLogical(
+                        schema,
+                        Math.toIntExact(
+                                text == null
+                                        ? whole(json)
+                                        : LocalDate.parse(text).toEpochDay()));
             case Time.LOGICAL_NAME ->
-                Time.toLogical(schema, Math.toIntExact(text == null ? whole(json) : LocalTime.parse(text).toNanoOfDay() / 1_000_000));
+                Time.toLogical(
+                        schema,
+                        Math.toIntExact(
+                                text == null
+                                        ? whole(json)
+                                        : LocalTime.parse(text).toNanoOfDay() / 1_000_000));
             case Timestamp.LOGICAL_NAME ->
-                Timestamp.toLogical(schema, text == null ? whole(json) : Instant.parse(text).toEpochMilli());
+                Timestamp.toLogical(
+                        schema, text == null ? whole(json) : Instant.parse(text).toEpochMilli());
             default -> physical(schema, json);
         };
     }
 
     private static Object physical(Schema schema, JsonNode json) {
-        require(switch (schema.type()) {
-            case BOOLEAN -> json.isBoolean();
-            case STRING -> json.isValueNode();
-            case FLOAT32, FLOAT64 -> json.isNumber() || NOT_FINITE.contains(json.asText());
-            case ARRAY -> json.isArray();
-            case MAP -> json.isContainerNode();
-            case STRUCT -> json.isObject();
-            default -> true;
-        });
+        require(
+                switch (schema.type()) {
+                    case BOOLEAN -> json.isBoolean();
+                    case STRING -> json.isValueNode();
+                    case FLOAT32, FLOAT64 -> json.isNumber() || NOT_FINITE.contains(json.asText());
+                    case ARRAY -> json.isArray();
+                    case MAP -> json.isContainerNode();
+                    case STRUCT -> json.isObject();
+                    default -> true;
+                });
         return switch (schema.type()) {
             case BOOLEAN -> json.booleanValue();
             case STRING -> json.asText();
@@ -105,7 +117,10 @@ final class FromJson {
             case FLOAT32 -> Float.valueOf(json.asText());
             case FLOAT64 -> json.asDouble();
             case BYTES -> bytes(json);
-            case ARRAY -> json.valueStream().map(item -> typed(schema.valueSchema(), item)).toList();
+            case ARRAY ->
+                json.valueStream()
+                        .map(item -> typed(schema.valueSchema(), item))
+                        .toList();
             case MAP -> map(schema, json);
             case STRUCT -> struct(schema, json);
         };
@@ -131,7 +146,8 @@ final class FromJson {
         Map<Object, Object> map = new LinkedHashMap<>();
         Schema values = schema.valueSchema();
         if (json.isArray()) {
-            json.forEach(entry -> map.put(typed(schema.keySchema(), entry.path("key")), typed(values, entry.path("value"))));
+            json.forEach(
+                    entry -> map.put(typed(schema.keySchema(), entry.path("key")), typed(values, entry.path("value"))));
         } else {
             json.forEachEntry((name, value) -> map.put(key(schema.keySchema(), name), typed(values, value)));
         }

@@ -37,14 +37,19 @@ final class FromJsonSchema {
         if (reference.startsWith("#/")) {
             schema = type(root.at(reference.substring(1)), depth + 1);
         } else if (union.isArray() && !json.has("type")) {
-            schema = type(only(union.valueStream().filter(branch -> !branch.path("type").asText().equals("null"))), depth + 1);
+            schema = type(
+                    only(union.valueStream()
+                            .filter(branch -> !branch.path("type").asText().equals("null"))),
+                    depth + 1);
         } else {
             schema = Attributes.read(json, name(json), plain(json, depth + 1));
         }
         if (union.size() > 1 || typeNames(json).anyMatch("null"::equals)) {
             schema.optional();
         }
-        if (json.hasNonNull("default") && schema.defaultValue() == null && Attributes.keepsDefault(schema, json.get("default"))) {
+        if (json.hasNonNull("default")
+                && schema.defaultValue() == null
+                && Attributes.keepsDefault(schema, json.get("default"))) {
             size.addBytes(json.get("default").toString().length());
             SchemaAndValue value = FromJson.of(schema, json.get("default"));
             if (value.schema() != null) {
@@ -82,15 +87,22 @@ final class FromJsonSchema {
     private SchemaBuilder map(JsonNode json, int depth) {
         JsonNode entry = json.path("items").path("properties");
         return entry.isObject()
-                ? SchemaBuilder.map(type(entry.path("key"), depth).build(), type(entry.path("value"), depth).build())
-                : SchemaBuilder.map(Schema.STRING_SCHEMA, type(json.path("additionalProperties"), depth).build());
+                ? SchemaBuilder.map(
+                        type(entry.path("key"), depth).build(),
+                        type(entry.path("value"), depth).build())
+                : SchemaBuilder.map(
+                        Schema.STRING_SCHEMA,
+                        type(json.path("additionalProperties"), depth).build());
     }
 
     /** The normal form sorts properties by name, so their order is in an attribute. */
     private SchemaBuilder struct(JsonNode json, int depth) {
-        Set<String> required = json.path("required").valueStream().map(JsonNode::asText).collect(Collectors.toSet());
-        List<Map.Entry<String, JsonNode>> properties = new ArrayList<>(json.get("properties").properties());
-        properties.sort(Comparator.comparingInt(property -> property.getValue().path(Attributes.INDEX).asInt()));
+        Set<String> required =
+                json.path("required").valueStream().map(JsonNode::asText).collect(Collectors.toSet());
+        List<Map.Entry<String, JsonNode>> properties =
+                new ArrayList<>(json.get("properties").properties());
+        properties.sort(Comparator.comparingInt(
+                property -> property.getValue().path(Attributes.INDEX).asInt()));
         SchemaBuilder struct = SchemaBuilder.struct();
         for (Map.Entry<String, JsonNode> property : properties) {
             SchemaBuilder field = type(property.getValue(), depth);
@@ -105,7 +117,10 @@ final class FromJsonSchema {
     private static Stream<String> typeNames(JsonNode json) {
         JsonNode type = json.path("type");
         if (type.isMissingNode()) {
-            return json.path("enum").valueStream().map(value -> value.getNodeType().name().toLowerCase(Locale.ROOT)).distinct();
+            return json.path("enum")
+                    .valueStream()
+                    .map(value -> value.getNodeType().name().toLowerCase(Locale.ROOT))
+                    .distinct();
         }
         return type.isArray() ? type.valueStream().map(JsonNode::asText) : Stream.of(type.asText());
     }

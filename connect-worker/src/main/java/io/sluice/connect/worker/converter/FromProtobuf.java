@@ -27,8 +27,10 @@ final class FromProtobuf {
             case "google/protobuf/timestamp.proto" -> SchemaBuilder.string().name("io.debezium.time.ZonedTimestamp");
             case "google/type/timeofday.proto" -> SchemaBuilder.string().name("io.debezium.time.IsoTime");
             case "google/type/date.proto" -> Date.builder();
-            case "google/protobuf/duration.proto", "google/type/decimal.proto", "confluent/type/decimal.proto", "confluent/types/decimal.proto" ->
-                SchemaBuilder.string();
+            case "google/protobuf/duration.proto",
+                    "google/type/decimal.proto",
+                    "confluent/type/decimal.proto",
+                    "confluent/types/decimal.proto" -> SchemaBuilder.string();
             default -> {
                 SchemaBuilder struct = SchemaBuilder.struct().name(message.getFullName());
                 message.getFields().forEach(field -> struct.field(field.getName(), field(field, depth)));
@@ -40,7 +42,11 @@ final class FromProtobuf {
     private Schema field(FieldDescriptor field, int depth) {
         if (field.isMapField()) {
             Descriptor entry = field.getMessageType();
-            return SchemaBuilder.map(value(entry.getField(0), depth).build(), value(entry.getField(1), depth).build()).optional().build();
+            return SchemaBuilder.map(
+                            value(entry.getField(0), depth).build(),
+                            value(entry.getField(1), depth).build())
+                    .optional()
+                    .build();
         }
         SchemaBuilder value = value(field, depth);
         SchemaBuilder schema = field.isRepeated() ? SchemaBuilder.array(value.build()) : value;

@@ -52,7 +52,9 @@ public final class NodeRegistry {
         try {
             URI node = URI.create(worker.get("sluice.node.url"));
             if (http == null) {
-                var builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).proxy(HttpClient.Builder.NO_PROXY);
+                var builder = HttpClient.newBuilder()
+                        .version(HttpClient.Version.HTTP_1_1)
+                        .proxy(HttpClient.Builder.NO_PROXY);
                 if (node.getScheme().equals("https")) {
                     builder.sslContext(NodeTrust.context(worker));
                 }

@@ -42,7 +42,9 @@ final class RecordReader {
             translations.clear();
             cachedTypes = 0;
         }
-        Schema schema = translations.computeIfAbsent(payload.codec(), codec -> translate(registered, codec)).orElse(null);
+        Schema schema = translations
+                .computeIfAbsent(payload.codec(), codec -> translate(registered, codec))
+                .orElse(null);
         try {
             return schema != null && registered.parsed() instanceof AvroSchema avro
                     ? AvroValues.read(avro.avro(), schema, payload)
@@ -55,11 +57,12 @@ final class RecordReader {
     private Optional<Schema> translate(RegisteredSchema registered, Codec codec) {
         SchemaSize size = new SchemaSize();
         try {
-            Schema schema = switch (registered.type()) {
-                case AVRO -> FromAvro.of(((AvroSchema) registered.parsed()).avro(), size);
-                case JSON -> FromJsonSchema.of(((JsonSchema) registered.parsed()).tree(), size);
-                case PROTOBUF -> FromProtobuf.of(((ProtobufCodec) codec).descriptor(), size);
-            };
+            Schema schema =
+                    switch (registered.type()) {
+                        case AVRO -> FromAvro.of(((AvroSchema) registered.parsed()).avro(), size);
+                        case JSON -> FromJsonSchema.of(((JsonSchema) registered.parsed()).tree(), size);
+                        case PROTOBUF -> FromProtobuf.of(((ProtobufCodec) codec).descriptor(), size);
+                    };
             cachedTypes += size.types();
             return Optional.of(schema);
         } catch (Schemaless | DataException e) {

@@ -28,13 +28,20 @@ final class ToAvroSchema {
 
     /** Not Debezium's times of day: MySQL's may be negative, or longer than a day. */
     private static final Map<String, String> LOGICAL_TYPES = Map.of(
-            Date.LOGICAL_NAME, "date",
-            Time.LOGICAL_NAME, "time-millis",
-            Timestamp.LOGICAL_NAME, "timestamp-millis",
-            "io.debezium.time.Date", "date",
-            "io.debezium.time.Timestamp", "local-timestamp-millis",
-            "io.debezium.time.MicroTimestamp", "local-timestamp-micros",
-            "io.debezium.time.NanoTimestamp", "local-timestamp-nanos");
+            Date.LOGICAL_NAME,
+            "date",
+            Time.LOGICAL_NAME,
+            "time-millis",
+            Timestamp.LOGICAL_NAME,
+            "timestamp-millis",
+            "io.debezium.time.Date",
+            "date",
+            "io.debezium.time.Timestamp",
+            "local-timestamp-millis",
+            "io.debezium.time.MicroTimestamp",
+            "local-timestamp-micros",
+            "io.debezium.time.NanoTimestamp",
+            "local-timestamp-nanos");
 
     private record Definition(JsonNode attributes, List<Field> fields) {}
 
@@ -56,10 +63,12 @@ final class ToAvroSchema {
     /** @param place the name for a struct that has none. Unlike a number, it stays when other fields come and go */
     private JsonNode required(Schema schema, String place) {
         ObjectNode json = Attributes.write(schema, Json.MAPPER.createObjectNode());
-        Optional.ofNullable(LOGICAL_TYPES.get(Attributes.name(schema))).ifPresent(type -> json.put("logicalType", type));
+        Optional.ofNullable(LOGICAL_TYPES.get(Attributes.name(schema)))
+                .ifPresent(type -> json.put("logicalType", type));
         return switch (schema.type()) {
             case BOOLEAN, STRING -> json.put("type", schema.type().getName());
-            case INT8, INT16 -> json.put("type", "int").put(Attributes.TYPE, schema.type().getName());
+            case INT8, INT16 ->
+                json.put("type", "int").put(Attributes.TYPE, schema.type().getName());
             case INT32 -> json.put("type", "int");
             case INT64 -> json.put("type", "long");
             case FLOAT32 -> json.put("type", "float");
@@ -136,10 +145,13 @@ final class ToAvroSchema {
         return switch (schema.type()) {
             case FLOAT32, FLOAT64 -> Double.isFinite(((Number) value).doubleValue());
             case ARRAY -> ((List<?>) value).stream().allMatch(item -> isValidPart(schema.valueSchema(), item));
-            case MAP -> ((Map<?, ?>) value).entrySet().stream()
-                    .allMatch(entry -> isValidPart(schema.keySchema(), entry.getKey())
-                            && isValidPart(schema.valueSchema(), entry.getValue()));
-            case STRUCT -> schema.fields().stream().allMatch(field -> isValidPart(field.schema(), ((Struct) value).get(field)));
+            case MAP ->
+                ((Map<?, ?>) value)
+                        .entrySet().stream()
+                                .allMatch(entry -> isValidPart(schema.keySchema(), entry.getKey())
+                                        && isValidPart(schema.valueSchema(), entry.getValue()));
+            case STRUCT ->
+                schema.fields().stream().allMatch(field -> isValidPart(field.schema(), ((Struct) value).get(field)));
             default -> true;
         };
     }

@@ -62,7 +62,12 @@ final class ToJson {
             case INT64 -> NODES.numberNode(((Number) value).longValue());
             case FLOAT32, FLOAT64 -> floating((Number) value);
             case BYTES -> value instanceof BigDecimal decimal ? decimal(schema, decimal) : bytes(value);
-            case ARRAY -> NODES.arrayNode().addAll(((List<?>) value).stream().map(item -> of(schema.valueSchema(), item)).toList());
+            case ARRAY ->
+                NODES.arrayNode()
+                        .addAll(((List<?>) value)
+                                .stream()
+                                        .map(item -> of(schema.valueSchema(), item))
+                                        .toList());
             case MAP -> map(schema, (Map<?, ?>) value);
             case STRUCT -> struct(schema, (Struct) value);
         };
@@ -76,7 +81,8 @@ final class ToJson {
         } else if (Time.LOGICAL_NAME.equals(schema.name())) {
             int millis = Time.fromLogical(schema, time);
             return text
-                    ? NODES.textNode(DateTimeFormatter.ISO_LOCAL_TIME.format(LocalTime.ofNanoOfDay(millis * 1_000_000L)))
+                    ? NODES.textNode(
+                            DateTimeFormatter.ISO_LOCAL_TIME.format(LocalTime.ofNanoOfDay(millis * 1_000_000L)))
                     : NODES.numberNode(millis);
         }
         long millis = Timestamp.fromLogical(schema, time);
@@ -119,7 +125,8 @@ final class ToJson {
     }
 
     private JsonNode struct(Schema schema, Struct struct) {
-        List<String> names = target == Target.JSON_SCHEMA ? null : avroNames.computeIfAbsent(schema, AvroNames::ofFields);
+        List<String> names =
+                target == Target.JSON_SCHEMA ? null : avroNames.computeIfAbsent(schema, AvroNames::ofFields);
         ObjectNode object = NODES.objectNode();
         for (Field field : schema.fields()) {
             // "get" would replace a NULL by the column's default.

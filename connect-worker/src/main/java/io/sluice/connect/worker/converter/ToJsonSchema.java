@@ -62,7 +62,8 @@ final class ToJsonSchema {
             case BOOLEAN, STRING -> json.put("type", schema.type().getName());
             case INT8, INT16, INT32, INT64 -> json.put("type", "integer");
             case FLOAT32, FLOAT64 ->
-                json.put("pattern", "^(NaN|-?Infinity)$").set("type", json.arrayNode().add("number").add("string"));
+                json.put("pattern", "^(NaN|-?Infinity)$")
+                        .set("type", json.arrayNode().add("number").add("string"));
             case BYTES -> json.put("type", "string").put("contentEncoding", "base64");
             case ARRAY -> json.put("type", "array").set("items", type(schema.valueSchema()));
             case MAP -> map(schema, json);
@@ -81,7 +82,8 @@ final class ToJsonSchema {
     /** Closed, because a new property is incompatible with an open object. */
     private ObjectNode object(Schema schema, ObjectNode json) {
         Optional.ofNullable(schema.name()).ifPresent(name -> json.put("title", name));
-        ObjectNode properties = json.put("type", "object").put("additionalProperties", false).putObject("properties");
+        ObjectNode properties =
+                json.put("type", "object").put("additionalProperties", false).putObject("properties");
         for (Field field : schema.fields()) {
             properties.set(field.name(), type(field.schema()).put(Attributes.INDEX, field.index()));
             if (!field.schema().isOptional() && field.schema().defaultValue() == null) {

@@ -37,7 +37,8 @@ class ClassLoadingTest {
         }
 
         Converter converter() throws ReflectiveOperationException {
-            return (Converter) loadClass(SchemaConverter.class.getName()).getConstructor().newInstance();
+            return (Converter)
+                    loadClass(SchemaConverter.class.getName()).getConstructor().newInstance();
         }
     }
 

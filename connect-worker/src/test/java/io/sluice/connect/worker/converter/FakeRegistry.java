@@ -52,12 +52,14 @@ final class FakeRegistry implements AutoCloseable {
 
     /** @param settings names and values in turn */
     Converter converter(String... settings) {
-        Map<String, String> worker = new HashMap<>(Map.of("sluice.node.url", url(), "value.converter", "SchemaConverter"));
+        Map<String, String> worker =
+                new HashMap<>(Map.of("sluice.node.url", url(), "value.converter", "SchemaConverter"));
         for (int i = 0; i < settings.length; i += 2) {
             worker.put("value.converter." + settings[i], settings[i + 1]);
         }
         String jaas = "Module required username=\"connect.ann\" password=\"hush\";";
-        return new NodeRegistry(worker).logIn(null, "value.converter", Map.of("producer.override.sasl.jaas.config", jaas));
+        return new NodeRegistry(worker)
+                .logIn(null, "value.converter", Map.of("producer.override.sasl.jaas.config", jaas));
     }
 
     /** Single quotes stand for double quotes. */
@@ -83,7 +85,9 @@ final class FakeRegistry implements AutoCloseable {
                 body.put("id", parsed(schemas.size()).id());
             } else {
                 int id = path.contains("guids") ? 1 : Integer.parseInt(path.substring("/schemas/ids/".length()));
-                schemas.get(id - 1).addTo(body).put("schema", parsed(id).parsed().normalized());
+                schemas.get(id - 1)
+                        .addTo(body)
+                        .put("schema", parsed(id).parsed().normalized());
             }
         } catch (RuntimeException e) {
             body.put("error_code", 42201).put("message", e.toString());

@@ -53,7 +53,8 @@ class ForeignRecordsTest {
             JSON | {'type':'array','items':{'$ref':'#'}}    | [[]] | null | [[]]
             PROTOBUF | syntax='proto3'; message M { repeated M below = 1; } | {'below':[{}]} | null | {below=[{below=[]}]}
             """)
-    void aValueArrivesWhole(SchemaType type, String schema, String value, String translated, String expected) throws IOException {
+    void aValueArrivesWhole(SchemaType type, String schema, String value, String translated, String expected)
+            throws IOException {
         SchemaAndValue read = converter.toConnectData("t", registry.record(type, schema, value));
 
         assertThat(String.valueOf(read.schema())).contains(translated);
@@ -78,8 +79,10 @@ class ForeignRecordsTest {
 
         Struct order = (Struct) converter.toConnectData("t", record).value();
 
-        assertThat(order).hasToString("Struct{id=18446744073709551615,count=4294967295,state=PAID,"
-                + "lines=[Struct{item_name=pen}],flags={3=true},iban=X,at=2024-02-29T01:02:03.000000004Z,rank=0,zero=0.0}");
+        assertThat(order)
+                .hasToString(
+                        "Struct{id=18446744073709551615,count=4294967295,state=PAID,"
+                                + "lines=[Struct{item_name=pen}],flags={3=true},iban=X,at=2024-02-29T01:02:03.000000004Z,rank=0,zero=0.0}");
     }
 
     @Test

@@ -55,14 +55,16 @@ class RegistryCallsTest {
 
         registry.converter("subject.name.strategy", strategy).fromConnectData("t", row, new Struct(row));
 
-        assertThat(registry.requests.get(0)).matches("/subjects/" + subject + "/versions Bearer sluice\\.\\w{64}\\.connect\\.ann");
+        assertThat(registry.requests.get(0))
+                .matches("/subjects/" + subject + "/versions Bearer sluice\\.\\w{64}\\.connect\\.ann");
     }
 
     @ParameterizedTest
     @CsvSource({", null", "a:b, Basic YTpi"})
     void anotherRegistryNeverGetsTheConnectorsToken(String login, String header) {
         try (FakeRegistry other = new FakeRegistry()) {
-            registry.converter("schema.registry.url", other.url(), "basic.auth.user.info", login).fromConnectData("t", null, 1);
+            registry.converter("schema.registry.url", other.url(), "basic.auth.user.info", login)
+                    .fromConnectData("t", null, 1);
 
             assertThat(other.requests).isNotEmpty().allMatch(request -> request.endsWith(header));
             assertThat(registry.requests).isEmpty();

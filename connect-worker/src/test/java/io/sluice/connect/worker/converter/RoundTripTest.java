@@ -46,7 +46,8 @@ class RoundTripTest {
     @Test
     void everyTypeKeepsItsValueAndItsDefault() {
         Map<Object, Supplier<SchemaBuilder>> samples = new LinkedHashMap<>();
-        for (Object value : List.of(true, (byte) -128, (short) 300, 7, Long.MIN_VALUE, 0.1f, 1e-300, "ä😀", new byte[] {0, -1})) {
+        for (Object value :
+                List.of(true, (byte) -128, (short) 300, 7, Long.MIN_VALUE, 0.1f, 1e-300, "ä😀", new byte[] {0, -1})) {
             samples.put(value, () -> SchemaBuilder.type(ConnectSchema.schemaType(value.getClass())));
         }
         samples.put(new BigDecimal("-12345678901234567890.10"), () -> Decimal.builder(2));
@@ -56,16 +57,27 @@ class RoundTripTest {
         samples.put(Timestamp.toLogical(Timestamp.SCHEMA, 1_700_000_000_123L), Timestamp::builder);
         samples.put(Timestamp.toLogical(Timestamp.SCHEMA, 9_223_372_036_825_200_000L), Timestamp::builder);
         samples.put(Long.MAX_VALUE, () -> SchemaBuilder.int64().name("io.debezium.time.MicroTimestamp"));
-        samples.put("sad", () -> SchemaBuilder.string().name("mood").version(3).doc("How").parameter("allowed", "sad"));
+        samples.put(
+                "sad",
+                () -> SchemaBuilder.string().name("mood").version(3).doc("How").parameter("allowed", "sad"));
         samples.put(List.of(1, 2), () -> SchemaBuilder.array(Schema.INT32_SCHEMA));
         samples.put(Map.of("a", 1), () -> SchemaBuilder.map(Schema.STRING_SCHEMA, Schema.INT32_SCHEMA));
         samples.put(Map.of(1, "a"), () -> SchemaBuilder.map(Schema.INT32_SCHEMA, Schema.STRING_SCHEMA));
         List<Object> fields = new ArrayList<>();
         samples.forEach((value, type) -> {
             Collections.addAll(fields, "plain" + fields.size(), type.get().build(), value);
-            Collections.addAll(fields, "optional" + fields.size(), type.get().optional().build(), value);
-            Collections.addAll(fields, "default" + fields.size(), type.get().defaultValue(value).build(), value);
-            Collections.addAll(fields, "null" + fields.size(), type.get().optional().defaultValue(value).build(), null);
+            Collections.addAll(
+                    fields, "optional" + fields.size(), type.get().optional().build(), value);
+            Collections.addAll(
+                    fields,
+                    "default" + fields.size(),
+                    type.get().defaultValue(value).build(),
+                    value);
+            Collections.addAll(
+                    fields,
+                    "null" + fields.size(),
+                    type.get().optional().defaultValue(value).build(),
+                    null);
         });
         Collections.addAll(fields, "nan", Schema.OPTIONAL_FLOAT64_SCHEMA, Double.NaN);
         Collections.addAll(fields, "low", Schema.FLOAT32_SCHEMA, Float.NEGATIVE_INFINITY);
@@ -95,7 +107,8 @@ class RoundTripTest {
     @Test
     void aValueNeedNotBeAStruct() {
         assertThat(copy(Schema.INT64_SCHEMA, 5L)).isEqualTo(new SchemaAndValue(Schema.INT64_SCHEMA, 5L));
-        assertThat(copy(Schema.BYTES_SCHEMA, ByteBuffer.wrap(new byte[] {9, 2})).value()).isEqualTo(new byte[] {9, 2});
+        assertThat(copy(Schema.BYTES_SCHEMA, ByteBuffer.wrap(new byte[] {9, 2})).value())
+                .isEqualTo(new byte[] {9, 2});
         assertThat(copy(null, "text").value()).isEqualTo("text");
     }
 
@@ -110,7 +123,8 @@ class RoundTripTest {
         SchemaBuilder tree = SchemaBuilder.struct();
         tree.field("below", SchemaBuilder.array(tree).build());
 
-        SchemaAndValue read = copy(tree, new Struct(tree).put("below", List.of(new Struct(tree).put("below", List.of()))));
+        SchemaAndValue read =
+                copy(tree, new Struct(tree).put("below", List.of(new Struct(tree).put("below", List.of()))));
 
         assertThat(read).isEqualTo(new SchemaAndValue(null, Map.of("below", List.of(Map.of("below", List.of())))));
     }
@@ -118,11 +132,24 @@ class RoundTripTest {
     @Test
     void aNewColumnAndAColumnThatBecomesOptionalAreCompatible() {
         Struct before = struct(null, "a", Schema.FLOAT64_SCHEMA, 1.0, "b", Schema.OPTIONAL_INT32_SCHEMA, 1);
-        Struct after = struct(null, "c", Schema.OPTIONAL_STRING_SCHEMA, "x", "a", Schema.OPTIONAL_FLOAT64_SCHEMA, 1.0, "b", Schema.OPTIONAL_INT32_SCHEMA, 1);
+        Struct after = struct(
+                null,
+                "c",
+                Schema.OPTIONAL_STRING_SCHEMA,
+                "x",
+                "a",
+                Schema.OPTIONAL_FLOAT64_SCHEMA,
+                1.0,
+                "b",
+                Schema.OPTIONAL_INT32_SCHEMA,
+                1);
 
         Stream.of(before, after).forEach(row -> converter.fromConnectData("rows", row.schema(), row));
 
-        assertThat(registry.parsed(2).parsed().problemsReading(registry.parsed(1).parsed(), false)).isEmpty();
+        assertThat(registry.parsed(2)
+                        .parsed()
+                        .problemsReading(registry.parsed(1).parsed(), false))
+                .isEmpty();
     }
 
     @Test
@@ -138,7 +165,8 @@ class RoundTripTest {
 
     private void assertSurvives(Struct written) {
         Struct read = (Struct) copy(written.schema(), written).value();
-        assertThat(read.schema().fields()).containsExactlyElementsOf(written.schema().fields());
+        assertThat(read.schema().fields())
+                .containsExactlyElementsOf(written.schema().fields());
         assertThat(read).isEqualTo(written);
     }
 

@@ -15,7 +15,8 @@ final class RecordFormat {
     /** @param preset whether the settings stand for an address, and are not the user's own */
     static void apply(String format, Map<String, String> settings, boolean preset) {
         if (format.equals("protobuf")) {
-            throw CommandFailure.usage("--format: connectors do not write Protobuf; a sink reads it with --format avro");
+            throw CommandFailure.usage(
+                    "--format: connectors do not write Protobuf; a sink reads it with --format avro");
         } else if (!List.of("json", "avro", "json-schema").contains(format)) {
             throw CommandFailure.usage("--format: \"" + format + "\" is not json, avro or json-schema");
         } else if (format.equals("avro")

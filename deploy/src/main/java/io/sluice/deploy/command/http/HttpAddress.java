@@ -79,7 +79,8 @@ public final class HttpAddress {
 
     private static URI address(Config config, String feature, String setting) {
         String enabled = value(config, setting)
-                .orElseThrow(() -> CommandFailure.failed("it is Apache Kafka, or a version of Sluice without " + feature));
+                .orElseThrow(
+                        () -> CommandFailure.failed("it is Apache Kafka, or a version of Sluice without " + feature));
         if (enabled.equalsIgnoreCase("false")) {
             throw CommandFailure.failed("it has " + setting + "=false");
         }

@@ -120,7 +120,9 @@ record TopicSettings(Topic source, Topic copy) {
         }
         wanted.keySet().retainAll(copy.settings().keySet());
         wanted.keySet()
-                .removeIf(key -> isLocal(key) || key.matches(VALIDATION) || UNSUPPORTED.matcher(key).matches());
+                .removeIf(key -> isLocal(key)
+                        || key.matches(VALIDATION)
+                        || UNSUPPORTED.matcher(key).matches());
         wanted.computeIfPresent(MIN_ISR, (key, value) -> Integer.parseInt(value) <= copy.replicas() ? value : null);
         wanted.computeIfPresent(
                 "segment.bytes", (key, value) -> Long.toString(Math.max(SEGMENT_BYTES_MIN, Long.parseLong(value))));

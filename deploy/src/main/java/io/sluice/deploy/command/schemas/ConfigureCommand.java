@@ -19,13 +19,31 @@ import picocli.CommandLine.Parameters;
 /** {@code sluice schemas configure}. Its options are enums, so that a typing error is refused before the first change. */
 @Command(name = "configure", description = "Show or change the compatibility level and the mode.")
 final class ConfigureCommand implements Callable<Integer> {
-    enum Level { BACKWARD, BACKWARD_TRANSITIVE, FORWARD, FORWARD_TRANSITIVE, FULL, FULL_TRANSITIVE, NONE }
+    enum Level {
+        BACKWARD,
+        BACKWARD_TRANSITIVE,
+        FORWARD,
+        FORWARD_TRANSITIVE,
+        FULL,
+        FULL_TRANSITIVE,
+        NONE
+    }
 
-    enum Policy { STRICT, LENIENT }
+    enum Policy {
+        STRICT,
+        LENIENT
+    }
 
-    enum Mode { READWRITE, READONLY, IMPORT }
+    enum Mode {
+        READWRITE,
+        READONLY,
+        IMPORT
+    }
 
-    enum Setting { COMPATIBILITY, MODE }
+    enum Setting {
+        COMPATIBILITY,
+        MODE
+    }
 
     @Mixin
     private RegistryOptions options;
@@ -48,7 +66,11 @@ final class ConfigureCommand implements Callable<Integer> {
             description = "For JSON Schema: STRICT, or LENIENT, which allows new optional properties in open objects.")
     private Policy policy;
 
-    @Option(names = "--normalize", arity = "1", paramLabel = "true|false", description = "Always use the normal form of a schema.")
+    @Option(
+            names = "--normalize",
+            arity = "1",
+            paramLabel = "true|false",
+            description = "Always use the normal form of a schema.")
     private Boolean normalizes;
 
     @Option(names = "--mode", paramLabel = "MODE", description = "${COMPLETION-CANDIDATES}.")
@@ -94,7 +116,8 @@ final class ConfigureCommand implements Callable<Integer> {
         if (defaults.contains(Setting.COMPATIBILITY)) {
             registry.ifFound("DELETE", path("/config"));
         }
-        Map<String, Object> changes = ordered("compatibility", level, "compatibilityPolicy", policy, "normalize", normalizes);
+        Map<String, Object> changes =
+                ordered("compatibility", level, "compatibilityPolicy", policy, "normalize", normalizes);
         changes.values().removeIf(Objects::isNull);
         if (!changes.isEmpty()) {
             registry.call("PUT", path("/config"), changes);
@@ -107,7 +130,10 @@ final class ConfigureCommand implements Callable<Integer> {
                 "compatibility", config.path("compatibilityLevel").asText(),
                 "policy", config.path("compatibilityPolicy").asText(Policy.STRICT.name()),
                 "normalize", config.path("normalize").asBoolean(),
-                "mode", registry.get(path("/mode") + "?defaultToGlobal=true").path("mode").asText());
+                "mode",
+                        registry.get(path("/mode") + "?defaultToGlobal=true")
+                                .path("mode")
+                                .asText());
         settings.forEach((key, value) -> output.say(key + " = " + value));
         output.printedJson(settings);
         if (!global && registry.versions(subject, false).isEmpty()) {

@@ -47,9 +47,11 @@ final class ListCommand implements Callable<Integer> {
         List<JsonNode> subjects = new ArrayList<>();
         JsonNode page;
         do {
-            page = registry.get("/v1/subjects?search=" + NodeClient.segment(search) + "&offset=" + subjects.size() + "&limit=" + PAGE_SIZE);
+            page = registry.get("/v1/subjects?search=" + NodeClient.segment(search) + "&offset=" + subjects.size()
+                    + "&limit=" + PAGE_SIZE);
             page.path("subjects").forEach(subjects::add);
-        } while (!page.path("subjects").isEmpty() && subjects.size() < page.path("total").asInt());
+        } while (!page.path("subjects").isEmpty()
+                && subjects.size() < page.path("total").asInt());
 
         Table table = new Table("SUBJECT", "TYPE", "VERSION", "ID", "COMPATIBILITY", "MODE");
         for (JsonNode subject : subjects) {
@@ -60,7 +62,9 @@ final class ListCommand implements Callable<Integer> {
         output.print(
                 subjects,
                 table,
-                search.isEmpty() ? "no subjects yet: sluice schemas register SUBJECT FILE" : "no subject matches " + search);
+                search.isEmpty()
+                        ? "no subjects yet: sluice schemas register SUBJECT FILE"
+                        : "no subject matches " + search);
         if (!SchemasCommand.isOurs(page)) {
             output.warn("another registry owns _schemas, so Sluice only follows it; see sluice schemas take-over");
         }

@@ -20,7 +20,10 @@ final class NewSchema {
     private static final Pattern WITH_VERSION = Pattern.compile("(.+):(\\d{1,9}|latest)");
     private static final int LATEST = -1;
 
-    @Parameters(index = "0", paramLabel = "SUBJECT", description = "TOPIC-value for the values of a topic, and TOPIC-key for its keys.")
+    @Parameters(
+            index = "0",
+            paramLabel = "SUBJECT",
+            description = "TOPIC-value for the values of a topic, and TOPIC-key for its keys.")
     private String subject;
 
     @Parameters(index = "1", paramLabel = "FILE", description = "The schema, or \"-\" for standard input.")
@@ -66,6 +69,7 @@ final class NewSchema {
         if (!parts.matches()) {
             return new Reference(name, target, LATEST);
         }
-        return new Reference(name, parts.group(1), parts.group(2).equals("latest") ? LATEST : Integer.parseInt(parts.group(2)));
+        return new Reference(
+                name, parts.group(1), parts.group(2).equals("latest") ? LATEST : Integer.parseInt(parts.group(2)));
     }
 }

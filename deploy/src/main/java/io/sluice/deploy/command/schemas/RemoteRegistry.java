@@ -37,7 +37,10 @@ final class RemoteRegistry extends NodeClient {
     }
 
     List<String> subjects(boolean withDeleted) {
-        return get("/subjects?deleted=" + withDeleted).valueStream().map(JsonNode::asText).toList();
+        return get("/subjects?deleted=" + withDeleted)
+                .valueStream()
+                .map(JsonNode::asText)
+                .toList();
     }
 
     /** Empty for an unknown subject. */
@@ -77,6 +80,7 @@ final class RemoteRegistry extends NodeClient {
     @Override
     protected boolean isRetriable(HttpResponse<String> response) {
         return super.isRetriable(response)
-                || (response.statusCode() == 500 && NO_LEADER.matcher(response.body()).find());
+                || (response.statusCode() == 500
+                        && NO_LEADER.matcher(response.body()).find());
     }
 }

@@ -60,8 +60,9 @@ record SchemaFile(SchemaType type, String text) {
     private static void requireLatin1(String text) {
         Matcher other = NOT_LATIN_1.matcher(text);
         if (other.find()) {
-            throw new IllegalArgumentException("line " + text.substring(0, other.end()).lines().count()
-                    + " is neither UTF-8 nor Latin-1; save the file as UTF-8");
+            throw new IllegalArgumentException(
+                    "line " + text.substring(0, other.end()).lines().count()
+                            + " is neither UTF-8 nor Latin-1; save the file as UTF-8");
         }
     }
 
@@ -70,7 +71,8 @@ record SchemaFile(SchemaType type, String text) {
             case "avsc", "avro" -> SchemaType.AVRO;
             case "proto" -> SchemaType.PROTOBUF;
             case "json", "jsonc" -> typeOfJson(tree(text));
-            case "avdl" -> throw new IllegalArgumentException("it is Avro IDL; convert it with avro-tools idl2schemata");
+            case "avdl" ->
+                throw new IllegalArgumentException("it is Avro IDL; convert it with avro-tools idl2schemata");
             default ->
                 throw new IllegalArgumentException(
                         "only .avsc, .proto and .json show the type; add --type avro, protobuf or json");
@@ -80,9 +82,11 @@ record SchemaFile(SchemaType type, String text) {
     private static SchemaType typeOfJson(JsonNode json) {
         // As a JSON Schema, this would be valid and accept everything.
         if (json.path("schema").isTextual()) {
-            throw new IllegalArgumentException("it is a request or an answer of a registry; jq -r .schema extracts the schema");
+            throw new IllegalArgumentException(
+                    "it is a request or an answer of a registry; jq -r .schema extracts the schema");
         }
-        boolean isAvro = List.of("record", "enum", "fixed").contains(json.path("type").asText());
+        boolean isAvro =
+                List.of("record", "enum", "fixed").contains(json.path("type").asText());
         return isAvro ? SchemaType.AVRO : SchemaType.JSON;
     }
 

@@ -29,14 +29,18 @@ public final class SchemasCommand {
             @Mixin Output output,
             @Mixin NewSchema schema,
             @Option(names = "--id", paramLabel = "N", description = "In the mode IMPORT: the id.") Integer id,
-            @Option(names = "--version", paramLabel = "N", description = "In the mode IMPORT: the version.") Integer version)
+            @Option(names = "--version", paramLabel = "N", description = "In the mode IMPORT: the version.")
+                    Integer version)
             throws Exception {
-        ObjectNode body = schema.body(output::warn).put("id", id).put("version", version).removeNulls();
+        ObjectNode body =
+                schema.body(output::warn).put("id", id).put("version", version).removeNulls();
         RemoteRegistry registry = options.registry();
         List<Integer> before = registry.versions(schema.subject(), false);
         JsonNode registered = registry.call("POST", schema.path(), body);
         int number = registered.path("version").asInt();
-        output.say((before.contains(number) ? schema.subject() + " has this schema already" : "registered " + schema.subject())
+        output.say((before.contains(number)
+                        ? schema.subject() + " has this schema already"
+                        : "registered " + schema.subject())
                 + ": version " + number + ", id " + registered.path("id"));
         output.printedJson(registered);
     }
@@ -47,7 +51,8 @@ public final class SchemasCommand {
         RemoteRegistry registry = options.registry();
         JsonNode answer = registry.call("POST", "/compatibility" + schema.path(), body);
         boolean compatible = answer.path("is_compatible").asBoolean();
-        List<String> messages = answer.path("messages").valueStream().map(JsonNode::asText).toList();
+        List<String> messages =
+                answer.path("messages").valueStream().map(JsonNode::asText).toList();
         if (registry.versions(schema.subject(), false).isEmpty()) {
             output.warn(registry.unknown(schema.subject()) + ", so any valid schema is compatible");
         }
@@ -82,7 +87,9 @@ public final class SchemasCommand {
         output.printedJson(ordered("subject", subject, "versions", versions, "permanent", permanent));
     }
 
-    @Command(name = "take-over", description = "Become the owner of the topic _schemas, which another registry has written.")
+    @Command(
+            name = "take-over",
+            description = "Become the owner of the topic _schemas, which another registry has written.")
     void takeOver(
             @Mixin RegistryOptions options,
             @Mixin Output output,
@@ -98,7 +105,8 @@ public final class SchemasCommand {
         if (dryRun) {
             output.say("would take over " + contents(answer));
         } else {
-            confirmation.ask("take over " + contents(answer) + ", and no other registry or mirror can then write to _schemas");
+            confirmation.ask(
+                    "take over " + contents(answer) + ", and no other registry or mirror can then write to _schemas");
             answer = registry.call("POST", TAKE_OVER + false, null);
             output.say("took over " + contents(answer));
         }
@@ -110,6 +118,7 @@ public final class SchemasCommand {
     }
 
     private static String contents(JsonNode answer) {
-        return plural(answer.path("subjects").asLong(), "subject") + " with " + plural(answer.path("versions").asLong(), "version");
+        return plural(answer.path("subjects").asLong(), "subject") + " with "
+                + plural(answer.path("versions").asLong(), "version");
     }
 }

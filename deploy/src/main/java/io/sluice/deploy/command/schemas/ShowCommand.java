@@ -50,15 +50,22 @@ final class ShowCommand implements Callable<Integer> {
 
     private void showVersion(RemoteRegistry registry) {
         List<Integer> versions = registry.requireVersions(subject, version, false);
-        ObjectNode schema = registry.get(RemoteRegistry.path("/subjects", subject) + "/versions/" + Objects.toString(version, "latest"))
+        ObjectNode schema = registry.get(
+                        RemoteRegistry.path("/subjects", subject) + "/versions/" + Objects.toString(version, "latest"))
                 .deepCopy();
-        print(schema.putPOJO("versions", versions), name(schema), Stream.of("the subject has " + RemoteRegistry.inWords(versions)));
+        print(
+                schema.putPOJO("versions", versions),
+                name(schema),
+                Stream.of("the subject has " + RemoteRegistry.inWords(versions)));
     }
 
     private void showId(RemoteRegistry registry) {
         ObjectNode schema = registry.get("/schemas/ids/" + id).deepCopy();
         JsonNode uses = registry.get("/schemas/ids/" + id + "/versions");
-        print(schema.put("id", id).set("usedAs", uses), "schema", uses.valueStream().map(use -> "used as " + name(use)));
+        print(
+                schema.put("id", id).set("usedAs", uses),
+                "schema",
+                uses.valueStream().map(use -> "used as " + name(use)));
     }
 
     private void print(JsonNode schema, String title, Stream<String> notes) {
@@ -68,7 +75,8 @@ final class ShowCommand implements Callable<Integer> {
         if (!raw) {
             output.say(title + "  (" + schema.path("schemaType").asText("AVRO") + ", id " + schema.path("id") + ")");
             notes.forEach(note -> output.say("  " + note));
-            schema.path("references").forEach(one -> output.say("  " + one.path("name").asText() + " is " + name(one)));
+            schema.path("references")
+                    .forEach(one -> output.say("  " + one.path("name").asText() + " is " + name(one)));
         }
         String text = schema.path("schema").asText();
         JsonNode tree = SchemaFile.tree(text);
@@ -76,6 +84,7 @@ final class ShowCommand implements Callable<Integer> {
     }
 
     private static String name(JsonNode version) {
-        return "version " + version.path("version") + " of " + version.path("subject").asText();
+        return "version " + version.path("version") + " of "
+                + version.path("subject").asText();
     }
 }

@@ -16,7 +16,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class PresetTest {
     @ParameterizedTest
-    @CsvSource({"avro, SchemaConverter, precise", "json-schema, SchemaConverter, precise", "json, JsonConverter, string"})
+    @CsvSource({"avro, SchemaConverter, precise", "json-schema, SchemaConverter, precise", "json, JsonConverter, string"
+    })
     void aFormatSelectsTheConvertersAndTheDecimals(String format, String converter, String decimals) {
         Map<String, String> settings = source("shop", "postgres://ann@db/shop");
 

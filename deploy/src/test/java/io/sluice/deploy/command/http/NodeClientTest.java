@@ -101,8 +101,7 @@ class NodeClientTest {
 
     @Test
     void noClientIsMadeThatWouldSendALoginInTheClear() {
-        assertThatThrownBy(() ->
-                        Endpoint.of(URI.create("http://node.invalid"), new HttpLogin(SCRAM), Patience.WITHIN))
+        assertThatThrownBy(() -> Endpoint.of(URI.create("http://node.invalid"), new HttpLogin(SCRAM), Patience.WITHIN))
                 .hasMessageContaining("unencrypted");
     }
 

@@ -76,9 +76,12 @@ class TopicSettingsTest {
 
     @Test
     void anExistingCopyThatIsLockedOrValidatedIsAnObstacle() {
-        assertThat(TopicSettings.obstacle(Topics.orders(1, 1, "sluice.schemas.owner=sluice"))).isPresent();
-        assertThat(TopicSettings.obstacle(Topics.orders(1, 1, "confluent.value.schema.validation=true"))).isPresent();
-        assertThat(TopicSettings.obstacle(Topics.orders(1, 1, "sluice.schemas.owner=other"))).isEmpty();
+        assertThat(TopicSettings.obstacle(Topics.orders(1, 1, "sluice.schemas.owner=sluice")))
+                .isPresent();
+        assertThat(TopicSettings.obstacle(Topics.orders(1, 1, "confluent.value.schema.validation=true")))
+                .isPresent();
+        assertThat(TopicSettings.obstacle(Topics.orders(1, 1, "sluice.schemas.owner=other")))
+                .isEmpty();
     }
 
     @Test

@@ -68,6 +68,7 @@ class SchemaFileTest {
     }
 
     private SchemaFile read(String name, String text, Charset charset) throws IOException {
-        return SchemaFile.read(Files.writeString(folder.resolve(name), text, charset).toString(), null, warnings::add);
+        return SchemaFile.read(
+                Files.writeString(folder.resolve(name), text, charset).toString(), null, warnings::add);
     }
 }

@@ -17,7 +17,13 @@ import java.util.List;
  * @param sizeBytes of the message
  */
 public record ProduceFrame(
-        String id, String topic, Acks acks, IdempotentProducer producer, List<ProducerRecord> records, List<Unencoded> unencoded, int sizeBytes) {
+        String id,
+        String topic,
+        Acks acks,
+        IdempotentProducer producer,
+        List<ProducerRecord> records,
+        List<Unencoded> unencoded,
+        int sizeBytes) {
     /** A key or value of the encoding {@code schema}, which is still JSON in the record at this place. */
     public record Unencoded(int place, Side side, int schemaId) {}
 
@@ -26,7 +32,9 @@ public record ProduceFrame(
         List<ProducerRecord> encoded = new ArrayList<>(records);
         for (Unencoded json : unencoded) {
             int place = json.place();
-            encoded.set(place, encoder.encoded(topic, json.side(), json.schemaId(), encoded.get(place), Integer.toString(place)));
+            encoded.set(
+                    place,
+                    encoder.encoded(topic, json.side(), json.schemaId(), encoded.get(place), Integer.toString(place)));
         }
         return encoded;
     }

@@ -106,7 +106,8 @@ final class ProduceFrameReader {
                 topic,
                 acks,
                 producer == null ? null : new IdempotentProducer(producer, sequence),
-                records(), unencoded,
+                records(),
+                unencoded,
                 message.length);
     }
 

@@ -67,8 +67,10 @@ final class RecordsWriter {
     private void write(Record record, int count) throws IOException {
         ByteBuffer key = projection.key() ? record.key() : null;
         boolean headers = projection.headers() && !record.headers().isEmpty();
-        DecodedHeaders.Outcome ofKey = projection.key() ? DecodedHeaders.outcome(record, Side.KEY, projection.keyEncoding()) : null;
-        DecodedHeaders.Outcome ofValue = projection.value() ? DecodedHeaders.outcome(record, Side.VALUE, projection.valueEncoding()) : null;
+        DecodedHeaders.Outcome ofKey =
+                projection.key() ? DecodedHeaders.outcome(record, Side.KEY, projection.keyEncoding()) : null;
+        DecodedHeaders.Outcome ofValue =
+                projection.value() ? DecodedHeaders.outcome(record, Side.VALUE, projection.valueEncoding()) : null;
         int fields = (count > 0 ? 2 : 1)
                 + (projection.timestamp() ? 1 : 0)
                 + (key == null ? 0 : 1)
