@@ -45,7 +45,7 @@ exports.read = async (request) => {
   const deserializer = new Deserializer(connect(request), SerdeType.VALUE, { validate: true })
   const headers = header && { [VALUE_SCHEMA_ID_HEADER]: Buffer.from(header, 'base64') }
   const value = await deserializer.deserialize(topic, Buffer.from(bytes, 'base64'), headers)
-  return type === 'PROTOBUF' ? toJson(registry.getMessage(value.$typeName), value) : value
+  return type === 'PROTOBUF' ? toJson(registry.getMessage(value.$typeName), value, { useProtoFieldName: true }) : value
 }
 
 /** @param {Record<string, any>} request */

@@ -153,11 +153,13 @@ class RegistryApiIT {
                 DELETE /subjects/gone/versions/1 => 1
                 DELETE /subjects/gone/versions/1 => 40406
                 GET /subjects?subjectPrefix=gone => []
+                GET /subjects?subjectPrefix=gone&deletedOnly=true => ['gone']
                 GET /subjects/gone/versions/1?deleted=true => {deleted: true}
                 GET /schemas/ids/ID => {schemaType: 'AVRO'}
                 GET /schemas/ids/ID/subjects => []
                 POST /subjects/gone/versions SCHEMA => {id: ID, version: 2}
                 GET /schemas/ids/ID/versions?deleted=true => [{subject: 'gone', version: 2}]
+                GET /subjects/gone/versions?deletedOnly=true => []
                 DELETE /subjects/gone => [2]
                 DELETE /subjects/gone => 40404
                 GET /config/gone => {compatibilityLevel: 'FULL'}

@@ -138,11 +138,18 @@ final class Call {
         if (image.subjects().isEmpty()) {
             requireCurrent();
         }
+        // Python's client has its own names for this parameter and for deletedOnly.
+        String given = parameter(parameter("subjectPrefix").isEmpty() ? "subject" : "subjectPrefix");
         // Clients ask for all contexts, or for the default one.
-        String prefix = checked(parameter("subjectPrefix").replaceFirst("^:[*.]:", ""));
+        String prefix = checked(given.replaceFirst("^:[*.]:", ""));
         return image.subjects().stream()
                 .filter(subject -> subject.startsWith(prefix) && !subject.startsWith(":.") && rights.maySee(subject))
-                .filter(subject -> flag("deleted") || image.latest(subject).isPresent());
+                .filter(subject -> lists(image.latest(subject).isEmpty()));
+    }
+
+    /** Whether a list includes what is deleted, or what is not. */
+    boolean lists(boolean deleted) {
+        return flag("deletedOnly") || flag("deleted_only") ? deleted : !deleted || flag("deleted");
     }
 
     ObjectNode body() {

@@ -48,7 +48,7 @@ record SchemaRoutes(Dispatch dispatch) implements Routes {
 
     private static List<ObjectNode> all(Call call) {
         Stream<Version> versions = call.subjects().flatMap(subject -> {
-            List<Version> own = call.image.versions(subject, call.flag("deleted"));
+            List<Version> own = call.image.versions(subject, call.lists(true));
             return own.stream().skip(call.flag("latestOnly") ? own.size() - 1 : 0);
         });
         return call.page(versions).stream().map(call::json).toList();
