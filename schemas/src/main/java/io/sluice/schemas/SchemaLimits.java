@@ -29,6 +29,14 @@ public record SchemaLimits(int depth, int references, long steps, long decodedBy
         }
     }
 
+    /** All imports of a schema are in memory together, in their parsed form. */
+    public void requireImportedCharacters(long count) {
+        long most = references * (64L << 10);
+        if (count > most) {
+            throw new LimitException("Its references have more than " + most + " characters together", REFERENCES);
+        }
+    }
+
     public void requireSteps(long count) {
         if (count > steps) {
             throw new LimitException("The check takes more than " + steps + " steps", STEPS);

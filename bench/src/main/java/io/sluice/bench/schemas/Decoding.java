@@ -2,13 +2,13 @@
 package io.sluice.bench.schemas;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.util.ByteArrayBuilder;
 import io.sluice.bench.measure.Figures;
 import io.sluice.bench.measure.Options;
 import io.sluice.schemas.Codec;
 import io.sluice.schemas.Json;
 import io.sluice.schemas.SchemaLimits;
 import io.sluice.schemas.avro.AvroSchema;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -55,7 +55,7 @@ public final class Decoding {
 
     /** Returns the size of the JSON. */
     private static long decode(Codec codec, List<ByteBuffer> batch) throws IOException {
-        ByteArrayOutputStream text = new ByteArrayOutputStream();
+        ByteArrayBuilder text = new ByteArrayBuilder();
         List<byte[]> values = new ArrayList<>();
         try (JsonGenerator out = Json.MAPPER.createGenerator(text).setRootValueSeparator(null)) {
             for (ByteBuffer payload : batch) {

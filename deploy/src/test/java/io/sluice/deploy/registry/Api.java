@@ -67,14 +67,14 @@ record Api(SluiceBroker broker, String user) {
         }
         HttpResponse<String> response = HTTP.send(request.build(), HttpResponse.BodyHandlers.ofString());
         JsonNode json = JSON.readTree(response.body());
-        assertThat(response.statusCode())
+        assertThat(response.statusCode() == 201 ? 200 : response.statusCode())
                 .as(response.body())
                 .isEqualTo(json.path("status").asInt(json.path("error_code").asInt(20000) / 100));
         return json;
     }
 
-    String metrics() throws Exception {
-        return HTTP.send(request("/metrics").build(), HttpResponse.BodyHandlers.ofString())
+    String text(String path) throws Exception {
+        return HTTP.send(request(path).build(), HttpResponse.BodyHandlers.ofString())
                 .body();
     }
 

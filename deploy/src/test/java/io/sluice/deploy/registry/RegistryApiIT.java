@@ -100,6 +100,9 @@ class RegistryApiIT {
                 POST /subjects/wrong/versions {schema: '{}', schemaType: 'JSON'} => 40901
                 POST /subjects/wrong/versions {schema: '{'} => 42201
                 POST /subjects/wrong/versions {schema: '{}', schemaType: 'XML'} => 42201
+                POST /subjects/wrong/versions {schema: '{"type": "int", "a": "\\\\ud800"}'} => 42201
+                POST /subjects/wrong/versions {schema: '{"type": "int", "a": 1e99999999999}'} => 42201
+                POST /subjects/wrong/versions {schema: '"int"', references: [{name: 'P', subject: 'wrong', version: 1.5}]} => 42201
                 POST /subjects/wrong/versions {} => 42201
                 POST /subjects/wrong/versions {schema: '"int"', ruleSet: {domainRules: [{name: 'encrypt'}]}} => 42201
                 POST /subjects/wrong/versions {schema: '"P"', references: [{name: 'P', subject: 'none', version: 1}]} => 42201
@@ -179,6 +182,7 @@ class RegistryApiIT {
                 DELETE /subjects/whole => [1]
                 GET /subjects/part/versions/1/referencedby => []
                 DELETE /subjects/part/versions/1 => 1
+                POST /subjects/late/versions {schema: ['Part'], references: [{name: 'Part', subject: 'part', version: 1}]} => 42201
                 DELETE /subjects/part?permanent=true => 42206
                 """);
     }
@@ -273,6 +277,14 @@ class RegistryApiIT {
         api.expect("GET /subjects/" + "s".repeat(1024) + "/versions => 40401");
         api.expect("GET /subjects/" + "s".repeat(1025) + "/versions => 42208");
 
-        assertThat(api.metrics()).containsPattern("sluice_schemas_refused_total.*sluice.schemas.schema.max.bytes.* 1");
+        assertThat(api.text("/metrics"))
+                .containsPattern("sluice_schemas_refused_total.*sluice.schemas.schema.max.bytes.* 1");
+    }
+
+    @Test
+    void metadataMayHave64Kibibytes() throws Exception {
+        String request = "POST /subjects/noted/versions {schema: ['int'], metadata: {a: '" + "x".repeat(65_536 - 8);
+
+        api.expect(request + "'}} => {}\n" + request + "x'}} => 42209");
     }
 }

@@ -80,6 +80,10 @@ class RegistryTopicIT {
             other.commitTransaction();
 
             await().untilAsserted(() -> api.expect("GET /schemas/ids/7 => 50003"));
+            api.expect("POST /v1/topics {name: 't'} => {}\nPOST /v1/topics/t/records {valueBase64: 'AAAAAAcC'} => {}");
+            api.expect("POST /v1/topics/t/records?value=schema {value: 1} => {status: 503}");
+            assertThat(api.text("/v1/topics/t/stream?from=earliest&value=schema&filter=$.a%3E1&limit=1"))
+                    .contains("retry later");
             var node = broker.broker().node();
             node.controller()
                     .deleteTopics(

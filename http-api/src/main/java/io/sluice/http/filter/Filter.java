@@ -3,6 +3,7 @@ package io.sluice.http.filter;
 
 import io.sluice.actors.subscription.RecordFilter;
 import io.sluice.http.filter.Expression.Literal;
+import io.sluice.http.record.DecodedHeaders;
 import io.sluice.log.batch.Record;
 import java.nio.ByteBuffer;
 
@@ -36,7 +37,7 @@ public final class Filter implements RecordFilter {
 
     @Override
     public boolean matches(String topic, int partition, Record record) {
-        return new Question(partition, record).holds(expression);
+        return new Question(partition, record).holds(expression) || DecodedHeaders.isUndecided(record);
     }
 
     @Override

@@ -16,10 +16,11 @@ public final class DecodedHeaders extends AbstractList<Record.Header> {
      * What became of a key or value.
      *
      * @param error why it still has the stored bytes; null if it is JSON
+     * @param retriable whether the registry could not be asked
      */
-    public record Outcome(int schemaId, String error) {
+    public record Outcome(int schemaId, String error, boolean retriable) {
         public static Outcome failed(String error) {
-            return new Outcome(-1, error);
+            return new Outcome(-1, error, false);
         }
     }
 
@@ -42,6 +43,13 @@ public final class DecodedHeaders extends AbstractList<Record.Header> {
             return side == Side.KEY ? decoded.key : decoded.value;
         }
         return NO_REGISTRY;
+    }
+
+    /** No filter can judge such a record, and to leave it out could hide one that matches. */
+    public static boolean isUndecided(Record record) {
+        return record.headers() instanceof DecodedHeaders decoded
+                && ((decoded.key != null && decoded.key.retriable())
+                        || (decoded.value != null && decoded.value.retriable()));
     }
 
     @Override

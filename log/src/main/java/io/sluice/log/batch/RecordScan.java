@@ -35,6 +35,7 @@ public final class RecordScan implements RecordView {
     private int at;
     private int end;
     private int visitedKeyAt;
+    private int visitedValueAt;
     private int visitedHeadersAt;
     private int visitedHeaders;
 
@@ -113,6 +114,7 @@ public final class RecordScan implements RecordView {
         }
         int keyAt = at;
         int keyLength = skip();
+        int valueAt = at;
         skip();
         int headers = readInt();
         int headersAt = at;
@@ -135,6 +137,7 @@ public final class RecordScan implements RecordView {
         }
         if (visitor != null) {
             visitedKeyAt = keyAt;
+            visitedValueAt = valueAt;
             visitedHeadersAt = headersAt;
             visitedHeaders = headers;
             visitor.record(index, keyLength >= 0, timestampMs, this);
@@ -150,9 +153,22 @@ public final class RecordScan implements RecordView {
 
     @Override
     public ByteBuffer value() {
-        at = visitedKeyAt;
-        skipAgain();
+        at = visitedValueAt;
         return lastBytes(skipAgain());
+    }
+
+    @Override
+    public long prefix(boolean ofKey, int bytes) {
+        at = ofKey ? visitedKeyAt : visitedValueAt;
+        int length = skipAgain();
+        if (length < bytes) {
+            return -1;
+        }
+        long prefix = 0;
+        for (int i = at - length, stop = i + bytes; i < stop; i++) {
+            prefix = (prefix << 8) | (byteAt(i) & 0xff);
+        }
+        return prefix;
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.sluice.registry.store.Version;
 import io.sluice.registry.subject.RegistryError;
 import io.sluice.registry.subject.SubjectConfig;
 import io.sluice.schemas.Json;
+import io.sluice.schemas.lookup.Reference;
 import io.sluice.schemas.lookup.SchemaId;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,6 +76,12 @@ final class Decision {
                             : "The subject %s is not in IMPORT mode, so the request can't choose an id.",
                     subject);
         }
+        for (Reference reference : change.source().references()) {
+            if (!imports && image.resolve(reference).deleted()) {
+                throw RegistryError.INVALID_SCHEMA.because(
+                        "The schema refers to %s, which is deleted.", Version.Name.of(reference));
+            }
+        }
         int id = imports ? importedId(change) : id(change);
         int number = number(change, id, imports);
         ObjectNode version = Json.MAPPER
@@ -96,7 +103,7 @@ final class Decision {
 
     private int id(Change.Register change) {
         return image.versionsWith(new SchemaId.Guid(Version.guidOf(change.source()))).stream()
-                .filter(version -> !version.isInContext() && isEqual(version, change))
+                .filter(version -> isEqual(version, change))
                 .mapToInt(Version::id)
                 .findFirst()
                 .orElseGet(() -> next(image.highestId()));

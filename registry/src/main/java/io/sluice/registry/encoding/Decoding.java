@@ -7,6 +7,7 @@ import io.sluice.http.record.Side;
 import io.sluice.log.batch.Record;
 import io.sluice.schemas.SchemaException;
 import io.sluice.schemas.lookup.RegisteredSchema;
+import io.sluice.schemas.lookup.SchemaId;
 import io.sluice.schemas.lookup.WireFormat;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -97,14 +98,21 @@ final class Decoding {
                     schemas.find(WireFormat.id(data, header), found -> WireFormat.payload(data, header, found)
                             .codec());
             return new Field(
-                    json.of(WireFormat.payload(data, header, schema)), new DecodedHeaders.Outcome(schema.id(), null));
+                    json.of(WireFormat.payload(data, header, schema)),
+                    new DecodedHeaders.Outcome(schema.id(), null, false));
         } catch (TopicSchemas.MissException miss) {
-            if (missHolds == null) {
+            // A small number begins like the id 0, which no registry gives.
+            if (WireFormat.id(data, idHeader(record, side)).equals(new SchemaId.Numeric(0))) {
+                return failed(data, miss.getMessage());
+            } else if (missHolds == null) {
                 image = Image.MISSED;
             } else {
                 isCurrent = missHolds;
             }
-            return failed(data, miss.getMessage() + (image == Image.LAGGING ? TopicSchemas.LAGGING : ""));
+            return image == Image.LAGGING
+                    ? new Field(
+                            copy(data), new DecodedHeaders.Outcome(-1, miss.getMessage() + TopicSchemas.LAGGING, true))
+                    : failed(data, miss.getMessage());
         } catch (SchemaException invalid) {
             encoding.schemas.count(invalid);
             return failed(data, invalid.getMessage());

@@ -3,11 +3,11 @@ package io.sluice.registry.encoding;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
+import com.fasterxml.jackson.core.util.ByteArrayBuilder;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import io.sluice.schemas.Json;
 import io.sluice.schemas.SchemaException;
 import io.sluice.schemas.lookup.WireFormat;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
@@ -19,7 +19,7 @@ final class JsonOutput {
             .with(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8.mappedFeature())
             .withRootValueSeparator("");
 
-    private final ByteArrayOutputStream text = new ByteArrayOutputStream();
+    private final ByteArrayBuilder text = new ByteArrayBuilder();
     private JsonGenerator out;
     private long discarded;
 

@@ -37,10 +37,10 @@ final class Call {
     final Exchange exchange;
     final RegistryImage image;
     final SubjectRights rights;
+    final boolean isCurrent;
 
     private final ByteString body;
     private final Registry registry;
-    private final boolean isCurrent;
     private Map<String, String> query;
 
     Call(Exchange exchange, ByteString body, Registry registry, boolean isCurrent) {
@@ -168,7 +168,7 @@ final class Call {
                         "Sluice does not support a ruleSet. Remove the rules, or use another registry.");
             }
             return json;
-        } catch (IOException e) {
+        } catch (IOException | NumberFormatException e) {
             throw JsonBody.bad("The body can't be read. "
                     + (e instanceof JsonProcessingException syntax ? Json.invalid(syntax) : e).getMessage());
         }

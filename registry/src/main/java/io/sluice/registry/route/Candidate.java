@@ -6,7 +6,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sluice.registry.Registry;
 import io.sluice.registry.store.NodeSchemas;
+import io.sluice.registry.store.RegistryLimits;
 import io.sluice.registry.store.Version;
+import io.sluice.registry.subject.RegistryError;
 import io.sluice.registry.subject.SubjectConfig;
 import io.sluice.schemas.Json;
 import io.sluice.schemas.ParsedSchema;
@@ -42,9 +44,18 @@ final class Candidate {
         SchemaSource given = SchemaSource.of(body);
         if (body.hasNonNull("metadata")) {
             limits.requireDepth(Json.depth(body.get("metadata")));
+            registry.limits()
+                    .require(
+                            RegistryLimits.METADATA_BYTES,
+                            body.get("metadata").toString().getBytes(UTF_8).length,
+                            RegistryError.TOO_LARGE,
+                            "The metadata has more than %s bytes");
             others.set("metadata", body.get("metadata"));
         }
-        call.requireSize((given.text() + others.path("metadata")).getBytes(UTF_8).length);
+        call.requireSize(given.text().getBytes(UTF_8).length
+                + given.references().stream()
+                        .mapToLong(reference -> reference.name().length())
+                        .sum());
         limits.requireReferences(given.references().size());
         List<Reference> references = given.references().stream()
                 .map(reference -> pinned(call, reference))
@@ -52,7 +63,7 @@ final class Candidate {
         Function<Reference, SchemaSource> resolver =
                 reference -> call.image.resolve(reference).source();
         this.parsed = given.parse(resolver, limits, false);
-        this.strictCheck = () -> given.parse(resolver, limits, true);
+
         boolean normalizes = call.flag("normalize") || config.normalizes();
         boolean isProtobuf = given.type() == SchemaType.PROTOBUF;
         this.hasLostItsForm = normalizes || (isProtobuf && given.text().chars().noneMatch(c -> c == ';' || c == '{'));
@@ -65,6 +76,11 @@ final class Candidate {
                         parsed.normalized(),
                         given.type() == SchemaType.AVRO ? references : sorted(references))
                 : new SchemaSource(given.type(), keepsText ? given.text() : parsed.text(), references);
+        // Printing can change the depth, and what is stored must be usable.
+        this.strictCheck = () -> source.parse(resolver, limits, true);
+        if (!UTF_8.newEncoder().canEncode(source.text() + others + references)) {
+            throw new SchemaException("It has half of a surrogate pair, which is not a character");
+        }
     }
 
     private static Reference pinned(Call call, Reference reference) {
@@ -97,9 +113,7 @@ final class Candidate {
 
     /** Stored schemas need not pass this, so neither does a request that only looks for one. */
     void requireValidAsNew() {
-        if (source.type() != SchemaType.PROTOBUF) {
-            strictCheck.run();
-        }
+        strictCheck.run();
     }
 
     /**

@@ -28,6 +28,7 @@ import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 
@@ -40,7 +41,7 @@ record Dispatch(HttpServices http, Registry registry) {
 
     private static final int SMALL_BYTES = 64 << 10;
 
-    /** A string is sent as it is, and any other result as JSON. */
+    /** A string or bytes are sent as they are, and any other result as JSON. */
     @FunctionalInterface
     interface Handler {
         CompletionStage<?> handle(Call call);
@@ -56,9 +57,17 @@ record Dispatch(HttpServices http, Registry registry) {
 
     /** For what never changes once it is known. Only a failure makes the node catch up. */
     Endpoint lookingUp(String path, Right right, Function<Call, ?> read) {
-        return foreign(
-                HttpMethods.GET, path, right, exchange -> run(exchange, ByteString.emptyByteString(), true, done(read))
-                        .exceptionallyCompose(failure -> withBody(exchange, done(read))));
+        return foreign(HttpMethods.GET, path, right, exchange -> {
+            Call call = new Call(exchange, ByteString.emptyByteString(), registry, true);
+            // Consumers need their ids even while slow checks fill the pool.
+            return run(
+                            call,
+                            done(read),
+                            call.parameter("format").isEmpty()
+                                    ? http.blocking()
+                                    : registry.schemas().pool())
+                    .exceptionallyCompose(failure -> withBody(exchange, done(read)));
+        });
     }
 
     /** For Sluice's own routes, whose errors are problem documents. */
@@ -98,27 +107,32 @@ record Dispatch(HttpServices http, Registry registry) {
             Exchange exchange, ByteString body, Handler handler, Instant deadline) {
         return registry.schemas()
                 .catchUp()
-                .thenCompose(isCurrent -> run(exchange, body, isCurrent, handler))
+                .thenCompose(isCurrent -> run(
+                        new Call(exchange, body, registry, isCurrent),
+                        handler,
+                        registry.schemas().pool()))
                 .exceptionallyCompose(failure -> RegistryException.is(failure, RegistryError.STALE)
                                 && http.clock().instant().isBefore(deadline)
                         ? caughtUp(exchange, body, handler, deadline)
                         : CompletableFuture.failedFuture(failure));
     }
 
-    private CompletionStage<HttpResponse> run(Exchange exchange, ByteString body, boolean isCurrent, Handler handler) {
-        return CompletableFuture.completedFuture(new Call(exchange, body, registry, isCurrent))
+    private CompletionStage<HttpResponse> run(Call call, Handler handler, Executor executor) {
+        return CompletableFuture.completedFuture(call)
                 .thenComposeAsync(
-                        call -> handler.handle(call).thenApply(result -> response(exchange, result)),
-                        exchange.caller().timed(registry.schemas().pool()))
+                        same -> handler.handle(call).thenApply(result -> response(call.exchange, result)),
+                        call.exchange.caller().timed(executor))
                 .exceptionally(failure -> {
                     RegistryException refusal = refusal(failure);
                     // Clients believe a 404, and some remember it.
-                    throw !isCurrent && refusal.error().code() / 100 == 404 ? Changes.noLeader() : refusal;
+                    throw !call.isCurrent && refusal.error().code() / 100 == 404 ? Changes.noLeader() : refusal;
                 });
     }
 
     private HttpResponse response(Exchange exchange, Object result) {
-        byte[] bytes = result instanceof String text ? text.getBytes(UTF_8) : Json.bytes(result);
+        byte[] bytes = result instanceof String text
+                ? text.getBytes(UTF_8)
+                : result instanceof byte[] json ? json : Json.bytes(result);
         return bytes.length <= SMALL_BYTES
                 ? Answers.bytes(200, typeFor(exchange), bytes)
                 : Answers.held(typeFor(exchange), bytes, http.memory().hold(bytes.length, exchange.peer()));

@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sluice.cluster.security.acl.Operation;
 import io.sluice.http.route.Caller;
 import io.sluice.http.route.Endpoint;
+import io.sluice.http.route.Json;
+import io.sluice.http.route.MemoryBudget;
 import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemKind;
 import io.sluice.http.route.Right;
@@ -24,7 +26,7 @@ record SchemaRoutes(Dispatch dispatch) implements Routes {
     public List<Endpoint> endpoints() {
         Right read = SubjectRights.THROUGH_REFERRERS;
         return List.of(
-                dispatch.reading(GET, "/schemas", SubjectRights.FILTERED, SchemaRoutes::all),
+                dispatch.reading(GET, "/schemas", SubjectRights.FILTERED, this::all),
                 dispatch.lookingUp("/schemas/types", Right.LOGIN, call -> List.of("JSON", "PROTOBUF", "AVRO")),
                 dispatch.lookingUp("/schemas/ids/{id}", read, SchemaRoutes::schema),
                 dispatch.lookingUp("/schemas/guids/{guid}", read, SchemaRoutes::schema),
@@ -46,12 +48,19 @@ record SchemaRoutes(Dispatch dispatch) implements Routes {
                 dispatch.lookingUp("/associations/resources/{namespace}/{name}", Right.LOGIN, call -> List.of()));
     }
 
-    private static List<ObjectNode> all(Call call) {
+    /** The list can be as large as the registry, so it takes its memory first, and has one tree at a time. */
+    private byte[] all(Call call) {
         Stream<Version> versions = call.subjects().flatMap(subject -> {
             List<Version> own = call.image.versions(subject, call.lists(true));
             return own.stream().skip(call.flag("latestOnly") ? own.size() - 1 : 0);
         });
-        return call.page(versions).stream().map(call::json).toList();
+        List<Version> page = call.page(versions);
+        MemoryBudget.Hold hold = dispatch.http()
+                .memory()
+                .hold(page.stream().mapToLong(Version::size).sum(), call.exchange.peer());
+        try (hold) {
+            return Json.bytes(page.stream().map(call::json).iterator());
+        }
     }
 
     private static ObjectNode schema(Call call) {

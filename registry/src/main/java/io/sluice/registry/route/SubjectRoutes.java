@@ -33,7 +33,8 @@ record SubjectRoutes(Dispatch dispatch) implements Routes {
     }
 
     private static List<Integer> numbers(Call call) {
-        return call.page(call.image.requireVersions(call.subject(), call.lists(true)).stream().filter(version -> call.lists(version.deleted()))
+        return call.page(call.image.requireVersions(call.subject(), call.lists(true)).stream()
+                .filter(version -> call.lists(version.deleted()))
                 .map(Version::version));
     }
 

@@ -89,6 +89,10 @@ record TakeOver(Dispatch dispatch, Registry registry, Node node) implements Rout
                 && !image.mode(Setting.GLOBAL).startsWith("READONLY")) {
             warnings.add("The other registry is not in READONLY mode. Sluice will not get its further changes.");
         }
+        if (!SchemasTopic.isForeign(node.metadata())
+                && !image.mode(Setting.GLOBAL).equals("READWRITE")) {
+            warnings.add("Sluice owns the registry already. Taking it over only sets the mode to READWRITE.");
+        }
         if (registry.follower().skipped() > 0) {
             warnings.add("Unreadable records of _schemas were skipped: "
                     + registry.follower().skipped() + ".");

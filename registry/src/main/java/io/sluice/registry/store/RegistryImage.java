@@ -188,8 +188,8 @@ public final class RegistryImage {
         // Each context of another registry counts its ids from 1.
         if (!version.isInContext()) {
             byId = byId.with(version.id(), version, present);
+            byGuid = byGuid.with(version.guid(), version, present);
         }
-        byGuid = byGuid.with(version.guid(), version, present);
         for (Reference reference : version.source().references()) {
             byReference = byReference.with(Version.Name.of(reference), version, present);
         }

@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.LongAdder;
 /** The limits of the registry, and how often each has refused something. Thread-safe. */
 public final class RegistryLimits {
     public static final String SCHEMA_BYTES = "sluice.schemas.schema.max.bytes";
+    public static final String METADATA_BYTES = "sluice.schemas.metadata.max.bytes";
     public static final String SUBJECT_LENGTH = "sluice.schemas.subject.length.max";
     public static final String WAITING = "sluice.schemas.requests.max";
     private static final String VERSIONS = "sluice.schemas.versions.max";
@@ -25,6 +26,7 @@ public final class RegistryLimits {
         this.settings = settings;
         for (String limit : List.of(
                 SCHEMA_BYTES,
+                METADATA_BYTES,
                 SUBJECT_LENGTH,
                 WAITING,
                 VERSIONS,

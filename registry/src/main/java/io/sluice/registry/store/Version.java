@@ -90,7 +90,7 @@ public record Version(
         return new Version(subject, version, id, guid, source, true, others, keys);
     }
 
-    long size() {
+    public long size() {
         long size = (long) source.text().length() + others.length();
         for (Reference reference : source.references()) {
             size += reference.name().length() + reference.subject().length();

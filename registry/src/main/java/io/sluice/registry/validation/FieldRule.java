@@ -50,8 +50,9 @@ final class FieldRule {
         return record.header(headerName);
     }
 
-    boolean hasOneSubject() {
-        return fixedSubject != null;
+    /** Whether this id alone decides about the record. */
+    boolean hasId(RecordView record, long id) {
+        return fixedSubject != null && record.prefix(isKey, WireFormat.WITH_ID) == id && header(record) == null;
     }
 
     String subject(Supplier<Optional<String>> recordName) {

@@ -59,10 +59,13 @@ final class PartitionValidator implements AppendValidator {
 
     private CompletableFuture<Rejected> checkFully(Batches batches, long deadlineNanos, boolean caughtUp) {
         FullCheck check = new FullCheck(rules, content, node.schemas(), deadlineNanos);
-        Rejected rejected = check.isExpired() ? null : batches.check(check);
-        if (check.isExpired()) {
-            return undecided("the validation took more than " + node.timeoutMs() + " ms (" + SchemaValidation.TIMEOUT
-                    + "); retry, or send smaller batches");
+        // Under overload, checks that begin just before their deadline would use all the CPU and end none.
+        boolean isLate =
+                !caughtUp && deadlineNanos - System.nanoTime() < TimeUnit.MILLISECONDS.toNanos(node.timeoutMs()) / 2;
+        Rejected rejected = isLate ? null : batches.check(check);
+        if (isLate || check.isExpired()) {
+            return undecided("the validation would take more than " + node.timeoutMs() + " ms ("
+                    + SchemaValidation.TIMEOUT + "); retry, or send smaller batches");
         }
         if (caughtUp || !check.missed()) {
             node.invalid().add(check.invalidRecords());

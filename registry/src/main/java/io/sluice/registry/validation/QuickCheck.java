@@ -35,8 +35,10 @@ final class QuickCheck implements RecordValidator {
     public String problem(RecordView record) {
         for (int i = 0; passed && i < rules.size(); i++) {
             FieldRule rule = rules.get(i);
-            ByteBuffer data = rule.data(record);
-            passed = data == null || isValid(i, data, rule.header(record));
+            if (!rule.hasId(record, lastValidIds[i])) {
+                ByteBuffer data = rule.data(record);
+                passed = data == null || isValid(i, data, rule.header(record));
+            }
         }
         return null;
     }
@@ -44,12 +46,9 @@ final class QuickCheck implements RecordValidator {
     private boolean isValid(int index, ByteBuffer data, ByteBuffer header) {
         FieldRule rule = rules.get(index);
         try {
-            if (header == null && rule.hasOneSubject() && WireFormat.beginsWith(data, lastValidIds[index])) {
-                return true;
-            }
             SchemaId id = WireFormat.id(data, header);
             // If it is not valid, this check is over.
-            lastValidIds[index] = id instanceof SchemaId.Numeric numeric ? numeric.id() : NONE;
+            lastValidIds[index] = id instanceof SchemaId.Numeric numeric ? Integer.toUnsignedLong(numeric.id()) : NONE;
             String subject = rule.knownSubject(data, header);
             return subject != null && registrations.has(subject, id);
         } catch (SchemaException noId) {

@@ -23,7 +23,7 @@ final class AvroDecoder {
 
     private record Member(SerializedString name, Step value) {}
 
-    private final Map<String, Step> records = new ConcurrentHashMap<>();
+    private final Map<String, Step> named = new ConcurrentHashMap<>();
     private final Step root;
 
     /** Serializers write a payload of the type {@code bytes} without its length. */
@@ -47,32 +47,34 @@ final class AvroDecoder {
             case LONG -> time == null ? (in, out) -> out.writeNumber(in.readLong()) : time(time, AvroInput::readLong);
             case FLOAT -> (in, out) -> out.writeNumber(Float.intBitsToFloat((int) in.readLittleEndian(Float.BYTES)));
             case DOUBLE -> (in, out) -> out.writeNumber(Double.longBitsToDouble(in.readLittleEndian(Double.BYTES)));
-            case STRING -> (in, out) -> out.writeString(in.readString());
+            case STRING -> AvroInput::copyString;
             case BYTES -> binary(type, AvroInput::readInt);
             case FIXED -> binary(type, in -> type.getFixedSize());
-            case ENUM ->
-                (in, out) -> text(
-                        type.getEnumSymbols()
-                                .get(in.readIndex(type.getEnumSymbols().size())),
-                        in,
-                        out);
+            case ENUM -> named.computeIfAbsent(type.getFullName(), name -> symbol(type));
             case UNION -> union(type.getTypes().stream().map(this::step).toArray(Step[]::new));
             case ARRAY -> array(step(type.getElementType()));
             case MAP -> map(step(type.getValueType()));
-            case RECORD -> records.computeIfAbsent(type.getFullName(), name -> new RecordStep(type));
+            case RECORD -> named.computeIfAbsent(type.getFullName(), name -> new RecordStep(type));
         };
     }
 
-    private static void text(String text, AvroInput in, JsonGenerator out) throws IOException {
-        in.count(text.length());
-        out.writeString(text);
+    private static Step symbol(Schema type) {
+        SerializedString[] symbols =
+                type.getEnumSymbols().stream().map(SerializedString::new).toArray(SerializedString[]::new);
+        return (in, out) -> {
+            SerializedString symbol = symbols[in.readIndex(symbols.length)];
+            in.count(symbol.charLength());
+            out.writeString(symbol);
+        };
     }
 
     private static Step time(TimeType time, ToLongFunction<AvroInput> reader) {
         return (in, out) -> {
             long number = reader.applyAsLong(in);
             if (time.canFormat(number)) {
-                text(time.format(number), in, out);
+                String text = time.format(number);
+                in.count(text.length());
+                out.writeString(text);
             } else {
                 out.writeNumber(number);
             }

@@ -185,8 +185,9 @@ final class AvroEncoder {
             return value.isContainerNode() || branch.isValidDefault(value) ? 0 : RANKS;
         }
         return switch (branch.getType()) {
-            case INT, LONG -> value.isTextual() == (TimeType.of(branch) != null) ? 0 : 3;
-            case STRING, MAP -> 1;
+            case INT, LONG -> value.isTextual() == (TimeType.of(branch) != null) ? 1 : 3;
+            case RECORD -> value.size() == branch.getFields().size() ? 0 : 2;
+            case MAP -> 1;
             case BYTES, FIXED -> value.isNumber() ? 1 : 2;
             case DOUBLE -> 2;
             case FLOAT -> 3;

@@ -3,8 +3,11 @@ package io.sluice.schemas.avro;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.json.UTF8JsonGenerator;
 import io.sluice.schemas.SchemaException;
 import io.sluice.schemas.SchemaLimits;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
@@ -73,10 +76,36 @@ final class AvroInput {
     }
 
     String readString() {
-        int length = readInt();
-        int start = take(length);
-        count(length);
-        return new String(bytes, start, length, UTF_8);
+        return text(takeText());
+    }
+
+    /** ASCII needs no check and no conversion on its way into UTF-8. */
+    void copyString(JsonGenerator out) throws IOException {
+        int start = takeText();
+        int bits = 0;
+        for (int i = start; i < position; i++) {
+            bits |= bytes[i];
+        }
+        if (bits >= 0 && out instanceof UTF8JsonGenerator) {
+            out.writeUTF8String(bytes, start, position - start);
+        } else {
+            out.writeString(text(start));
+        }
+    }
+
+    private int takeText() {
+        int start = take(readInt());
+        count(position - start);
+        return start;
+    }
+
+    private String text(int start) {
+        String text = new String(bytes, start, position - start, UTF_8);
+        if (text.indexOf('\uFFFD') >= 0
+                && !UTF_8.encode(text).equals(ByteBuffer.wrap(bytes, start, position - start))) {
+            throw damaged("a string is not UTF-8");
+        }
+        return text;
     }
 
     byte[] readBytes(int length) {

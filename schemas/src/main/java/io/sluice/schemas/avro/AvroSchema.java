@@ -26,6 +26,9 @@ import org.apache.avro.Schema;
 
 /** An Avro schema, and the codec of its records. */
 public final class AvroSchema implements ParsedSchema, Codec {
+    /** Allows names of about 200 characters in the densest usual schema. */
+    private static final long NAME_GROWTH_MAX = 32;
+
     private final Schema schema;
     private final String text;
     private final Map<String, String> imports;
@@ -46,10 +49,10 @@ public final class AvroSchema implements ParsedSchema, Codec {
     public static AvroSchema parse(String text, Map<String, String> imports, SchemaLimits limits, boolean strict) {
         return guarded(() -> {
             // The library refuses a comment after the schema.
-            String plain = Json.readSchema(text, limits).toString();
+            String plain = checked(text, limits);
             Schema.Parser parser = new Schema.Parser(strict ? NameValidator.UTF_VALIDATOR : NameValidator.NO_VALIDATION)
                     .setValidateDefaults(false);
-            imports.values().stream().distinct().forEach(parser::parse);
+            imports.values().stream().distinct().forEach(imported -> parser.parse(checked(imported, limits)));
             Map<String, Schema> imported = Map.copyOf(parser.getTypes());
             Schema schema = parser.parse(plain);
             if (strict) {
@@ -60,6 +63,22 @@ public final class AvroSchema implements ParsedSchema, Codec {
             }
             return new AvroSchema(schema, schema.toString(imported.values(), false), imports, limits);
         });
+    }
+
+    /** The library repeats the namespace for each name and alias, so a small text could fill the heap. */
+    private static String checked(String text, SchemaLimits limits) {
+        JsonNode tree = Json.readSchema(text, limits);
+        long longest = Stream.of("name", "namespace")
+                .flatMap(member -> tree.findValuesAsText(member).stream())
+                .mapToInt(String::length)
+                .max()
+                .orElse(0);
+        long strings = text.chars().filter(c -> c == '"').count() / 2;
+        if (longest * strings > Math.max(1 << 20, NAME_GROWTH_MAX * text.length())) {
+            throw new SchemaException(
+                    "It has a name of " + longest + " characters, which is too long for so many types");
+        }
+        return tree.toString();
     }
 
     /** The library throws exceptions of many classes, and follows chains of named types without a limit. */

@@ -43,7 +43,9 @@ public record SchemaSource(SchemaType type, String text, List<Reference> referen
     private static Reference reference(JsonNode json) {
         if (!json.path("name").isTextual()
                 || !json.path("subject").isTextual()
-                || json.path("version").asInt() == 0) {
+                || !json.path("version")
+                        .asText()
+                        .equals(Integer.toString(json.path("version").asInt()))) {
             throw new SchemaException("Each reference needs a name, a subject and a version");
         }
         return new Reference(
@@ -72,6 +74,8 @@ public record SchemaSource(SchemaType type, String text, List<Reference> referen
     public ParsedSchema parse(Function<Reference, SchemaSource> resolver, SchemaLimits limits, boolean strict) {
         Map<String, String> imports = new LinkedHashMap<>();
         collect(resolver, limits, imports, new HashSet<>());
+        limits.requireImportedCharacters(
+                imports.values().stream().mapToLong(String::length).sum());
         return type.parse(text.startsWith("\uFEFF") ? text.substring(1) : text, imports, limits, strict);
     }
 

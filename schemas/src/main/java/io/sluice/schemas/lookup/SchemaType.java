@@ -22,7 +22,10 @@ public enum SchemaType {
         return switch (this) {
             case AVRO -> AvroSchema.parse(text, imports, limits, strict);
             case JSON -> JsonSchema.parse(text, imports, limits, strict);
-            case PROTOBUF -> ProtobufSchema.parse(text, imports, limits);
+            case PROTOBUF ->
+                strict
+                        ? ProtobufSchema.parse(text, imports, limits)
+                        : ProtobufSchema.parseStored(text, imports, limits);
         };
     }
 }

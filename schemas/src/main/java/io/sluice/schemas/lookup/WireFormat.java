@@ -23,7 +23,9 @@ public final class WireFormat {
     public static final String KEY_HEADER = "__key_schema_id";
     public static final String VALUE_HEADER = "__value_schema_id";
 
-    private static final int WITH_ID = 5;
+    /** As a number, a prefix of this size is its id. */
+    public static final int WITH_ID = 5;
+
     private static final int WITH_GUID = 17;
     private static final int LOWEST_TAG = 8;
 
@@ -44,10 +46,6 @@ public final class WireFormat {
                 header == null
                         ? "It does not begin with the id of a schema"
                         : "Its header has no valid id of a schema");
-    }
-
-    public static boolean beginsWith(ByteBuffer data, long id) {
-        return data.remaining() >= WITH_ID && data.get(data.position()) == 0 && data.getInt(data.position() + 1) == id;
     }
 
     /**

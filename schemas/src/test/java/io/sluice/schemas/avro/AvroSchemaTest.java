@@ -19,6 +19,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.apache.avro.generic.GenericDatumReader;
 import org.apache.avro.generic.GenericDatumWriter;
 import org.apache.avro.io.DecoderFactory;
@@ -46,6 +47,8 @@ class AvroSchemaTest {
             'bytes' | 'AQI=' | 0102
             ['bytes'] | 'AQI=' | 00040102
             ['long','bytes','string'] | '1234' | 040831323334
+            [{'type':'int','logicalType':'time-millis'},'string'] | '10:00' | 020a31303a3030
+            [{'type':'record','name':'A','fields':[{'name':'a','type':'int','default':1}]},{'type':'record','name':'B','fields':[]}] | {} | 02
             ['float','int','long'] | 2147483648 | 048080808010
             {'type':'int','logicalType':'date'} | '1969-12-31' | 01
             {'type':'int','logicalType':'time-millis'} | '00:00:00' | 00
@@ -199,6 +202,26 @@ class AvroSchemaTest {
             }
         }
         assertThat(refused).isBetween(1_000, 9_500);
+    }
+
+    @Test
+    void aStringMustBeUtf8() throws IOException {
+        assertThat(decode(parse("'string'"), HexFormat.of().parseHex("06efbfbd")))
+                .isEqualTo("'\uFFFD'");
+        assertThatThrownBy(() -> parse("'string'").validate(ByteBuffer.wrap(new byte[] {2, (byte) 0xfc})))
+                .hasMessageContaining("UTF-8");
+    }
+
+    @Test
+    void aLongNamespaceIsNotRepeatedForManyAliases() {
+        String aliases = IntStream.range(0, 10_000)
+                .mapToObj(i -> "'a" + i + "'")
+                .toList()
+                .toString();
+
+        assertThatThrownBy(() -> parse(
+                        "{'type':'fixed','size':1,'name':'" + "n".repeat(200_000) + ".F','aliases':" + aliases + "}"))
+                .hasMessageContaining("too long");
     }
 
     private static byte[] damage(byte[] intact, Random random) {

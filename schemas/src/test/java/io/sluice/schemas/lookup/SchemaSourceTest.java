@@ -44,4 +44,16 @@ class SchemaSourceTest {
         assertThat(saved.parse(reference -> null, SchemaLimits.DEFAULTS, true).text())
                 .isEqualTo("\"int\"");
     }
+
+    @Test
+    void theReferencesHaveALimitTogether() {
+        var source = new SchemaSource(SchemaType.AVRO, "[]", List.of(new Reference("R", "s", 1)));
+        IntFunction<ParsedSchema> importing = size -> source.parse(
+                reference -> new SchemaSource(SchemaType.AVRO, "[]" + " ".repeat(size - 2), List.of()),
+                SchemaLimits.DEFAULTS,
+                true);
+
+        assertThat(importing.apply(6_553_600).text()).isEqualTo("[]");
+        assertThatThrownBy(() -> importing.apply(6_553_601)).hasMessageContaining(SchemaLimits.REFERENCES);
+    }
 }
