@@ -113,7 +113,7 @@ public final class DerivedLogins {
      * even one that asks for no login. It is not the SASL password, because HTTP sends it as it is.
      */
     public String authorization(DerivedLogin login) {
-        return "Bearer " + TOKEN_PREFIX + tokenSignature(login.name()) + "." + login.name();
+        return "Bearer " + TOKEN_PREFIX + sign(TOKEN, login.name()) + "." + login.name();
     }
 
     /** The certificates, in PEM format, with which an engine checks the HTTPS of nodes. Empty without HTTPS. */
@@ -129,7 +129,10 @@ public final class DerivedLogins {
     /** A forwarded request carries only the user, so on HTTP a connector has no rights of its own. */
     Optional<Identity> checkToken(Secret token) {
         String[] parts = token.text().substring(TOKEN_PREFIX.length()).split("\\.", 2);
-        return parts.length == 2 && Secret.of(tokenSignature(parts[1])).matches(Secret.of(parts[0]))
+        return parts.length == 2
+                        && Stream.of(sign(TOKEN, parts[1]), hashedPassword(parts[1]))
+                                .map(Secret::of)
+                                .anyMatch(Secret.of(parts[0])::matches)
                 ? identity(parts[1]).map(Identity::withoutConnector)
                 : Optional.empty();
     }
@@ -170,11 +173,9 @@ public final class DerivedLogins {
                                 || settings.passwords(listener.name()).containsKey(user.name()));
     }
 
-    /** A connector's is a hash of its password, so the worker's {@code NodeRegistry} gets it from the stored login. */
-    private String tokenSignature(String name) {
-        return name.contains(".")
-                ? HexFormat.of().formatHex(ScramMechanism.SHA_256.hash((TOKEN + sign(PASSWORD, name)).getBytes(UTF_8)))
-                : sign(TOKEN, name);
+    /** A token may have this as its signature. The worker's {@code NodeRegistry} can compute it from a stored login. */
+    private String hashedPassword(String name) {
+        return HexFormat.of().formatHex(ScramMechanism.SHA_256.hash((TOKEN + sign(PASSWORD, name)).getBytes(UTF_8)));
     }
 
     private String sign(String purpose, String name) {
