@@ -149,7 +149,7 @@ final class Call {
 
     /** Whether a list includes what is deleted, or what is not. */
     boolean lists(boolean deleted) {
-        return flag("deletedOnly") || flag("deleted_only") ? deleted : !deleted || flag("deleted");
+        return (flag("deletedOnly") || flag("deleted_only")) ? deleted : (!deleted || flag("deleted"));
     }
 
     ObjectNode body() {
