@@ -27,6 +27,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A service from outside the node's modules needs one line of wiring. */
 class ServiceIT {
@@ -83,9 +85,10 @@ class ServiceIT {
                                 + " lib/connect/sluice-connect-worker.jar: start a node from Sluice's archive, package or image.");
     }
 
-    @Test
-    void theMetricsPageNamesThoseOfConnect() throws Exception {
-        String name = "sluice\\.(?:engine|connect)\\.[a-z.]+";
+    @ParameterizedTest
+    @ValueSource(strings = {"engine|connect", "schemas"})
+    void theMetricsPageNamesThoseOfAService(String prefixes) throws Exception {
+        String name = "sluice\\.(?:" + prefixes + ")\\.[a-z.]+";
         List<String> documented = Pattern.compile("(?m)^\\| `(" + name + ")` \\|")
                 .matcher(Files.readString(Path.of("../docs/reference/metrics.md")))
                 .results()

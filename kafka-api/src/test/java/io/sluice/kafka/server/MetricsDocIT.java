@@ -30,9 +30,9 @@ class MetricsDocIT {
     private static final Path PAGE = Path.of("..", "docs", "reference", "metrics.md");
     private static final Pattern ROW = Pattern.compile("^\\| `(sluice\\.[a-z.]+)` \\|", Pattern.MULTILINE);
 
-    /** Metrics of HTTP and of Connect, and those that appear with their first use. */
+    /** Metrics of HTTP, Connect and the schema registry, and those that appear with their first use. */
     private static final Pattern NOT_ON_A_PLAIN_NODE = Pattern.compile(
-            "sluice\\.((http|websocket|engine|connect|mirror|tls|audit|authentication|authorization)\\..*|share\\.lag)");
+            "sluice\\.((http|websocket|engine|connect|mirror|schemas|tls|audit|authentication|authorization)\\..*|share\\.lag)");
 
     /** For what is counted by group and partition: of the one topic that there is, the groups' own. */
     private static void commitAnOffset(SluiceNode node) {
