@@ -17,6 +17,7 @@ async function proxy() {
     response.on('close', () => passed.destroy());
     return request.pipe(passed.on('error', () => response.destroy()));
   });
+  server.keepAliveTimeout = 0; // a client could reuse a connection just as it is closed for being idle
   server.on('upgrade', (request, socket) => {
     if (!request.url.startsWith(`${PREFIX}/`)) return socket.destroy();
     const node = net.connect(Number(port), host).on('error', () => socket.destroy());

@@ -21,6 +21,8 @@ const button = (/** @type {string} */ name) => page.getByRole('button', { name, 
 const follow = (/** @type {string} */ name) => page.getByRole('link', { name, exact: true }).click();
 const control = (/** @type {string} */ name) => page.locator(`[name=${name}]`);
 const picture = (/** @type {string} */ name) => page.screenshot({ path: `${images}/console-${name}.png` });
+/** Their line arrives late and moves all below it, which can lose a click. */
+const subjectsShown = () => page.locator('.subjects a').first().waitFor();
 /** @param {string} selector @param {string[]} texts */
 const shows = (selector, texts) => eventually(async () => assert.deepStrictEqual(await page.locator(selector).allInnerTexts(), texts));
 
@@ -83,6 +85,7 @@ async function records() {
   const values = '.record td:last-child';
   await check('the form writes with the schema of its topic', async () => {
     await follow('orders');
+    await subjectsShown();
     await follow('Produce');
     await page.getByLabel('Schema id of the value').waitFor();
     await control('value').fill(ORDER.replace('"L"', '"XL"'));
@@ -121,6 +124,7 @@ async function records() {
     const bytes = Buffer.from((await storedRecords())[0].value, 'base64');
     await rest('v1/topics/orders/records', [{ valueBase64: bytes.toString('base64', 5), headers: [{ key: '__value_schema_id', valueBase64: bytes.toString('base64', 0, 5) }] }]);
     await go(page, '#/topics/orders/records/0/5');
+    await subjectsShown();
     await page.locator('.record').click();
     await button('Send again…').click();
     await button('Send').click();
