@@ -16,19 +16,15 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A service from outside the node's modules needs one line of wiring. */
 class ServiceIT {
@@ -83,24 +79,6 @@ class ServiceIT {
                 .hasRootCauseMessage(
                         "This broker can't run connectors, because it has no"
                                 + " lib/connect/sluice-connect-worker.jar: start a node from Sluice's archive, package or image.");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"engine|connect", "schemas"})
-    void theMetricsPageNamesThoseOfAService(String prefixes) throws Exception {
-        String name = "sluice\\.(?:" + prefixes + ")\\.[a-z.]+";
-        List<String> documented = Pattern.compile("(?m)^\\| `(" + name + ")` \\|")
-                .matcher(Files.readString(Path.of("../docs/reference/metrics.md")))
-                .results()
-                .map(row -> row.group(1))
-                .toList();
-
-        assertThat(broker.metrics().getMeters().stream()
-                        .map(meter -> meter.getId().getName())
-                        .filter(one -> one.matches(name))
-                        .distinct())
-                .isNotEmpty()
-                .containsExactlyInAnyOrderElementsOf(documented);
     }
 
     @Test

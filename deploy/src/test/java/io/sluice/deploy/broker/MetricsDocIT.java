@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.kafka.server;
+package io.sluice.deploy.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,9 +8,10 @@ import io.sluice.actors.group.GroupCoordinators;
 import io.sluice.actors.group.GroupRequest.Commit;
 import io.sluice.actors.group.GroupRequest.NewOffset;
 import io.sluice.actors.group.GroupResponse.Committed;
-import io.sluice.cluster.SluiceNode;
-import io.sluice.kafka.testing.Cluster;
+import io.sluice.cluster.Node;
+import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.log.ErrorCode;
+import io.sluice.testing.NodeSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,17 +26,17 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code docs/reference/metrics.md} names the metrics of a node with a listener: all of them, and no other but those of HTTP. */
+/** {@code docs/reference/metrics.md} names the metrics of a node with all its services, and no others. */
 class MetricsDocIT {
     private static final Path PAGE = Path.of("..", "docs", "reference", "metrics.md");
     private static final Pattern ROW = Pattern.compile("^\\| `(sluice\\.[a-z.]+)` \\|", Pattern.MULTILINE);
 
-    /** Metrics of HTTP, Connect and the schema registry, and those that appear with their first use. */
-    private static final Pattern NOT_ON_A_PLAIN_NODE = Pattern.compile(
-            "sluice\\.((http|websocket|engine|connect|mirror|schemas|tls|audit|authentication|authorization)\\..*|share\\.lag)");
+    /** These appear with their first use. */
+    private static final Pattern NOT_ON_A_PLAIN_NODE =
+            Pattern.compile("sluice\\.((mirror|tls|audit|authentication|authorization)\\..*|share\\.lag)");
 
     /** For what is counted by group and partition: of the one topic that there is, the groups' own. */
-    private static void commitAnOffset(SluiceNode node) {
+    private static void commitAnOffset(Node node) {
         NewOffset offset = new NewOffset(GroupCoordinators.TOPIC, new UUID(0, 0), 0, 0, -1, "");
         Awaitility.await("a coordinator is there").untilAsserted(() -> {
             Committed answer = node.groupAccess()
@@ -56,15 +57,22 @@ class MetricsDocIT {
             }
         }
 
-        try (Cluster cluster = Cluster.start(data, 1, id -> Map.of("sluice.group.lag.interval.ms", "50"))) {
-            MeterRegistry registry = cluster.member(1).meters();
+        try (Broker broker = Broker.start(
+                BrokerSettings.parse(NodeSettings.of(Map.of(
+                        "log.dirs", data.toString(),
+                        "listeners", "PLAINTEXT://127.0.0.1:0",
+                        "sluice.http.listen", "127.0.0.1:0",
+                        "sluice.group.lag.interval.ms", "50"))),
+                Wiring.STANDARD)) {
+            MeterRegistry registry = broker.metrics();
 
             // When
-            commitAnOffset(cluster.member(1).node());
+            commitAnOffset(broker.node());
 
             // Then: the gauges of the lag appear one after the other
             Awaitility.await().untilAsserted(() -> assertThat(registry.getMeters().stream()
                             .map(meter -> meter.getId().getName())
+                            .filter(name -> name.startsWith("sluice."))
                             .distinct())
                     .containsExactlyInAnyOrderElementsOf(documented));
         }
