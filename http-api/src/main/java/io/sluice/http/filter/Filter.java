@@ -4,6 +4,7 @@ package io.sluice.http.filter;
 import io.sluice.actors.subscription.RecordFilter;
 import io.sluice.http.filter.Expression.Literal;
 import io.sluice.http.record.DecodedHeaders;
+import io.sluice.http.record.Side;
 import io.sluice.log.batch.Record;
 import java.nio.ByteBuffer;
 
@@ -37,7 +38,8 @@ public final class Filter implements RecordFilter {
 
     @Override
     public boolean matches(String topic, int partition, Record record) {
-        return new Question(partition, record).holds(expression) || DecodedHeaders.isUndecided(record);
+        Question question = new Question(partition, record);
+        return question.holds(expression) || question.undecided;
     }
 
     @Override
@@ -50,6 +52,7 @@ public final class Filter implements RecordFilter {
         private final int partition;
         private final Record record;
         private Literal[] json;
+        private boolean undecided;
 
         private Question(int partition, Record record) {
             this.partition = partition;
@@ -91,7 +94,7 @@ public final class Filter implements RecordFilter {
         private Literal value(Field field) {
             if (field instanceof Field.Json at) {
                 if (json == null) {
-                    json = jsonFields.find(record.value());
+                    json = jsonFields.find(read(Side.VALUE));
                 }
                 return json[at.slot()];
             }
@@ -104,7 +107,12 @@ public final class Filter implements RecordFilter {
                 Record.Header header = header(at.name());
                 return header == null ? null : header.value();
             }
-            return field == Field.Key.INSTANCE ? record.key() : record.value();
+            return read(field == Field.Key.INSTANCE ? Side.KEY : Side.VALUE);
+        }
+
+        private ByteBuffer read(Side side) {
+            undecided |= DecodedHeaders.isUndecided(record, side);
+            return side.of(record);
         }
 
         private Record.Header header(String name) {

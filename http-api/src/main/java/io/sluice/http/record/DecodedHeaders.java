@@ -45,11 +45,10 @@ public final class DecodedHeaders extends AbstractList<Record.Header> {
         return NO_REGISTRY;
     }
 
-    /** No filter can judge such a record, and to leave it out could hide one that matches. */
-    public static boolean isUndecided(Record record) {
-        return record.headers() instanceof DecodedHeaders decoded
-                && ((decoded.key != null && decoded.key.retriable())
-                        || (decoded.value != null && decoded.value.retriable()));
+    /** No filter can judge such a key or value, and to leave its record out could hide one that matches. */
+    public static boolean isUndecided(Record record, Side side) {
+        Outcome outcome = outcome(record, side, Encoding.SCHEMA);
+        return outcome != null && outcome.retriable();
     }
 
     @Override

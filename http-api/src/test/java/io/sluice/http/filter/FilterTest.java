@@ -4,6 +4,8 @@ package io.sluice.http.filter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.sluice.http.record.DecodedHeaders;
+import io.sluice.http.record.Side;
 import io.sluice.log.batch.Record;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -42,6 +44,25 @@ class FilterTest {
 
     private static boolean matches(String filter, Record record) throws FilterSyntaxException {
         return Filter.parse(filter).matches("orders", 3, record);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "KEY, $.amount > 1000, false",
+        "KEY, key == \"x\", true",
+        "VALUE, key == \"x\", false",
+        "VALUE, partition == 1 && $.amount > 1000, false",
+        "VALUE, $.amount > 1000, true",
+        "VALUE, value contains \"x-ray\", true"
+    })
+    void aPartWhoseSchemaIsNotAvailablePassesOnlyTheFiltersThatReadIt(Side side, String filter, boolean passes)
+            throws Exception {
+        var lagging = new DecodedHeaders.Outcome(-1, "retry later", true);
+        var headers =
+                new DecodedHeaders(List.of(), side == Side.KEY ? lagging : null, side == Side.VALUE ? lagging : null);
+
+        assertThat(matches(filter, new Record(5, 6, utf8("k"), utf8(VALUE), headers)))
+                .isEqualTo(passes);
     }
 
     @ParameterizedTest
