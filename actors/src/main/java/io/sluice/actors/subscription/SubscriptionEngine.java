@@ -22,6 +22,7 @@ public final class SubscriptionEngine implements Subscriptions {
     private final SharedBatches shared;
     private final TopicGrowth growth;
     private final RecordDecoder recordDecoder;
+    private final boolean counted;
 
     /**
      * @param remote {@link RemoteLogs#NONE} where a subscriber is sent to the broker that leads
@@ -44,9 +45,10 @@ public final class SubscriptionEngine implements Subscriptions {
         this.shared = new SharedBatches(settings.sharedBytes(), timing(settings, blocking), meters);
         this.growth = new TopicGrowth(directory);
         this.recordDecoder = RecordDecoder.NONE;
+        this.counted = true;
     }
 
-    private SubscriptionEngine(SubscriptionEngine engine, RecordDecoder recordDecoder) {
+    private SubscriptionEngine(SubscriptionEngine engine, RecordDecoder recordDecoder, boolean counted) {
         this.directory = engine.directory;
         this.remote = engine.remote;
         this.groups = engine.groups;
@@ -57,6 +59,7 @@ public final class SubscriptionEngine implements Subscriptions {
         this.shared = engine.shared;
         this.growth = engine.growth;
         this.recordDecoder = recordDecoder;
+        this.counted = counted;
     }
 
     private static Wakeups.Timing timing(SubscriptionSettings settings, Executor on) {
@@ -93,7 +96,12 @@ public final class SubscriptionEngine implements Subscriptions {
 
     @Override
     public Subscriptions decoding(RecordDecoder other) {
-        return other.equals(recordDecoder) ? this : new SubscriptionEngine(this, other);
+        return other.equals(recordDecoder) ? this : new SubscriptionEngine(this, other, counted);
+    }
+
+    @Override
+    public Subscriptions internal() {
+        return new SubscriptionEngine(this, recordDecoder, false);
     }
 
     private PartitionReader withDecoder(SubscribedPartition partition, PartitionReader stored) {
@@ -104,7 +112,7 @@ public final class SubscriptionEngine implements Subscriptions {
 
     /** One subscription more; {@link #left} gives its place back. */
     void enter() {
-        if (meters.active.incrementAndGet() > settings.maxSubscriptions()) {
+        if (counted && meters.active.incrementAndGet() > settings.maxSubscriptions()) {
             meters.active.decrementAndGet();
             meters.refused.increment();
             throw new SubscriptionException(
@@ -115,7 +123,9 @@ public final class SubscriptionEngine implements Subscriptions {
     }
 
     void left() {
-        meters.active.decrementAndGet();
+        if (counted) {
+            meters.active.decrementAndGet();
+        }
     }
 
     /** A reader of a replica of this node; null if there is none now. */

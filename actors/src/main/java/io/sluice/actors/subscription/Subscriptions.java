@@ -21,6 +21,11 @@ public interface Subscriptions {
         return this;
     }
 
+    /** For the node's own services: these subscriptions do not count, so clients can't use up their place. */
+    default Subscriptions internal() {
+        return this;
+    }
+
     /** Reads single batches of a partition. By default, no partition can be read. */
     default RangeReader reader(UUID topicId, PartitionName partition) {
         return SubscriptionEngine.ofNothing().reader(topicId, partition);

@@ -77,7 +77,7 @@ public final class StoredConnectors {
     public void follow() {
         SubscriptionRequest all = SubscriptionRequest.of(StartPosition.earliest(), TOPIC);
         RestartSettings backoff = RestartSettings.create(Duration.ofSeconds(1), Duration.ofSeconds(30), 0);
-        RestartSource.withBackoff(backoff, () -> node.subscriptions().subscribe(all))
+        RestartSource.withBackoff(backoff, () -> node.subscriptions().internal().subscribe(all))
                 .via(stop.flow())
                 .to(Sink.foreach(this::apply))
                 .run(system);

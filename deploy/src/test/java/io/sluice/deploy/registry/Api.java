@@ -31,6 +31,7 @@ record Api(SluiceBroker broker, String user) {
     static SluiceBroker start(Path data, Map<String, String> settings) {
         SluiceBroker.Builder builder =
                 SluiceBroker.builder().dataDirectory(data).config("sluice.http.listen", "127.0.0.1:0");
+        PatientRegistry.apply(builder);
         NodeSettings.of(settings).forEach(builder::config);
         return builder.start();
     }

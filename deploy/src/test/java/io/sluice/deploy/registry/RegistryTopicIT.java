@@ -69,6 +69,43 @@ class RegistryTopicIT {
     }
 
     @Test
+    void aFullRegistryRefusesNewSchemasUntilOneIsDeleted() throws Exception {
+        try (SluiceBroker broker = Api.start(data, Map.of("sluice.schemas.total.max.bytes", "10000"))) {
+            Api api = new Api(broker, null);
+            String note = "x".repeat(4_800);
+
+            api.expect("""
+                POST /subjects/a/versions {schema: {type: 'int', note: 'a%1$s'}} => {id: 1}
+                POST /subjects/b/versions {schema: {type: 'int', note: 'b%1$s'}} => {id: 2}
+                POST /subjects/c/versions {schema: {type: 'int', note: '%2$s'}} => 42205
+                DELETE /subjects/a => [1]
+                DELETE /subjects/a?permanent=true => [1]
+                POST /subjects/c/versions {schema: {type: 'int', note: '%2$s'}} => {id: 3}
+                """.formatted(note, "x".repeat(400)));
+
+            assertThat(api.text("/metrics")).contains("{limit=\"sluice.schemas.total.max.bytes\",node=\"1\"} 1");
+        }
+    }
+
+    @Test
+    void theRegistryTakesNoSubscriptionFromClients() throws Exception {
+        try (SluiceBroker broker = Api.start(data, Map.of("sluice.subscriptions.max", "1"))) {
+            Api api = new Api(broker, null);
+            api.expect("GET /v1/cluster => {hasSchemas: false}");
+
+            api.expect("POST /subjects/t-value/versions {schema: ['int']} => {id: 1}");
+
+            api.expect("""
+                GET /v1/cluster => {hasSchemas: true}
+                POST /v1/topics {name: 't'} => {}
+                POST /v1/topics/t/records?value=schema {value: 41} => {}
+                """);
+            assertThat(api.text("/v1/topics/t/stream?from=earliest&value=schema&limit=1"))
+                    .contains("\"value\":41");
+        }
+    }
+
+    @Test
     void aForeignTopicAboveTheLimitsNeverGivesA404AndCanBeReplaced() throws Exception {
         try (SluiceBroker broker = Api.start(data, Map.of("sluice.schemas.total.max.bytes", "200"));
                 KafkaProducer<String, String> other = producer(broker)) {
@@ -101,8 +138,8 @@ class RegistryTopicIT {
     @Test
     @Tag("slow")
     void everyNodeSeesAWriteAtOnceEvenIfItIsLargerThanAMessageBetweenNodes() throws Exception {
-        List<SluiceBroker> brokers =
-                ThreeBrokers.start(data, (builder, index) -> builder.config("sluice.http.listen", "127.0.0.1:0"));
+        List<SluiceBroker> brokers = ThreeBrokers.start(
+                data, (builder, index) -> PatientRegistry.apply(builder).config("sluice.http.listen", "127.0.0.1:0"));
         try {
             for (int id = 1; id <= brokers.size(); id++) {
                 String schema =

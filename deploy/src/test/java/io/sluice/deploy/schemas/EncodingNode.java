@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.client.SluiceClient;
 import io.sluice.cluster.Node;
+import io.sluice.deploy.registry.PatientRegistry;
 import io.sluice.deploy.testing.SluiceBroker;
 import io.sluice.schemas.Json;
 import io.sluice.testing.NodeSettings;
@@ -28,7 +29,7 @@ final class EncodingNode implements AutoCloseable {
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     EncodingNode() {
-        SluiceBroker.Builder builder = SluiceBroker.builder();
+        SluiceBroker.Builder builder = PatientRegistry.apply(SluiceBroker.builder());
         NodeSettings.of(Map.of(
                         "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
                         "allow.everyone.if.no.acl.found", "true",

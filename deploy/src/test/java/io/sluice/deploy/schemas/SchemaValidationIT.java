@@ -13,6 +13,7 @@ import io.sluice.client.Record;
 import io.sluice.client.RecordSubscriber;
 import io.sluice.client.SluiceClient;
 import io.sluice.deploy.http.ThreeBrokers;
+import io.sluice.deploy.registry.PatientRegistry;
 import io.sluice.deploy.testing.SluiceBroker;
 import io.sluice.http.record.NewRecord;
 import io.sluice.testing.node.Nodes;
@@ -50,7 +51,7 @@ class SchemaValidationIT {
 
     @BeforeAll
     static void start(@TempDir Path data) throws Exception {
-        brokers = ThreeBrokers.start(data, (builder, index) -> {});
+        brokers = ThreeBrokers.start(data, (builder, index) -> PatientRegistry.apply(builder));
         writer = new RawWriter(brokers.get(0));
     }
 

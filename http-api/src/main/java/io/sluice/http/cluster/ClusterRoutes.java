@@ -15,6 +15,7 @@ import io.sluice.cluster.metadata.Racks;
 import io.sluice.cluster.security.acl.Operation;
 import io.sluice.cluster.security.acl.Resource;
 import io.sluice.http.forward.OtherNodes;
+import io.sluice.http.record.SchemaCodec;
 import io.sluice.http.route.Answers;
 import io.sluice.http.route.Caller;
 import io.sluice.http.route.Endpoint;
@@ -132,6 +133,11 @@ public final class ClusterRoutes implements Routes {
         cluster.put("id", image.clusterId());
         cluster.put("controller", controller < 0 ? null : controller);
         cluster.put("nodes", image.brokers().size());
+        cluster.put(
+                "hasSchemas",
+                node.findService(SchemaCodec.class)
+                        .filter(SchemaCodec::hasSchemas)
+                        .isPresent());
         if (!caller.may(Operation.DESCRIBE, Resource.CLUSTER)) {
             return cluster;
         }

@@ -6,6 +6,9 @@ import java.util.concurrent.CompletionStage;
 
 /** What the encoding {@code schema} needs of a registry, which is a service of the node. Thread-safe. */
 public interface SchemaCodec {
+    /** As far as this node knows. It asks no other node. */
+    boolean hasSchemas();
+
     /** Its records have JSON in place of what it has decoded, and {@link DecodedHeaders}. */
     RecordDecoder decoder(boolean keys, boolean values);
 

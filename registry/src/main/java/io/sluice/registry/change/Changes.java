@@ -29,7 +29,10 @@ import java.util.function.Supplier;
 public final class Changes {
     private static final int CHUNK_BYTES = 128 << 10;
     private static final int MESSAGE_BYTES = 192 << 10;
-    private static final int TIMEOUT_MS = 20_000;
+
+    /** A change waits for its turn, the proof of leadership, the image and the append. */
+    private static final int STEPS_OF_CHANGE = 4;
+
     private static final int RETRY_DELAY_MS = 25;
 
     private final Node node;
@@ -37,6 +40,7 @@ public final class Changes {
     private final RequestRelay<CoordinatorService.Chunk, Outcome> relay;
     private final InstantSource clock;
     private final Executor later;
+    private final int timeoutMs;
 
     /** While there is no leader, only the first reader waits for one. */
     private volatile boolean hadLeader = true;
@@ -45,6 +49,7 @@ public final class Changes {
         this.node = node;
         this.follower = follower;
         this.clock = context.steadyClock();
+        this.timeoutMs = limits.value(RegistryLimits.TIMEOUT_MS);
         this.later = CompletableFuture.delayedExecutor(RETRY_DELAY_MS, TimeUnit.MILLISECONDS, context.background());
         var relayLimits = new RelayLimits(limits.value(RegistryLimits.WAITING), MESSAGE_BYTES, "limit");
         this.relay = new RequestRelay<>(
@@ -68,8 +73,8 @@ public final class Changes {
         requireLevel();
         byte[] bytes = CoordinatorService.write(change);
         return ownTopic()
-                .thenCompose(owned ->
-                        retrying(() -> send(UUID.randomUUID(), bytes, 0), clock.millis() + 2 * ImageFollower.WAIT_MS))
+                .thenCompose(
+                        owned -> retrying(() -> send(UUID.randomUUID(), bytes, 0), clock.millis() + 2L * timeoutMs))
                 .thenCompose(outcome -> follower.reach(outcome.nextOffset()).thenApply(reached -> outcome.result()));
     }
 
@@ -79,7 +84,7 @@ public final class Changes {
             return follower.catchUpWithMetadata()
                     .thenCompose(known -> topic().isEmpty() ? CompletableFuture.completedFuture(known) : catchUp());
         }
-        return retrying(this::end, clock.millis() + (hadLeader ? ImageFollower.WAIT_MS : 0))
+        return retrying(this::end, clock.millis() + (hadLeader ? timeoutMs : 0))
                 .whenComplete((end, failure) -> hadLeader = failure == null)
                 .thenCompose(end -> follower.reach(end.nextOffset()));
     }
@@ -108,7 +113,7 @@ public final class Changes {
             return CompletableFuture.completedFuture(null);
         }
         return node.controller()
-                .internalTopic(SchemasTopic.TOPIC, TIMEOUT_MS)
+                .internalTopic(SchemasTopic.TOPIC, STEPS_OF_CHANGE * timeoutMs)
                 .toCompletableFuture()
                 .thenAccept(created -> {
                     if (SchemasTopic.isForeign(node.metadata())) {
@@ -136,7 +141,7 @@ public final class Changes {
                 topic().map(topic -> node.leadership(topic.id(), 0).brokerId()).orElse(-1);
         var chunk =
                 new CoordinatorService.Chunk(id, change.length, position, Arrays.copyOfRange(change, position, end));
-        CompletableFuture<Outcome> sent = relay.ask(leader, chunk, end == 0 ? ImageFollower.WAIT_MS : TIMEOUT_MS)
+        CompletableFuture<Outcome> sent = relay.ask(leader, chunk, end == 0 ? timeoutMs : STEPS_OF_CHANGE * timeoutMs)
                 .thenApply(Outcome::orThrow);
         return end == change.length ? sent : sent.thenCompose(received -> send(id, change, end));
     }

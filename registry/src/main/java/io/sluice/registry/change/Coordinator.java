@@ -38,6 +38,7 @@ final class Coordinator {
     private final ImageFollower follower;
     private final RegistryLimits limits;
     private final InstantSource clock;
+    private final int timeoutMs;
 
     private CompletableFuture<?> last = CompletableFuture.completedFuture(null);
 
@@ -47,6 +48,7 @@ final class Coordinator {
         this.follower = follower;
         this.limits = limits;
         this.clock = context.steadyClock();
+        this.timeoutMs = limits.value(RegistryLimits.TIMEOUT_MS);
     }
 
     /** Not the high watermark: that of a new leader can be below what its predecessor has committed. */
@@ -60,7 +62,7 @@ final class Coordinator {
 
     /** The queue is short, because each sender limits its requests, and a change that has waited too long is dropped. */
     synchronized CompletableFuture<Outcome> submit(Supplier<Change> change) {
-        long deadlineMs = clock.millis() + ImageFollower.WAIT_MS;
+        long deadlineMs = clock.millis() + timeoutMs;
         CompletableFuture<Outcome> outcome = last.thenComposeAsync(
                 earlier -> {
                     requireLeader(clock.millis() < deadlineMs);
@@ -103,7 +105,7 @@ final class Coordinator {
                     record.value() == null ? null : record.value().getBytes(UTF_8));
         }
         var appended = new CompletableFuture<AppendResult>();
-        leader.append(batch.build(), AppendOrigin.COORDINATOR, ACKS_ALL, ImageFollower.WAIT_MS, appended::complete);
+        leader.append(batch.build(), AppendOrigin.COORDINATOR, ACKS_ALL, timeoutMs, appended::complete);
         return appended.thenApply(result -> {
             if (result instanceof AppendResult.Rejected rejected) {
                 throw (rejected.error() == ErrorCode.REQUEST_TIMED_OUT
@@ -122,7 +124,7 @@ final class Coordinator {
         var confirmed = new CompletableFuture<Boolean>();
         leader.ifPresentOrElse(handle -> handle.confirmLeads(confirmed::complete), () -> confirmed.complete(false));
         return confirmed
-                .completeOnTimeout(false, ImageFollower.WAIT_MS, TimeUnit.MILLISECONDS)
+                .completeOnTimeout(false, timeoutMs, TimeUnit.MILLISECONDS)
                 .thenApply(leads -> {
                     requireLeader(leads);
                     return leader.orElseThrow();

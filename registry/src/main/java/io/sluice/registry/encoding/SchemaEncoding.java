@@ -50,6 +50,11 @@ public final class SchemaEncoding implements SchemaCodec {
     }
 
     @Override
+    public boolean hasSchemas() {
+        return schemas.hasVersions();
+    }
+
+    @Override
     public RecordDecoder decoder(boolean keys, boolean values) {
         return new Decoder(this, keys, values);
     }

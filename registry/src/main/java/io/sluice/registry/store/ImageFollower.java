@@ -12,9 +12,6 @@ import java.util.concurrent.TimeUnit;
 
 /** Keeps this node's image up to date. The topic of another registry can come, go and come again. Thread-safe. */
 public final class ImageFollower {
-    /** For each step of catching up. */
-    public static final int WAIT_MS = 5_000;
-
     private final Node node;
     private final ServiceContext context;
     private final RegistryLimits limits;
@@ -27,7 +24,7 @@ public final class ImageFollower {
         this.context = context;
         this.limits = limits;
         Meters meters = context.meters();
-        meters.gauge("schemas.versions", "versions of all subjects", () -> replay == null ? 0 : image().versionCount());
+        meters.gauge("schemas.versions", "versions of all subjects", this::versionCount);
         meters.gauge("schemas.bytes", "size of all schemas and settings", () -> replay == null ? 0 : image().size());
         meters.gauge("schemas.unreadable.records", "records of _schemas that were skipped", this::skipped);
     }
@@ -40,6 +37,11 @@ public final class ImageFollower {
     public RegistryImage image() {
         TopicReplay current = replay;
         return current == null ? RegistryImage.EMPTY : current.image();
+    }
+
+    /** Loads none of the image's classes on a node without schemas. */
+    int versionCount() {
+        return replay == null ? 0 : image().versionCount();
     }
 
     public long skipped() {
@@ -55,12 +57,13 @@ public final class ImageFollower {
 
     /** Another node may just have created the topic, or taken it over. Completes with whether that is now known here. */
     public CompletableFuture<Boolean> catchUpWithMetadata() {
-        return node.quorum(WAIT_MS)
+        int timeoutMs = limits.value(RegistryLimits.TIMEOUT_MS);
+        return node.quorum(timeoutMs)
                 .thenCompose(quorum -> quorum.error() == ErrorCode.NONE
                         ? context.images().atLeast(quorum.highWatermark()).thenApply(image -> true)
                         : CompletableFuture.completedFuture(false))
                 .toCompletableFuture()
-                .completeOnTimeout(false, WAIT_MS, TimeUnit.MILLISECONDS);
+                .completeOnTimeout(false, timeoutMs, TimeUnit.MILLISECONDS);
     }
 
     private synchronized TopicReplay follow() {

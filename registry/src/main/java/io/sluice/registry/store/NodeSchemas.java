@@ -78,6 +78,10 @@ public final class NodeSchemas implements SchemaLookup {
         return follower.image();
     }
 
+    public boolean hasVersions() {
+        return follower.versionCount() > 0;
+    }
+
     /**
      * Completes with true when the image has all that was committed before this call, or with false if no leader says
      * how much that is. Calls that arrive while the leader is asked share the next request.
@@ -92,7 +96,11 @@ public final class NodeSchemas implements SchemaLookup {
 
     private synchronized CompletableFuture<Boolean> begin() {
         lastHasBegun = true;
-        return leader.get();
+        return leader.get().whenComplete((caughtUp, failure) -> {
+            if (failure != null || !caughtUp) {
+                limits.count(RegistryLimits.TIMEOUT_MS);
+            }
+        });
     }
 
     /** For parsing and checks. Throws {@link RejectedExecutionException} if too many wait. */

@@ -16,6 +16,7 @@ public final class RegistryLimits {
     public static final String METADATA_BYTES = "sluice.schemas.metadata.max.bytes";
     public static final String SUBJECT_LENGTH = "sluice.schemas.subject.length.max";
     public static final String WAITING = "sluice.schemas.requests.max";
+    public static final String TIMEOUT_MS = "sluice.schemas.timeout.ms";
     private static final String VERSIONS = "sluice.schemas.versions.max";
     private static final String TOTAL_BYTES = "sluice.schemas.total.max.bytes";
 
@@ -29,6 +30,7 @@ public final class RegistryLimits {
                 METADATA_BYTES,
                 SUBJECT_LENGTH,
                 WAITING,
+                TIMEOUT_MS,
                 VERSIONS,
                 TOTAL_BYTES,
                 SchemaLimits.DEPTH,

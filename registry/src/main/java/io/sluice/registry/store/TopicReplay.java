@@ -53,7 +53,7 @@ final class TopicReplay {
     void start(ServiceContext context) {
         SubscriptionRequest all = SubscriptionRequest.of(StartPosition.earliest(), SchemasTopic.NAME);
         RestartSettings backoff = RestartSettings.create(Duration.ofMillis(100), Duration.ofSeconds(5), 0);
-        RestartSource.withBackoff(backoff, () -> node.subscriptions().subscribe(all))
+        RestartSource.withBackoff(backoff, () -> node.subscriptions().internal().subscribe(all))
                 .via(stop.flow())
                 .filter(event -> event.partition() == 0)
                 .to(Sink.foreachAsync(1, event -> CompletableFuture.runAsync(() -> apply(event), context.background())))
@@ -83,7 +83,7 @@ final class TopicReplay {
         waiters.add(waiter);
         wake();
         return waiter.reached()
-                .completeOnTimeout(false, ImageFollower.WAIT_MS, TimeUnit.MILLISECONDS)
+                .completeOnTimeout(false, limits.value(RegistryLimits.TIMEOUT_MS), TimeUnit.MILLISECONDS)
                 .whenComplete((done, failure) -> waiters.remove(waiter));
     }
 
