@@ -45,6 +45,18 @@ async function logIn(user) {
 
 /** @param {string} address */
 async function registering(address) {
+  await check('without schemas, records are read without the registry', async () => {
+    /** @type {string[]} */
+    const asked = [];
+    const note = (/** @type {any} */ request) => asked.push(request.url());
+    await rest('v1/topics', { name: 'plain' });
+    await rest('v1/topics/plain/records', [{ keyBase64: 'AAAAAAcAAAA=', value: 'first' }]);
+    page.on('request', note);
+    await go(page, '#/topics/plain/records');
+    await shows('.record td:last-child', ['first']);
+    page.off('request', note);
+    assert.deepStrictEqual(asked.filter((url) => /subjects|=schema/.test(url)), []);
+  });
   await check('an empty registry tells serializers its address', async () => {
     await page.keyboard.press('s');
     assert.ok((await told(page.locator('.introduction'))).includes(`schema.registry.url=${address}\n`));
@@ -133,6 +145,16 @@ async function records() {
     await page.getByText('offset 7').waitFor();
     const [original, copy, changed] = (await storedRecords()).slice(5).map((/** @type {any} */ record) => [record.value, record.headers]);
     assert.deepStrictEqual([copy, changed], [original, [bytes.toString('base64'), undefined]]);
+  });
+  await check('a download leaves out what the log has lost since, and says so', async () => {
+    await go(page, '#/topics/orders/records/0/5');
+    await subjectsShown();
+    await shows(values, [ORDER, ORDER, ORDER]);
+    expecting(/status of 416/);
+    await rest('v1/topics/orders/purge', { before: { offsets: { 0: 6 } } });
+    const [file] = await Promise.all([page.waitForEvent('download'), button('Download').first().click()]);
+    assert.deepStrictEqual(fs.readFileSync(await file.path(), 'utf8').trim().split('\n').map((line) => JSON.parse(line).offset), [6, 7]);
+    await page.getByText('without 1 record that the log no longer has').waitFor();
   });
 }
 

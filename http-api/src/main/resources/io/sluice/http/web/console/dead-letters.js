@@ -2,6 +2,7 @@
 /** The newest dead letters of a queue. An operator can inspect one and send it back. */
 import { call, get, queuePath, topicPath } from './api.js';
 import { text } from './bytes.js';
+import { encodingToRead } from './decoded.js';
 import { announce, dialog, h, say, Table } from './dom.js';
 import { moment, plural } from './format.js';
 import { formOf } from './forms.js';
@@ -66,7 +67,7 @@ export function deadLetters(/** @type {string} */ group) {
     const known = topic.partitions.filter((/** @type {{ offsets?: object }} */ partition) => partition.offsets);
     const state = JSON.stringify([topic.id, known]);
     if (state === searched) return;
-    search = new Newest(name, Object.fromEntries(known.map(({ partition, offsets }) => [partition, offsets.lastStable])), `headers[${JSON.stringify(`${PREFIX}group`)}] == ${JSON.stringify(group)}`);
+    search = new Newest(name, Object.fromEntries(known.map(({ partition, offsets }) => [partition, offsets.lastStable])), await encodingToRead(), `headers[${JSON.stringify(`${PREFIX}group`)}] == ${JSON.stringify(group)}`);
     await search.find(SHOWN + 1, () => {});
     searched = state;
     const letters = search.records(SHOWN).reverse();

@@ -2,9 +2,11 @@
 /** Records in the encoding `schema`. The pages get a decoded key or value as the bytes of its JSON, and any other as it is stored. */
 import { get, topicPath } from './api.js';
 import { fromBase64 } from './bytes.js';
+import { samples } from './samples.js';
 
 /** @typedef {import('./newest.js').TopicRecord} TopicRecord */
 /** @typedef {'key' | 'value'} Part */
+/** @typedef {'schema' | 'base64'} Encoding */
 
 const utf8 = new TextEncoder();
 const STRUCTURE = /("[^"\\]*(?:\\.[^"\\]*)*"):?|[[\]{},]/g;
@@ -12,6 +14,12 @@ const NO_SCHEMA = 'It does not begin with the id of a schema';
 const PREFIX_BYTES = 5;
 /** Offsets that one request for stored bytes covers. */
 const SPAN = 100;
+
+/** Without schemas, the registry is left alone: a 64-bit key can look like an id, which the node would look for. @returns {Promise<Encoding>} */
+export async function encodingToRead() {
+  const cluster = await get('v1/cluster').catch(() => samples.cluster);
+  return cluster?.hasSchemas ? 'schema' : 'base64';
+}
 
 /**
  * Replaces the values of some members by strings with their JSON, because JSON.parse would round their numbers and reorder their names.
@@ -51,11 +59,12 @@ export function fromSocket(record) {
   return { ...record, key: bytes('key'), value: bytes('value'), headers };
 }
 
-/** @param {string} data of a server-sent event */
-export function fromEvent(data) {
-  const { keyBase64, valueBase64, headers = [], ...record } = JSON.parse(quoted(data, 1, ['"key":', '"value":']));
+/** @param {string} data of a server-sent event @param {Encoding} encoding */
+export function fromEvent(data, encoding) {
+  const { headers = [], ...record } = JSON.parse(encoding === 'schema' ? quoted(data, 1, ['"key":', '"value":']) : data);
+  const content = (/** @type {Part} */ part) => fromBase64(record[encoding === 'schema' ? `${part}Base64` : part]) ?? record[part];
   return fromSocket({
-    ...record, key: fromBase64(keyBase64) ?? record.key, value: fromBase64(valueBase64) ?? record.value,
+    ...record, key: content('key'), value: content('value'),
     headers: headers.map((/** @type {any} */ header) => [header.key, fromBase64(header.valueBase64) ?? header.value ?? null]),
   });
 }
@@ -69,21 +78,32 @@ export function whyNotDecoded(record, part) {
   return reason && reason !== NO_SCHEMA && record[part].subarray(0, PREFIX_BYTES).some(Boolean) ? reason : null;
 }
 
-/** Records of one topic with the bytes of its log. Decoded ones are read again. @param {TopicRecord[]} records @returns {Promise<TopicRecord[]>} */
+/**
+ * Records of one topic with the bytes of its log. Decoded ones are read again, and left out if retention or compaction has removed them. It fails if none is left.
+ * @param {TopicRecord[]} records
+ * @returns {Promise<TopicRecord[]>}
+ */
 export async function stored(records) {
   const wanted = records.filter((record) => isDecoded(record, 'key') || isDecoded(record, 'value')).sort((a, b) => a.offset - b.offset);
-  /** @type {Map<TopicRecord, TopicRecord>} */
+  /** Null for a record that is gone. @type {Map<TopicRecord, TopicRecord | null>} */
   const found = new Map();
   for (const first of wanted) {
     if (found.has(first)) continue;
-    const { topic, partition, offset } = first;
-    const near = wanted.filter((record) => record.partition === partition && record.offset >= offset && record.offset < offset + SPAN);
-    const page = await get(topicPath(topic, `/partitions/${partition}/records?offset=${offset}&limit=${near.at(-1).offset - offset + 1}&key=base64&value=base64&isolation=read_uncommitted`));
+    const near = wanted.filter((record) => record.partition === first.partition && record.offset >= first.offset && record.offset < first.offset + SPAN);
+    const page = await storedFrom(first, near.at(-1).offset - first.offset + 1);
     for (const record of near) {
-      const read = page.records.find((/** @type {any} */ each) => each.offset === record.offset && each.timestamp === record.timestamp);
+      const read = page.find((each) => each.offset === record.offset && each.timestamp === record.timestamp);
       if (read) found.set(record, { ...record, key: fromBase64(read.key), value: fromBase64(read.value), keySchema: undefined, valueSchema: undefined });
+      else if (record === first || record.offset < page.at(-1)?.offset) found.set(record, null);
     }
-    if (!found.has(first)) throw new Error(`Offset ${offset} of partition ${partition} is no longer in the log. Read the records again.`);
   }
-  return records.map((record) => found.get(record) ?? record);
+  const left = records.flatMap((record) => (found.has(record) ? found.get(record) ?? [] : record));
+  if (records.length && !left.length) throw new Error(`${records.length > 1 ? 'These records are' : 'This record is'} no longer in the log.`);
+  return left;
+}
+
+/** @param {TopicRecord} first @param {number} limit @returns {Promise<any[]>} */
+function storedFrom({ topic, partition, offset }, limit) {
+  return get(topicPath(topic, `/partitions/${partition}/records?offset=${offset}&limit=${limit}&key=base64&value=base64&isolation=read_uncommitted`))
+    .then((page) => page.records, (error) => (error.kind === 'offset-out-of-range' ? [] : Promise.reject(error)));
 }

@@ -39,12 +39,14 @@ export class Newest {
   /**
    * @param {string} topic
    * @param {Record<string, number>} ends where to begin in each partition, usually where a live subscription does
+   * @param {import('./decoded.js').Encoding} encoding
    * @param {string} [filter]
    * @param {string} [isolation]
    */
-  constructor(topic, ends, filter, isolation = 'read_committed') {
+  constructor(topic, ends, encoding, filter, isolation = 'read_committed') {
     this.topic = topic;
     this.ends = ends;
+    this.encoding = encoding;
     this.filter = filter;
     this.isolation = isolation;
   }
@@ -114,7 +116,7 @@ export class Newest {
     const query = new URLSearchParams({
       partitions: ranges.map(({ partition }) => partition).join(),
       positions: `${this.topic}:${ranges.map(({ partition, from }) => `${partition}=${from}`).join()}`,
-      key: 'schema', value: 'schema', isolation: this.isolation,
+      key: this.encoding, value: this.encoding, isolation: this.isolation,
     });
     if (this.filter) query.set('filter', this.filter);
     const source = new EventSource(`${topicPath(this.topic, '/stream')}?${query}`);
@@ -130,7 +132,7 @@ export class Newest {
         if (ranges.every(({ partition, to }) => positions[partition] >= to)) this.#stop();
       };
       source.onmessage = (event) => {
-        const record = fromEvent(event.data);
+        const record = fromEvent(event.data, this.encoding);
         if (record.offset < ends[record.partition]) this.#keep(record);
         passed(event);
       };

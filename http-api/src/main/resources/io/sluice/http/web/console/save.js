@@ -3,6 +3,7 @@
 import { text, toBase64 } from './bytes.js';
 import { stored } from './decoded.js';
 import { announce, h } from './dom.js';
+import { plural } from './format.js';
 
 /** @typedef {import('./newest.js').TopicRecord} TopicRecord */
 
@@ -20,11 +21,17 @@ function lines(records) {
 /** @param {Error} error */
 const failed = (error) => announce(error.message, 'bad');
 
+/** @param {TopicRecord[]} shown @param {TopicRecord[]} saved */
+const without = (shown, saved) => (saved.length < shown.length ? `, without ${plural(shown.length - saved.length, 'record')} that the log no longer has` : '');
+
 /** @param {TopicRecord[]} records @param {string} what for the message */
-export const copyRecords = (records, what) => stored(records).then((exact) => copy(lines(exact), what), failed);
+export const copyRecords = (records, what) => stored(records).then((exact) => copy(lines(exact), what + without(records, exact)), failed);
 
 /** @param {TopicRecord[]} records @param {string} name of the file */
-export const downloadRecords = (records, name) => stored(records).then((exact) => download(name, lines(exact)), failed);
+export const downloadRecords = (records, name) => stored(records).then((exact) => {
+  download(name, lines(exact));
+  if (exact.length < records.length) announce(`Downloaded ${name}${without(records, exact)}.`);
+}, failed);
 
 /**
  * @param {string} content

@@ -32,6 +32,7 @@ export const topicOf = (subject) => /^([\w.-]{1,249})-(?:key|value|\w+\.[\w.]+)$
 
 /** @param {string} topic @returns {string[]} */
 export function subjectsOf(topic) {
+  if (!samples.cluster?.hasSchemas) return [];
   const { value } = samples.read(`subjects?subjectPrefix=${encodeURIComponent(topic)}-`);
   return (value ?? []).filter((/** @type {string} */ subject) => topicOf(subject) === topic);
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import { subscribe } from '../sluice.js';
 import { get, topicPath } from './api.js';
-import { ExactSocket, fromSocket } from './decoded.js';
+import { encodingToRead, ExactSocket, fromSocket } from './decoded.js';
 import { field, h, mark, say } from './dom.js';
 import { count, plural, rate } from './format.js';
 import { Newest } from './newest.js';
@@ -54,6 +54,8 @@ class Tail {
   #subscription;
   /** @type {Newest | undefined} */
   #past;
+  /** Missing until it is known. @type {import('./decoded.js').Encoding | undefined} */
+  #encoding;
   #query = '';
   #wanted = NEWEST;
   #searching = false;
@@ -158,6 +160,10 @@ class Tail {
   /** @param {any} topic */
   update(topic) {
     if (!topic) return;
+    if (this.#encoding === 'base64' && samples.cluster.hasSchemas) {
+      this.#encoding = 'schema';
+      this.#start();
+    }
     const isOffered = this.#partitions.length === topic.partitions.length;
     this.#partitions = topic.partitions;
     this.#show();
@@ -196,6 +202,7 @@ class Tail {
     this.#searching = this.#from.value === 'newest';
     this.#show();
     try {
+      this.#encoding ??= await encodingToRead();
       const from = await this.#place();
       if (this.#started === started) this.#follow(from);
     } catch (error) {
@@ -233,7 +240,7 @@ class Tail {
     let isFirst = this.#from.value === 'newest';
     const subscription = this.#subscription = subscribe(new URL('v1/subscribe', location.href).href, {
       topics: [partition === '' ? this.#name : { topic: this.#name, partitions: [Number(partition)] }],
-      from, filter, isolation, policy: this.#policy.value, key: 'schema', value: 'schema', WebSocket: ExactSocket, window: WINDOW,
+      from, filter, isolation, policy: this.#policy.value, key: this.#encoding, value: this.#encoding, WebSocket: ExactSocket, window: WINDOW,
       onGap: (gap) => {
         if (gap.reason === 'dropped') this.#skipped += gap.to - gap.from;
         this.#list.add({ gap });
@@ -245,7 +252,7 @@ class Tail {
         // not after each lost connection
         if (!isFirst) return;
         isFirst = false;
-        this.#past = new Newest(this.#name, positions[this.#name], filter, isolation);
+        this.#past = new Newest(this.#name, positions[this.#name], this.#encoding, filter, isolation);
         this.#lookBack(this.#past);
       },
     });
