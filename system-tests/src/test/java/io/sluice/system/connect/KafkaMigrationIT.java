@@ -63,6 +63,18 @@ class KafkaMigrationIT {
     }
 
     @Test
+    void applicationsMoveOneByOne() throws Exception {
+        Path data = folder.resolve("sluice");
+        try (ConnectNode node = new ConnectNode(data, Migration.target(data).launch())) {
+            String source = startKafka(Migration.settingsOfSource());
+            node.process().awaitReady();
+            try (Migration migration = new Migration(folder, source, node)) {
+                migration.runInParts();
+            }
+        }
+    }
+
+    @Test
     void aStandbyFollowsTheSettingsOfItsSourceAndSurvivesTheLossOfItsWorker() throws Exception {
         String source = startKafka(Map.of("log.retention.hours", "720"));
         try (var node = ConnectNode.start(folder.resolve("sluice"));

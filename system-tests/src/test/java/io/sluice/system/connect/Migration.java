@@ -52,6 +52,7 @@ final class Migration implements AutoCloseable {
     private static final ClientQuotaEntity ALICE = new ClientQuotaEntity(Map.of("user", "alice"));
 
     private final long start = System.currentTimeMillis() - Duration.ofDays(10).toMillis();
+    private final String source;
     private final MirrorPeer old;
     private final MirrorPeer sluice;
     private final ConnectNode node;
@@ -63,6 +64,7 @@ final class Migration implements AutoCloseable {
     private int prices;
 
     Migration(Path folder, String source, ConnectNode node) throws IOException {
+        this.source = source;
         this.node = node;
         old = new MirrorPeer(source, login(OLD_PASSWORD));
         sluice = new MirrorPeer(node.bootstrap(), login(NEW_PASSWORD));
@@ -130,6 +132,40 @@ final class Migration implements AutoCloseable {
                 .hasSize(3);
         assertEverythingHasMoved();
         guide.assertAllWereUsed();
+    }
+
+    /** Moves one topic and one group without ACLs, and then another topic with ACLs whose user has no password here. */
+    void runInParts() throws Exception {
+        // Given
+        fill();
+        old.commit("monitor", "device-heartbeats", 0);
+
+        // When
+        move("first", List.of("--topics", "device-heartbeats", "--groups", "connect-.*", "--no-acls"), List.of());
+
+        // Then
+        assertThat(sluice.topics()).containsExactly("device-heartbeats");
+        assertThat(sluice.offsets("connect-archive")).hasSize(1);
+        assertThat(sluice.offsets("monitor")).isEmpty();
+        assertThat(acls()).isEmpty();
+        move("second", List.of("--topics", "orders"), List.of("--ignore-users", "alice"));
+        assertThat(sluice.read("orders")).isNotEmpty().isEqualTo(old.read("orders"));
+        assertThat(acls()).containsExactlyInAnyOrder(READ, WRITE);
+    }
+
+    private void move(String name, List<String> selection, List<String> check) {
+        String[] login = {"--from-config", oldLogin.toString()};
+        type(ConnectNode.command("mirror", "create", name, "--migrate", "--yes", "--from", source))
+                .with(login)
+                .with(selection.toArray(String[]::new))
+                .run("");
+        Command finish = type(ConnectNode.command("mirror", "finish", name, "--quiet-for", "0"))
+                .with(login)
+                .with(check.toArray(String[]::new));
+        await().untilAsserted(() -> {
+            Command.Result result = finish.tryRun("");
+            assertThat(result.exitCode()).as("%s", result).isZero();
+        });
     }
 
     /** Commands as the administrator of the new cluster. */

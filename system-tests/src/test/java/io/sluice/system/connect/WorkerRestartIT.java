@@ -94,6 +94,51 @@ class WorkerRestartIT {
     }
 
     @Test
+    void ctrlCEndsBothProcessesAndIsNoCrash() throws IOException {
+        try (ConnectNode node = ConnectNode.start(data).installTestPlugin()) {
+            node.create("source", TestPlugin.source("numbers"));
+            node.awaitTasks("source", "RUNNING");
+            ProcessHandle worker = node.worker().orElseThrow();
+
+            // A terminal signals both.
+            Command.of("kill", "-INT", "" + worker.pid(), "" + node.process().pid())
+                    .run("");
+
+            assertThat(node.process().awaitEnd()).isZero();
+            assertThat(worker.isAlive()).isFalse();
+            assertThat(node.process().output()).doesNotContain("has failed");
+            assertThat(node.workerLog()).contains("Kafka Connect stopped");
+        }
+    }
+
+    @Test
+    void aConnectorOfTheSameNameContinuesOnlyIfTheOffsetsWereKept() throws IOException {
+        try (ConnectNode node = ConnectNode.start(data).installTestPlugin()) {
+            node.create("source", TestPlugin.source("numbers", "count", "2"));
+            awaitNumbers(node, "0", "1");
+
+            delete(node, "--keep-offsets");
+
+            node.create("source", TestPlugin.source("numbers", "count", "3"));
+            awaitNumbers(node, "0", "1", "2");
+            delete(node);
+            node.create("source", TestPlugin.source("numbers", "count", "1"));
+            awaitNumbers(node, "0", "1", "2", "0");
+        }
+    }
+
+    private static void delete(ConnectNode node, String... options) {
+        ConnectNode.command("connect", "delete", "source", "--yes", "--bootstrap", node.bootstrap())
+                .with(options)
+                .run("");
+    }
+
+    private static void awaitNumbers(ConnectNode node, String... numbers) {
+        await().untilAsserted(() ->
+                assertThat(node.sluice("consume", "numbers").lines()).containsExactly(numbers));
+    }
+
+    @Test
     void aWrongSettingOfTheWorkerIsNamedInTheAnswer() throws IOException {
         try (ConnectNode node =
                 ConnectNode.start(data, Map.of("sluice.connect.worker.offset.flush.interval.ms", "x"))) {
