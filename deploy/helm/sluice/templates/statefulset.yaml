@@ -83,8 +83,13 @@ spec:
             - /bin/sh
             - -ec
             - |
+              # A node that has data must start, also on a full disk.
+              install() {
+                /opt/sluice/bin/sluice connect install --config /etc/sluice/sluice.properties --data /var/lib/sluice/data "$@" ||
+                  test -e /var/lib/sluice/data/node.properties
+              }
               {{- range .Values.connect.plugins }}
-              /opt/sluice/bin/sluice connect install --config /etc/sluice/sluice.properties --data /var/lib/sluice/data
+              install
               {{- range regexSplit "\\s+" (trim .) -1 }} {{ replace "'" "'\\''" . | squote }}{{ end }}
               {{- end }}
           env:

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -90,6 +91,16 @@ class ManifestsTest {
                 .containsExactly(
                         install + "postgres|", install + "jdbc|--with|mysql|", install + "/more/o'neil$x.zip|");
         assertThat(release.startOf(0)).containsSequence("--data", "/var/lib/sluice/data");
+    }
+
+    @Test
+    void aFailedInstallationStopsOnlyANewPod(@TempDir Path data) throws Exception {
+        Release release = Release.of(Chart.render("orders", EVERYTHING));
+        assertThat(release.failedInstalls(data)).isOne();
+
+        Files.createFile(data.resolve("node.properties"));
+
+        assertThat(release.failedInstalls(data)).isZero();
     }
 
     @ParameterizedTest

@@ -103,6 +103,14 @@ final class Release {
         return outputOf(command, 0);
     }
 
+    /** The exit code of the init container on a volume, if every installation fails. */
+    int failedInstalls(Path data) throws Exception {
+        List<String> command =
+                new ArrayList<>(podSpec().getInitContainers().get(0).getCommand());
+        command.set(2, command.get(2).replace("/opt/sluice/bin/sluice", "false").replace("/var/lib/sluice/data", "."));
+        return new ProcessBuilder(command).directory(data.toFile()).start().waitFor();
+    }
+
     /** The request and the limit; "none" for one that is not set. */
     List<String> memory() {
         return Stream.of(
