@@ -73,6 +73,16 @@ public final class FirstUsers {
         }
     }
 
+    /** Why the configured users can't be created, if there is a reason. */
+    public static Optional<String> problem(SecuritySettings settings) {
+        try {
+            Users unused = read(settings);
+            return Optional.empty();
+        } catch (InvalidConfigException unusable) {
+            return Optional.of(unusable.getMessage());
+        }
+    }
+
     /** Warns of each listener that asks for a login and can accept none, unless the findings have named it. */
     public static void warnIfMissing(SecuritySettings settings, Users stored) {
         if (settings.lacksFirstUsers() && stored.isUnused()) {
@@ -87,7 +97,8 @@ public final class FirstUsers {
                         "nobody can log in to the listener {}, because the cluster has no users: {}",
                         listener.name(),
                         stored.isUnused()
-                                ? "give every voter a valid sluice.security.bootstrap.file, and restart them"
+                                ? problem(settings).map(reason -> reason + "; ").orElse("")
+                                        + "give every voter a valid sluice.security.bootstrap.file, and restart them"
                                 : "they were deleted; see \"A lost password\" in docs/guides/security.md");
             }
         }

@@ -125,7 +125,7 @@ class FirstUsersTest {
 
             assertThat(log.containing("nobody can log in to the listener SASL_PLAINTEXT"))
                     .satisfiesExactly(
-                            never -> assertThat(never).contains("sluice.security.bootstrap.file"),
+                            never -> assertThat(never).contains("sluice.security.bootstrap.file=empty: can't be read"),
                             deleted -> assertThat(deleted).contains("they were deleted"));
         }
     }

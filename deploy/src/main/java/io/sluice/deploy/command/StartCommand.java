@@ -295,6 +295,10 @@ final class StartCommand implements Callable<Integer> {
         NodePorts.check(settings, InstantSource.system(), findings);
         if (check && !Files.exists(settings.dataDirectory().resolve("node.properties"))) {
             findings.check(() -> FirstUsers.read(settings.security()));
+        } else if (check) {
+            FirstUsers.problem(settings.security())
+                    .ifPresent(reason ->
+                            findings.warn(reason + "; this matters only if the cluster has never had a user"));
         }
         return settings;
     }

@@ -174,6 +174,17 @@ class SluiceCommandTest {
         assertThat(result).isEqualTo(exitCode);
     }
 
+    @Test
+    void aCheckOfAnExistingNodeWarnsOfFirstUsersThatItCannotRead(@TempDir Path folder) throws IOException {
+        Files.createFile(folder.resolve("node.properties"));
+        String users = "sluice.security.bootstrap.file=" + folder.resolve("mistyped");
+
+        int result = run("start", "--check", "-D", users, "--data", folder.toString());
+
+        assertThat(err.toString()).contains(users + ": can't be read");
+        assertThat(result).isZero();
+    }
+
     private int run(String... arguments) {
         String[] words = SluiceCommand.withoutHelpWord(arguments);
         CommandLine line = SluiceCommand.commandLine(words.length == 0 ? "" : words[0]);

@@ -57,7 +57,7 @@ public final class NodePorts {
             try {
                 OpenPorts.check(settings, settings.cluster().listen(), OpenPorts::ofThisMachine);
             } catch (StartupException open) {
-                findings.refuse(open.getMessage());
+                open.getMessage().lines().forEach(findings::refuse);
             }
         }
         for (ListenerSettings listener : withTls(settings.security())) {

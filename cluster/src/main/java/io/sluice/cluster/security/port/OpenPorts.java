@@ -40,10 +40,11 @@ final class OpenPorts {
 
     /**
      * @param cluster where the node listens for other nodes
-     * @throws StartupException if Kafka clients must log in, but another port would let anybody in
+     * @throws StartupException if Kafka clients must log in, but another port would let anybody in; it has a line for each
      */
     static Exposure check(BrokerSettings settings, HostPort cluster, Machine machine) {
         List<String> open = new ArrayList<>();
+        List<String> refusals = new ArrayList<>();
         boolean isPublic = false;
         for (Port port : withoutAuthentication(settings, cluster)) {
             List<InetAddress> addresses = machine.addresses(port.address().host());
@@ -52,8 +53,8 @@ final class OpenPorts {
                 continue;
             }
             if (settings.security().kafkaAuthenticates() && !port.kind().equals(KAFKA)) {
-                throw new StartupException("Kafka clients must authenticate, but " + port + " is open to anybody: "
-                        + port.remedy() + ", or add " + port.kind() + " to sluice.security.open if this is intended");
+                refusals.add("Kafka clients must authenticate, but " + port + " is open to anybody: " + port.remedy()
+                        + ", or add " + port.kind() + " to sluice.security.open if this is intended");
             }
             Optional<InetAddress> reachable =
                     addresses.stream().filter(OpenPorts::isPublic).findFirst();
@@ -62,6 +63,9 @@ final class OpenPorts {
                     + reachable
                             .map(address -> " (" + address.getHostAddress() + ")")
                             .orElse(""));
+        }
+        if (!refusals.isEmpty()) {
+            throw new StartupException(String.join("\n", refusals));
         }
         return open.isEmpty()
                 ? Exposure.NONE

@@ -45,7 +45,8 @@ class OpenPortsTest {
     @ParameterizedTest
     @CsvSource({
         "sluice.cluster.listen=10.0.0.7:2551, sluice.cluster.tls=true",
-        "sluice.http.listen=0.0.0.0:80 sluice.http.authentication=none, http=0.0.0.0:80"
+        "sluice.http.listen=0.0.0.0:80 sluice.http.authentication=none, http=0.0.0.0:80",
+        "sluice.http.listen=0.0.0.0:80 sluice.http.authentication=none sluice.cluster.listen=10.0.0.7:2551, cluster=10.0.0.7"
     })
     void aPortThatBypassesTheLoginStopsTheStart(String settings, String message) {
         assertThatThrownBy(() -> check(LOGIN + " " + settings, "10.0.0.7"))
