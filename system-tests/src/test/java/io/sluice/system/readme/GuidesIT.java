@@ -37,6 +37,7 @@ class GuidesIT {
 
     @Test
     void theGuidesThatNeedARunningBroker() throws Exception {
+        String queues = Files.readString(Path.of("..", "docs", "guides", "queues.md"));
         user.follow(new Step("./sluice start", true, "Sluice ... ready"));
 
         follow(steps("consumer-groups.md"));
@@ -45,6 +46,7 @@ class GuidesIT {
         follow(steps("clients.md"));
         user.export("SLUICE_JAVA_OPTS", ConnectNode.QUICK_JVM);
         follow(Step.of(SchemasGuideIT.part("# Schemas", "## Connectors")));
+        follow(Step.of(queues.substring(0, queues.indexOf("## Java\n"))));
     }
 
     @Test
