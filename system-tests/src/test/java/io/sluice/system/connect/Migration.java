@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.system.connect;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -204,7 +205,11 @@ final class Migration implements AutoCloseable {
 
     /** 1,000 committed records, and an aborted transaction after every second one. */
     private void writeOrders(KafkaProducer<String, String> shop) {
-        List<Header> headers = List.of(new RecordHeader("trace", new byte[] {0, -1}), new RecordHeader("none", null));
+        List<Header> headers = List.of(
+                new RecordHeader("trace", new byte[] {0, -1}),
+                // The worker hides a secret in this header only if it writes the dead letter itself.
+                new RecordHeader("__connect.errors.exception.message", OLD_PASSWORD.getBytes(UTF_8)),
+                new RecordHeader("none", null));
         for (int transaction = 0; transaction < 6; transaction++) {
             shop.beginTransaction();
             for (int i = 0; i < 250; i++, orders++) {

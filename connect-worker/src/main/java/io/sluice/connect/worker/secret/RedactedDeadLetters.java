@@ -26,9 +26,16 @@ public final class RedactedDeadLetters extends ByteArraySerializer {
         if (header != null && header.value() != null) {
             String error = new String(header.value(), UTF_8);
             String shown = SECRETS.get().hide(error);
-            if (!shown.equals(error)) {
+            if (!shown.equals(error) && isNewDeadLetter()) {
                 headers.remove(name).add(name, shown.getBytes(UTF_8));
             }
         }
+    }
+
+    /** A mirror must copy the dead letters of another cluster as they are. */
+    private static boolean isNewDeadLetter() {
+        String reporter = DeadLetterQueueReporter.class.getName();
+        return StackWalker.getInstance()
+                .walk(frames -> frames.anyMatch(frame -> frame.getClassName().equals(reporter)));
     }
 }
