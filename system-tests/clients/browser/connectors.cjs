@@ -230,6 +230,8 @@ const STEPS = {
     await input('name').fill('Web-shop');
     assert.match(await input('slot.name').inputValue(), /^sluice_web_shop_[0-9a-f]+$/);
     assert.strictEqual(await input('publication.name').inputValue(), 'mine');
+    assert.strictEqual(await input('topic.creation.default.partitions').inputValue(), '-1');
+    assert.strictEqual(await input('publish.via.partition.root').inputValue(), 'true');
   },
 
   async 'the database of a new source is checked'() {

@@ -36,10 +36,11 @@ export function databaseCheck(config) {
 
 /** The values with which the form for a new connector begins. @param {string} plugin its class @param {string} name of the connector @returns {Config} */
 export function presets(plugin, name) {
-  const exactlyOnce = { 'exactly.once.support': 'required' };
+  // with the last two, the worker creates topics also if the broker does not
+  const source = { 'exactly.once.support': 'required', 'topic.creation.default.partitions': '-1', 'topic.creation.default.replication.factor': '-1' };
   // Debezium's default appears as base64 in JSON
-  const debezium = { ...exactlyOnce, 'topic.prefix': name, 'decimal.handling.mode': 'string', 'poll.interval.ms': '100' };
-  if (plugin === MONGODB) return exactlyOnce;
+  const debezium = { ...source, 'topic.prefix': name, 'decimal.handling.mode': 'string', 'poll.interval.ms': '100' };
+  if (plugin === MONGODB) return source;
   if (plugin === MYSQL) return { ...debezium, 'database.server.id': String(1e9 + (hash(name) % 1e9)), 'schema.history.internal.kafka.topic': `${name}.schema-history` };
   if (OWN_SINK.test(plugin)) {
     return {
@@ -52,7 +53,11 @@ export function presets(plugin, name) {
   if (!POSTGRES.test(plugin)) return {};
   // by default all connectors would use the same slot
   const slot = slotOf(name);
-  return { ...debezium, 'plugin.name': 'pgoutput', 'slot.name': slot, 'publication.name': slot, 'publication.autocreate.mode': 'filtered' };
+  return {
+    ...debezium, 'plugin.name': 'pgoutput', 'slot.name': slot, 'publication.name': slot, 'publication.autocreate.mode': 'filtered',
+    // changes would otherwise have the names of a table's partitions, which a list of tables lacks
+    'publish.via.partition.root': 'true',
+  };
 }
 
 /** @param {string} plugin its class */
