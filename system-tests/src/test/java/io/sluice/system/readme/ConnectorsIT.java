@@ -3,6 +3,7 @@ package io.sluice.system.readme;
 
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.sluice.system.clients.Installed;
 import io.sluice.system.connect.ConnectNode;
@@ -209,6 +210,29 @@ class ConnectorsIT {
         refused(List.of("./sluice connect configure my-own slot.name=other"), """
                 sluice: my-own was changed, but has failed and will be retried: ...trying to read change stream...
                 """);
+    }
+
+    @Test
+    @Order(6)
+    @Tag("soak")
+    void theHeartbeatOfTheGuideMovesTheSlotOfAQuietTable() throws Exception {
+        // Given
+        sql("CREATE PUBLICATION sluice_quiet FOR TABLE stock");
+        user.type(CREATE + "quiet --from " + SHOP + " --tables public.stock").awaitEnd();
+        String heartbeat = guide.stream()
+                .map(Step::commands)
+                .filter(commands -> commands.contains("heartbeat"))
+                .findFirst()
+                .orElseThrow();
+        user.type(heartbeat.replace("shop", "quiet").replace("60000", "500")).awaitEnd();
+
+        // When
+        sql("CREATE TABLE busy AS SELECT generate_series(1, 1000)");
+
+        // Then
+        String written = sql("SELECT pg_current_wal_lsn()").strip();
+        String passed = "SELECT confirmed_flush_lsn >= '%s' FROM pg_replication_slots WHERE slot_name = 'sluice_quiet'";
+        await().untilAsserted(() -> assertThat(sql(passed.formatted(written))).isEqualTo("t\n"));
     }
 
     private static Terminal postgres(String data, String options) throws IOException {
