@@ -95,7 +95,9 @@ class WorkerRestartIT {
 
     @Test
     void ctrlCEndsBothProcessesAndIsNoCrash() throws IOException {
-        try (ConnectNode node = ConnectNode.start(data).installTestPlugin()) {
+        // A shell makes its background jobs ignore the signal, and their children inherit that.
+        var builder = ConnectNode.builder(data, Map.of()).within(List.of("env", "--default-signal=INT"));
+        try (ConnectNode node = new ConnectNode(data, builder.start()).installTestPlugin()) {
             node.create("source", TestPlugin.source("numbers"));
             node.awaitTasks("source", "RUNNING");
             ProcessHandle worker = node.worker().orElseThrow();
