@@ -38,6 +38,9 @@ class RegistryTopicIT {
             write(other, "ruled", 8, ", ruleSet: {domainRules: [{name: 'encrypt'}]}");
             other.send(new ProducerRecord<>("_schemas", "rubbish", "x")).get();
             other.send(new ProducerRecord<>(
+                            "_schemas", "{\"keytype\":\"MODE\",\"subject\":\"frozen\"}", "{\"mode\":\"READONLY\"}"))
+                    .get();
+            other.send(new ProducerRecord<>(
                             "_schemas", "{\"keytype\":\"MODE\",\"subject\":null}", "{\"mode\":\"READONLY\"}"))
                     .get();
             other.commitTransaction();
@@ -54,7 +57,7 @@ class RegistryTopicIT {
             JsonNode report = api.send("POST", "/v1/schemas/take-over", null);
 
             assertThat(report.get("warnings").toString())
-                    .contains("skipped: 1", "in a context", "has rules", "has a GUID");
+                    .contains("skipped: 1", "in a context", "has rules", "has a GUID", "keeps its own mode, READONLY");
             api.expect("""
                 POST /subjects/ruled/versions {schema: '"long"'} => 42205
                 POST /subjects/s/versions {schema: '"long"'} => {id: 9, version: 2}
@@ -121,6 +124,10 @@ class RegistryTopicIT {
             api.expect("POST /v1/topics/t/records?value=schema {value: 1} => {status: 503}");
             assertThat(api.text("/v1/topics/t/stream?from=earliest&value=schema&filter=$.a%3E1&limit=1"))
                     .contains("retry later");
+            api.expect("""
+                POST /v1/topics {name: 'checked', configs: {'confluent.value.schema.validation': 'true'}} => {}
+                POST /v1/topics/checked/records {valueBase64: 'AAAAAAcC'} => {type: 'urn:sluice:problem:not-enough-replicas'}
+                """);
             var node = broker.broker().node();
             node.controller()
                     .deleteTopics(

@@ -97,7 +97,12 @@ record TakeOver(Dispatch dispatch, Registry registry, Node node) implements Rout
             warnings.add("Unreadable records of _schemas were skipped: "
                     + registry.follower().skipped() + ".");
         }
-        for (String subject : image.configured()) {
+        for (String subject : image.subjectsWith(Setting.Kind.MODE)) {
+            if (!subject.equals(Setting.GLOBAL)) {
+                warnings.add(Problem.quoted(subject) + " keeps its own mode, " + image.mode(subject) + ".");
+            }
+        }
+        for (String subject : image.subjectsWith(Setting.Kind.CONFIG)) {
             image.setting(Setting.Kind.CONFIG, subject)
                     .orElseThrow()
                     .json()

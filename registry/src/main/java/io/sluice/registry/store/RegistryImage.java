@@ -120,9 +120,9 @@ public final class RegistryImage {
         return settings.get(kind + " " + subject);
     }
 
-    /** The subjects that have a configuration of their own, with or without versions. */
-    public List<String> configured() {
-        String prefix = Setting.Kind.CONFIG + " ";
+    /** The subjects that have a configuration or mode of their own, with or without versions. */
+    public List<String> subjectsWith(Setting.Kind kind) {
+        String prefix = kind + " ";
         return settings.keys().stream()
                 .filter(key -> key.startsWith(prefix))
                 .map(key -> key.substring(prefix.length()))
