@@ -10,6 +10,7 @@ const { base, images, PHONE, outcome, complaints, check, eventually, expecting, 
 const ODD = 'shop/<b>50% & more</b>?';
 const BIG = '9007199254740993';
 const FIELDS = [{ name: 'id', type: 'long' }, { name: 'value', type: 'string' }, { name: 'size', type: 'Size' }];
+const METADATA = { properties: { owner: 'shop' } };
 const SIZE = JSON.stringify({ type: 'enum', name: 'Size', symbols: ['S', 'L'] });
 /** Its text looks like the end of a frame. */
 const ORDER = `{"id":${BIG},"value":"\\"}],\\"v\\":\\\\","size":"L","note":""}`;
@@ -49,10 +50,10 @@ async function registering(address) {
     /** @type {string[]} */
     const asked = [];
     const note = (/** @type {any} */ request) => asked.push(request.url());
-    await rest('v1/topics', { name: 'plain' });
-    await rest('v1/topics/plain/records', [{ keyBase64: 'AAAAAAcAAAA=', value: 'first' }]);
+    await rest('v1/topics', { name: 'pieces' });
+    await rest('v1/topics/pieces/records', [{ keyBase64: 'AAAAAAcAAAA=', value: 'first' }]);
     page.on('request', note);
-    await go(page, '#/topics/plain/records');
+    await go(page, '#/topics/pieces/records');
     await shows('.record td:last-child', ['first']);
     page.off('request', note);
     assert.deepStrictEqual(asked.filter((url) => /subjects|=schema/.test(url)), []);
@@ -62,8 +63,23 @@ async function registering(address) {
     assert.ok((await told(page.locator('.introduction'))).includes(`schema.registry.url=${address}\n`));
     await picture('schemas-empty');
   });
+  await check('an open page decodes its records as soon as the first schema is there', async () => {
+    await rest('v1/topics/pieces/records', [{ valueBase64: 'AAAAAAEC' }]);
+    await go(page, '#/topics/pieces/records');
+    await shows('.record td:last-child', ['00 00 00 00 01 02', 'first']);
+    await rest('subjects/pieces-value/versions', { schema: SIZE, metadata: METADATA });
+    await shows('.record td:last-child', ['"L"', 'first']);
+  });
+  await check('a version that is registered again keeps its metadata', async () => {
+    await follow('pieces-value');
+    await follow('Test or register');
+    await button('Register').click();
+    await page.getByText('The schema is version 1 of pieces-value').waitFor();
+  });
   await check('a new subject refers to one with a slash and markup in its name', async () => {
     await rest(`subjects/${encodeURIComponent(ODD)}/versions`, { schema: SIZE });
+    await page.keyboard.press('s');
+    await heading(page, 'Schemas');
     await page.keyboard.press('n');
     await control('subject').fill('orders-value');
     await control('schema').fill(order());
@@ -73,7 +89,7 @@ async function registering(address) {
     await button('Register').click();
     await follow(`${ODD}, version 1`);
     await heading(page, ODD);
-    await follow('schema 2');
+    await follow('schema 3');
     await heading(page, 'orders-value');
   });
   await check('a version is tested, registered and compared', async () => {
@@ -128,8 +144,8 @@ async function records() {
     await page.locator('.record').first().click();
     await picture('schema-records');
     await button('Hex').click();
-    await page.getByText('00 00 00 00 03').waitFor();
-    await follow('schema 3');
+    await page.getByText('00 00 00 00 04').waitFor();
+    await follow('schema 4');
     await page.getByRole('heading', { name: 'Version 2' }).waitFor();
   });
   await check('a copy keeps its bytes and the id in its header, until it is changed', async () => {
@@ -174,7 +190,7 @@ async function managing() {
     for (let i = 100; i < 199; i++) await rest(`subjects/more-${i}/versions`, { schema: SIZE });
     await go(page, '#/schemas');
     await button('Next').click();
-    await shows('tbody a', [ODD]);
+    await shows('tbody a', ['pieces-value', ODD]);
     await page.getByLabel('Subjects by name').fill('e-150');
     await shows('tbody a', ['more-150']);
     await follow('more-150');
@@ -183,7 +199,7 @@ async function managing() {
     await page.getByLabel('Permanently').check();
     await control('confirmation').fill('more-150');
     await button('Delete').click();
-    await page.getByText('100 subjects.').waitFor();
+    await page.getByText('101 subjects.').waitFor();
     assert.deepStrictEqual(await rest('subjects?deleted=true&subjectPrefix=more-150'), []);
     await picture('schemas');
   });

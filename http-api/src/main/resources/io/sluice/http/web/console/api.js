@@ -3,12 +3,15 @@
 
 /** A request that was refused or not answered; the message is a sentence for people. */
 export class Refused extends Error {
-  /** @param {number} status @param {string} kind @param {string} message @param {string[]} [methods] how to log in, with status 401 */
-  constructor(status, kind, message, methods) {
+  /** @param {number} status @param {string} kind @param {string} message @param {any} [problem] the whole answer */
+  constructor(status, kind, message, problem) {
     super(message);
     this.status = status;
     this.kind = kind;
-    this.methods = methods;
+    /** How to log in, with status 401. @type {string[] | undefined} */
+    this.methods = problem?.methods;
+    /** The first offset of the log, with status 416. @type {number | undefined} */
+    this.start = problem?.start;
   }
 }
 
@@ -34,7 +37,7 @@ export async function call(method, path, body, patienceMs = method === 'GET' ? S
   if (response.ok) return answer;
   const kind = String(answer?.type ?? '').replace('urn:sluice:problem:', '');
   // the errors of Kafka Connect and the schema registry have a message instead of a detail
-  throw new Refused(response.status, kind, answer?.detail ?? answer?.message ?? `The node answered ${response.status} ${response.statusText}.`, answer?.methods);
+  throw new Refused(response.status, kind, answer?.detail ?? answer?.message ?? `The node answered ${response.status} ${response.statusText}.`, answer);
 }
 
 export const get = (path) => call('GET', path);

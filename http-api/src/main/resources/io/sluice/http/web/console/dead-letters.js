@@ -9,6 +9,7 @@ import { formOf } from './forms.js';
 import { Newest } from './newest.js';
 import { inspector } from './record.js';
 import { may } from './rights.js';
+import { samples } from './samples.js';
 
 /** @typedef {import('./newest.js').TopicRecord} TopicRecord */
 
@@ -65,7 +66,7 @@ export function deadLetters(/** @type {string} */ group) {
     const topic = await get(topicPath(name, '?offsets=all'));
     if (!may('READ', topic)) throw new Error(`You need the right READ on the topic "${name}".`);
     const known = topic.partitions.filter((/** @type {{ offsets?: object }} */ partition) => partition.offsets);
-    const state = JSON.stringify([topic.id, known]);
+    const state = JSON.stringify([topic.id, known, samples.cluster?.hasSchemas]);
     if (state === searched) return;
     search = new Newest(name, Object.fromEntries(known.map(({ partition, offsets }) => [partition, offsets.lastStable])), await encodingToRead(), `headers[${JSON.stringify(`${PREFIX}group`)}] == ${JSON.stringify(group)}`);
     await search.find(SHOWN + 1, () => {});

@@ -90,11 +90,11 @@ export async function stored(records) {
   for (const first of wanted) {
     if (found.has(first)) continue;
     const near = wanted.filter((record) => record.partition === first.partition && record.offset >= first.offset && record.offset < first.offset + SPAN);
-    const page = await storedFrom(first, near.at(-1).offset - first.offset + 1);
+    const { page, end } = await storedFrom(first, near.at(-1).offset - first.offset + 1);
     for (const record of near) {
       const read = page.find((each) => each.offset === record.offset && each.timestamp === record.timestamp);
       if (read) found.set(record, { ...record, key: fromBase64(read.key), value: fromBase64(read.value), keySchema: undefined, valueSchema: undefined });
-      else if (record === first || record.offset < page.at(-1)?.offset) found.set(record, null);
+      else if (record === first || record.offset < end) found.set(record, null);
     }
   }
   const left = records.flatMap((record) => (found.has(record) ? found.get(record) ?? [] : record));
@@ -102,8 +102,10 @@ export async function stored(records) {
   return left;
 }
 
-/** @param {TopicRecord} first @param {number} limit @returns {Promise<any[]>} */
+/** The page has all that the log has before `end`. @param {TopicRecord} first @param {number} limit @returns {Promise<{ page: any[], end: number }>} */
 function storedFrom({ topic, partition, offset }, limit) {
   return get(topicPath(topic, `/partitions/${partition}/records?offset=${offset}&limit=${limit}&key=base64&value=base64&isolation=read_uncommitted`))
-    .then((page) => page.records, (error) => (error.kind === 'offset-out-of-range' ? [] : Promise.reject(error)));
+    .then(
+      ({ records }) => ({ page: records, end: records.at(-1)?.offset ?? offset }),
+      (error) => (error.kind === 'offset-out-of-range' ? { page: [], end: error.start } : Promise.reject(error)));
 }

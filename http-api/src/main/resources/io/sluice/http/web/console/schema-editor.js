@@ -63,7 +63,9 @@ export function schemaEditor() {
   const references = referenceRows(edited);
   const testing = h('button', { hidden: true }, 'Test compatibility');
   const registering = h('button', { class: 'main' }, 'Register');
-  const request = () => ({ schemaType: type.value, schema: text.value, references: references.read() });
+  const request = () => ({ schemaType: type.value, schema: text.value, references: references.read(), metadata });
+  /** That of the version to start from. @type {object | undefined} */
+  let metadata;
   /** @type {string | undefined} */
   let subject;
 
@@ -88,7 +90,7 @@ export function schemaEditor() {
     update({ version, mayWrite }) {
       registering.hidden = !mayWrite;
       if (subject) return;
-      subject = version.subject;
+      ({ subject, metadata } = version);
       named.remove();
       testing.hidden = false;
       type.value = typeOf(version);

@@ -160,7 +160,7 @@ class Tail {
   /** @param {any} topic */
   update(topic) {
     if (!topic) return;
-    if (this.#encoding === 'base64' && samples.cluster.hasSchemas) {
+    if (this.#encoding === 'base64' && samples.cluster.hasSchemas && !this.#paused) {
       this.#encoding = 'schema';
       this.#start();
     }
