@@ -8,6 +8,15 @@ module.exports = [
   { languageOptions: { globals: globals.node } },
   { files: ['**/*.cjs'], languageOptions: { sourceType: 'commonjs' } },
   { files: ['http-api/src/main/resources/**'], languageOptions: { globals: globals.browser } },
+  {
+    files: ['http-api/src/main/resources/**/console/**'],
+    rules: {
+      'no-restricted-syntax': ['error', {
+        selector: ":function[async=true] AssignmentExpression[left.object.name='location'][left.property.name='hash']",
+        message: 'The user may have left the page meanwhile. Use goFrom of navigation.js.',
+      }],
+    },
+  },
   // what these hand to a page runs there
   { files: ['system-tests/clients/browser/**'], languageOptions: { globals: globals.browser } },
 ];

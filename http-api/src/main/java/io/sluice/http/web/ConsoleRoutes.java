@@ -66,6 +66,7 @@ public final class ConsoleRoutes implements Routes {
             "icon.svg",
             "lag.js",
             "main.js",
+            "navigation.js",
             "newest.js",
             "node-details.js",
             "pager.js",

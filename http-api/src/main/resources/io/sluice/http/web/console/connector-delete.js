@@ -34,12 +34,12 @@ export function deleteConnector({ name, class: plugin }) {
     h('p', null, 'This deletes the connector ', h('strong', null, name), ' with its settings and its offsets. Its topics stay.'),
     h('label', { class: 'check wrapped' }, keep, 'Keep the offsets, so that a new connector of this name continues here'),
     leavesSlot(plugin) && slotWarning(name),
-  ], async () => {
+  ], async (go) => {
     // a connector must be deletable when its plugin or its database is gone
     const failure = keep.checked ? null : await deleteOffsets(name).then(() => null, (error) => error);
     await connect('DELETE', connectorPath(name));
     announce(failure ? `${name} was deleted, but its offsets remain: ${failure.message}` : `${name} was deleted.`, failure && 'bad');
-    location.hash = '#/connectors';
+    go('#/connectors');
     await samples.look();
   });
 }

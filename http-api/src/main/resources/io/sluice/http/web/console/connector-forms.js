@@ -7,6 +7,7 @@ import { databaseCheck, presets } from './connector-presets.js';
 import { allowed, needs, pageOf, warningLines } from './connector-state.js';
 import { announce, field, h, say } from './dom.js';
 import { problemLine } from './forms.js';
+import { goFrom } from './navigation.js';
 import { samples } from './samples.js';
 
 /** @typedef {import('./connect-api.js').Config} Config */
@@ -106,7 +107,7 @@ export function newConnector() {
     const { name } = await connect('POST', 'connectors', { name: config.name, config });
     announce(`${name} was created.`);
     await samples.look();
-    if (place.isConnected) location.hash = pageOf(name);
+    goFrom(place, pageOf(name));
   }
 
   return {
@@ -153,7 +154,7 @@ export function connectorSettings(name) {
     const changed = Object.keys({ ...stored, ...config }).filter((key) => stored[key] !== config[key]);
     if (changed.length) await connect('PATCH', connectorPath(name, '/config'), Object.fromEntries(changed.map((key) => [key, config[key] ?? null])));
     announce(changed.length ? `The settings of ${name} were saved.` : 'No setting was changed.');
-    if (element.isConnected) location.hash = pageOf(name);
+    goFrom(element, pageOf(name));
     await samples.look();
   }
 

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 /** Forms in dialogs. */
 import { dialog, field, h, say } from './dom.js';
+import { goFrom } from './navigation.js';
 import { samples } from './samples.js';
+
+/** `go` opens another page if the dialog is still open. @typedef {(go: (hash: string) => void) => Promise<unknown>} Work */
 
 /** A message about what went wrong, hidden until there is one. */
 export function problemLine() {
@@ -30,7 +33,7 @@ export function failureLine() {
 
 /**
  * A form that closes its dialog when its work is done, and shows what went wrong otherwise.
- * @param {() => Promise<unknown>} work
+ * @param {Work} work
  * @param {HTMLElement[]} children
  * @param {HTMLButtonElement} button
  */
@@ -44,7 +47,7 @@ export function formOf(work, children, button) {
       if (button.disabled) return;
       button.disabled = true;
       try {
-        await work();
+        await work((hash) => goFrom(button, hash));
         close(event);
       } catch (error) {
         problem.tell(error.message);
@@ -60,7 +63,7 @@ export function formOf(work, children, button) {
  * @param {string} name to be typed
  * @param {string} action what the button says
  * @param {HTMLElement[]} children what is lost
- * @param {() => Promise<unknown>} work
+ * @param {Work} work
  */
 export function confirmed(title, name, action, children, work) {
   const button = h('button', { class: 'danger', disabled: true }, action);

@@ -15,10 +15,10 @@ const PLACES = [
 export function deleteGroup(/** @type {string} */ name) {
   confirmed(`Delete ${name}?`, name, 'Delete group', [
     h('p', null, 'This deletes the group ', h('strong', null, name), ' and its committed offsets. If its consumers start again, they begin where their setting ', h('code', null, 'auto.offset.reset'), ' says.'),
-  ], async () => {
+  ], async (go) => {
     await call('DELETE', groupPath(name));
     announce(`${name} was deleted.`);
-    location.hash = '#/groups';
+    go('#/groups');
     await samples.look();
   });
 }

@@ -5,6 +5,7 @@ import { isReadable, text, toBase64 } from './bytes.js';
 import { stored } from './decoded.js';
 import { announce, choice, field, h, say } from './dom.js';
 import { clock, count } from './format.js';
+import { isShown } from './navigation.js';
 import { checkJson, SchemaInput } from './produce-schema.js';
 import { subjectsOf } from './schema-api.js';
 
@@ -21,9 +22,10 @@ const LINES = /\r/;
 /** What the next form begins with, as it was shown and as it is stored. @type {[TopicRecord, TopicRecord] | null} */
 let draft = null;
 
-/** Opens the form with all that this record has. @param {TopicRecord} record */
-export function sendAgain(record) {
+/** Opens the form with all that this record has. @param {TopicRecord} record @param {Element} button */
+export function sendAgain(record, button) {
   stored([record]).then(([exact]) => {
+    if (!isShown(button)) return;
     draft = [record, exact];
     location.hash = `#/topics/${encodeURIComponent(record.topic)}/produce`;
   }, (error) => announce(error.message, 'bad'));

@@ -22,7 +22,7 @@ export function createQueue() {
   /** The queue that this dialog has created, so that the form can be sent again if the topic was refused. */
   let created = '';
 
-  async function create() {
+  async function create(/** @type {(hash: string) => void} */ go) {
     const group = name.value;
     const topic = letters.value.trim();
     if (group !== created && (await get(listPath('groups', { name: group }))).total) throw new Error(`The group "${group}" exists already.`);
@@ -34,7 +34,7 @@ export function createQueue() {
     if (topic) await prepareDeadLetters(topic);
     announce(queue ? `${group} was created.` : `The settings of ${group} were stored. The queue appears when its first worker connects.`);
     await samples.look();
-    if (queue) location.hash = `#/queues/${encodeURIComponent(group)}`;
+    if (queue) go(`#/queues/${encodeURIComponent(group)}`);
   }
 
   dialog('New queue', formOf(create, [

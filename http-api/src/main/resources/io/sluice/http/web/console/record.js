@@ -37,8 +37,9 @@ export function inspector({ resend = true } = {}) {
 /** @param {TopicRecord} record @param {boolean} resend */
 function actions(record, resend) {
   const { topic, partition, offset } = record;
+  const again = h('button', { type: 'button', title: 'Fill the Produce form with this record', onclick: () => sendAgain(record, again) }, 'Send again…');
   return h('div', { class: 'buttons' },
-    resend && h('button', { type: 'button', title: 'Fill the Produce form with this record', onclick: () => sendAgain(record) }, 'Send again…'),
+    resend && again,
     h('button', { type: 'button', title: 'Copy the record as JSON', onclick: () => copyRecords([record], 'the record') }, 'Copy'),
     h('button', { type: 'button', title: 'Download the record as JSON', onclick: () => downloadRecords([record], `${topic}-${partition}-${offset}.json`) }, 'Download'));
 }

@@ -2,6 +2,7 @@
 /** The form that tests and registers a schema. */
 import { call } from './api.js';
 import { announce, choice, field, h } from './dom.js';
+import { goFrom } from './navigation.js';
 import { samples } from './samples.js';
 import { registryPath, subjectPage, typeOf, TYPES } from './schema-api.js';
 import { formatted } from './schema-views.js';
@@ -44,12 +45,12 @@ async function test(subject, body) {
   return h('div', { class: 'problem' }, h('strong', null, 'The schema is not compatible.'), answer.messages.map((/** @type {string} */ message) => h('p', null, message)));
 }
 
-/** @param {string} subject @param {object} body */
-async function register(subject, body) {
+/** @param {string} subject @param {object} body @param {Element} button */
+async function register(subject, body, button) {
   const { version, id } = await call('POST', registryPath('subjects', subject, '/versions'), body);
   announce(`The schema is version ${version} of ${subject}, with id ${id}.`);
   await samples.look();
-  location.hash = subjectPage(subject, version);
+  goFrom(button, subjectPage(subject, version));
   return '';
 }
 
@@ -78,7 +79,8 @@ export function schemaEditor() {
     event.preventDefault();
     const body = request();
     testing.disabled = registering.disabled = true;
-    const verdict = await (subject && event.submitter === testing ? test : register)(subject ?? name.value.trim(), body).catch((error) => h('p', { class: 'problem' }, error.message));
+    const verdict = await (subject && event.submitter === testing ? test(subject, body) : register(subject ?? name.value.trim(), body, registering))
+      .catch((error) => h('p', { class: 'problem' }, error.message));
     testing.disabled = registering.disabled = false;
     if (JSON.stringify(body) === JSON.stringify(request())) result.replaceChildren(verdict);
     result.scrollIntoView({ block: 'nearest' });

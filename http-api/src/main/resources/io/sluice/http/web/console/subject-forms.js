@@ -3,6 +3,7 @@
 import { call, get } from './api.js';
 import { announce, choice, dialog, field, h, say } from './dom.js';
 import { confirmed, formOf } from './forms.js';
+import { isShown } from './navigation.js';
 import { samples } from './samples.js';
 import { ifFound, registryPath, subjectPage } from './schema-api.js';
 
@@ -17,10 +18,10 @@ const LEVELS = {
   NONE: 'New schemas are not compared with older ones.',
 };
 
-/** @param {string} [subject] none for the global level */
-export function changeLevel(subject) {
+/** @param {Element} button @param {string} [subject] none for the global level */
+export function changeLevel(button, subject) {
   const path = subject ? registryPath('config', subject) : 'config';
-  get(`${path}?defaultToGlobal=true`).then((config) => levelDialog(subject, path, config), (error) => announce(error.message, 'bad'));
+  get(`${path}?defaultToGlobal=true`).then((config) => isShown(button) && levelDialog(subject, path, config), (error) => announce(error.message, 'bad'));
 }
 
 /** @param {string | undefined} subject @param {string} path @param {{ compatibilityLevel: string, compatibilityPolicy?: string }} config */
@@ -50,7 +51,7 @@ export function deleteVersions({ version: { subject, version }, all, live }) {
   confirmed(`Delete from ${subject}?`, subject, 'Delete', [
     field('Delete', scope, 'A deleted version is hidden from clients, but its records can still be decoded.'),
     h('label', { class: 'check wrapped' }, permanent, 'Permanently: nobody can decode its records any more, unless another subject has the same schema'),
-  ], async () => {
+  ], async (go) => {
     const isWhole = scope.value === 'subject';
     const path = registryPath('subjects', subject, isWhole ? '' : `/versions/${version}`);
     // the registry deletes permanently only what is soft-deleted
@@ -58,7 +59,7 @@ export function deleteVersions({ version: { subject, version }, all, live }) {
     else if (!permanent.checked) throw new Error('It is already deleted. Select "Permanently" to remove it.');
     if (permanent.checked) await call('DELETE', `${path}?permanent=true`);
     announce(`${isWhole ? '' : `Version ${version} of `}${subject} was deleted.`);
-    if (permanent.checked) location.hash = isWhole || all.length === 1 ? '#/schemas' : subjectPage(subject);
+    if (permanent.checked) go(isWhole || all.length === 1 ? '#/schemas' : subjectPage(subject));
     await samples.look();
   });
 }

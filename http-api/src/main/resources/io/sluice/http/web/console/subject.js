@@ -56,7 +56,7 @@ export function subject(name, wanted = 'latest', tab = 'schema') {
   /** @type {Shown} */
   let shown;
   const versions = h('select', { 'aria-label': 'Version', onchange: () => (location.hash = subjectPage(name, versions.value, chosen)) });
-  const level = h('button', { type: 'button', onclick: () => changeLevel(name) }, 'Level…');
+  const level = h('button', { type: 'button', onclick: () => changeLevel(level, name) }, 'Level…');
   const remove = h('button', { type: 'button', class: 'danger', onclick: () => deleteVersions(shown) }, 'Delete…');
   const tools = h('div', { class: 'tools', hidden: true }, versions, level, remove);
   const failure = failureLine();

@@ -37,7 +37,7 @@ function introduction(title) {
 export function subjects() {
   const pager = new Pager();
   const search = pager.searchBox('Subjects by name');
-  const level = h('button', { type: 'button', onclick: () => changeLevel() }, 'Global level…');
+  const level = h('button', { type: 'button', onclick: () => changeLevel(level) }, 'Global level…');
   const create = h('button', { type: 'button', class: 'main', 'aria-keyshortcuts': 'n', onclick: () => (location.hash = '#/new-subject') }, 'New subject');
   const failure = failureLine();
   const followed = h('p', { class: 'info', hidden: true }, 'Another registry owns the topic _schemas, so nothing can be changed here. ', h('code', null, 'sluice schemas take-over'), ' moves it into Sluice.');

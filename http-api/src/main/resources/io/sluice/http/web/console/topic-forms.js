@@ -23,7 +23,7 @@ export function createTopic() {
   const partitions = h('input', { type: 'number', min: '1', placeholder: 'default', name: 'partitions' });
   const replicas = h('input', { type: 'number', min: '1', placeholder: 'default', name: 'replicas' });
   const configs = h('textarea', { rows: '3', spellcheck: 'false', placeholder: 'retention.ms=86400000', name: 'configs' });
-  dialog('New topic', formOf(async () => {
+  dialog('New topic', formOf(async (go) => {
     await call('POST', 'v1/topics', {
       name: name.value,
       partitions: partitions.value ? Number(partitions.value) : undefined,
@@ -32,7 +32,7 @@ export function createTopic() {
     });
     announce(`${name.value} was created.`);
     await samples.look();
-    location.hash = `#/topics/${encodeURIComponent(name.value)}`;
+    go(`#/topics/${encodeURIComponent(name.value)}`);
   }, [
     field('Name', name, 'Letters, digits, dots, underscores and hyphens'),
     h('div', { class: 'two' }, field('Partitions', partitions), field('Replicas', replicas)),
@@ -44,10 +44,10 @@ export function deleteTopic(/** @type {string} */ name) {
   const entry = samples.topic(name).value;
   confirmed(`Delete ${name}?`, name, 'Delete topic', [
     h('p', null, 'This deletes the topic ', h('strong', null, name), entry?.records == null ? ' and all of its records' : ` and its ${plural(entry.records, 'record')}`, ' on all nodes. It can\'t be undone.'),
-  ], async () => {
+  ], async (go) => {
     await call('DELETE', topicPath(name));
     announce(`${name} was deleted.`);
-    location.hash = '#/topics';
+    go('#/topics');
     await samples.look();
   });
 }

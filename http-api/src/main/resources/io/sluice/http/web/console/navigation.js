@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: Apache-2.0
+/** Changes of the page that follow a request. The user may have left meanwhile, and must not be pulled back. */
+
+/** The address changes a moment before the page does. */
+let shownAddress = location.hash;
+addEventListener('hashchange', () => (shownAddress = location.hash));
+
+/** Whether the user is still at this element. @param {Element} element */
+export const isShown = (element) => element.isConnected && location.hash === shownAddress;
+
+/** Opens another page, unless the user has left the element. @param {Element} element @param {string} hash */
+export function goFrom(element, hash) {
+  if (isShown(element)) location.hash = hash;
+}
