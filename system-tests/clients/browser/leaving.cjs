@@ -98,6 +98,15 @@ async function deleting() {
   });
 }
 
+const changing = () => check('the address has changed, and the page not yet', async () => {
+  await page.evaluate(async (/** @type {string} */ file) => {
+    const { goFrom } = await import(file);
+    location.hash = '#/topics';
+    goFrom(document.querySelector('main h1'), '#/groups');
+  }, '/console/navigation.js');
+  assert.strictEqual(await page.evaluate(() => location.hash), '#/topics');
+});
+
 async function main() {
   const browser = await launch();
   try {
@@ -107,6 +116,7 @@ async function main() {
     await creating();
     await reading();
     await deleting();
+    await changing();
     await check('the browser reported no other errors', () => assert.deepStrictEqual(complaints, []));
   } finally {
     await browser.close();

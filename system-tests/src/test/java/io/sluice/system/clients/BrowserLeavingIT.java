@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("browser")
 @Timeout(420)
 class BrowserLeavingIT {
-    private static final int CHECKS = 9;
+    private static final int CHECKS = 10;
 
     @Test
     void aLateResponseLeavesTheUserOnTheNewPage(@TempDir Path data) throws Exception {
