@@ -145,8 +145,9 @@ class TwoDataCentresIT {
 
     private void assertStatusShowsTheAge() {
         assertThat(guide.command("mirror status").run("")).anyMatch(line -> line.matches("east.orders +1 +none"));
-        assertThat(guide.command("mirror list").run(""))
-                .anyMatch(line -> line.matches("east +" + eastNode.bootstrap() + " +prefix +running +-"));
+        // A task is unassigned for a moment whenever Connect restarts it.
+        await().untilAsserted(() -> assertThat(guide.command("mirror list").run(""))
+                .anyMatch(line -> line.matches("east +" + eastNode.bootstrap() + " +prefix +running +-")));
         awaitAgeInSeconds(age -> age == 0);
         stop("east.records");
         write(
