@@ -72,6 +72,18 @@ final class AvroEncoder {
         }
     }
 
+    static byte[] encodeDefault(Schema.Field field, SchemaLimits limits) {
+        AvroEncoder encoder = new AvroEncoder(limits);
+        try {
+            encoder.nested(field.name(), field.schema(), Accessor.defaultValue(field), true);
+            return encoder.bytes.toByteArray();
+        } catch (Mismatch mismatch) {
+            throw new SchemaException("The default of $" + mismatch.path + " " + mismatch.getMessage());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     private void write(Schema type, JsonNode value) throws IOException {
         steps += value.isTextual() ? 1 + value.textValue().length() / 1024 : 1;
         limits.requireSteps(steps);

@@ -12,7 +12,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /** Reads one payload. It trusts no length, and keeps count of the depth and of the size of the output. */
-final class AvroInput {
+public final class AvroInput {
     private final byte[] bytes;
     private final SchemaLimits limits;
     private int position;
@@ -25,11 +25,18 @@ final class AvroInput {
         this.limits = limits;
     }
 
-    int remaining() {
+    /** Reads the array from a position on, without a copy. */
+    public AvroInput(byte[] bytes, int start, SchemaLimits limits) {
+        this.bytes = bytes;
+        this.position = start;
+        this.limits = limits;
+    }
+
+    public int remaining() {
         return bytes.length - position;
     }
 
-    long readLong() {
+    public long readLong() {
         long zigzag = 0;
         for (int shift = 0; shift < Long.SIZE; shift += 7) {
             byte next = bytes[take(1)];
@@ -41,7 +48,7 @@ final class AvroInput {
         throw damaged("a number is too long");
     }
 
-    int readInt() {
+    public int readInt() {
         long value = readLong();
         if (value != (int) value) {
             throw damaged("an int is too large");
@@ -50,7 +57,7 @@ final class AvroInput {
     }
 
     /** Of a symbol or a branch. */
-    int readIndex(int count) {
+    public int readIndex(int count) {
         long index = readLong();
         if (index < 0 || index >= count) {
             throw damaged("there is no symbol or branch " + index);
@@ -58,7 +65,7 @@ final class AvroInput {
         return (int) index;
     }
 
-    boolean readBoolean() {
+    public boolean readBoolean() {
         byte value = bytes[take(1)];
         if (value != 0 && value != 1) {
             throw damaged("a boolean is " + value);
@@ -66,7 +73,7 @@ final class AvroInput {
         return value == 1;
     }
 
-    long readLittleEndian(int size) {
+    public long readLittleEndian(int size) {
         int start = take(size);
         long value = 0;
         for (int i = size - 1; i >= 0; i--) {
@@ -75,7 +82,7 @@ final class AvroInput {
         return value;
     }
 
-    String readString() {
+    public String readString() {
         return text(takeText());
     }
 
@@ -108,14 +115,14 @@ final class AvroInput {
         return text;
     }
 
-    byte[] readBytes(int length) {
+    public byte[] readBytes(int length) {
         int start = take(length);
         count(length * 4L / 3);
         return Arrays.copyOfRange(bytes, start, position);
     }
 
     /** The number of items in the next block of an array or map. Five bytes can announce a billion nulls. */
-    long readBlock(int bytesPerItem) {
+    public long readBlock(int bytesPerItem) {
         long items = readInt();
         if (items < 0) {
             items = -items;
@@ -130,16 +137,20 @@ final class AvroInput {
         limits.requireDecodedBytes(decodedBytes);
     }
 
-    void enter() {
+    public void enter() {
         limits.requireDepth(++depth);
     }
 
-    void leave() {
+    public void leave() {
         depth--;
     }
 
     SchemaException damaged(String problem) {
         return new SchemaException("It does not match its Avro schema at byte " + position + ": " + problem);
+    }
+
+    public void skip(int length) {
+        take(length);
     }
 
     private int take(int length) {

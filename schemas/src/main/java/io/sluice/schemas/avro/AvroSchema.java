@@ -96,6 +96,11 @@ public final class AvroSchema implements ParsedSchema, Codec {
         return schema;
     }
 
+    /** The bytes of a field that has its default. */
+    public byte[] encodeDefault(Schema.Field field) {
+        return AvroEncoder.encodeDefault(field, limits);
+    }
+
     @Override
     public String text() {
         return text;

@@ -11,6 +11,7 @@ import io.sluice.schemas.SchemaLimits;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** A JSON Schema of draft 4, 6, 7, 2019-09 or 2020-12. */
 public final class JsonSchema implements ParsedSchema {
@@ -41,6 +42,13 @@ public final class JsonSchema implements ParsedSchema {
     /** Do not change it. */
     public JsonNode tree() {
         return tree;
+    }
+
+    /** Finds the target of an object's {@code $ref}, also in the imports. One thread uses the function. */
+    public Function<JsonNode, Optional<JsonNode>> references() {
+        Documents documents = new Documents(tree, imports, limits);
+        return object -> documents.resolve(
+                documents.resourceOf(object), object.path("$ref").asText());
     }
 
     @Override
