@@ -1,0 +1,11 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.sql.evaluation;
+
+/** Where a query reports what cost it a value or a row. Several threads may call it. */
+public interface Problems {
+    /** @param place the expression, or the topic, partition and offset of the record */
+    void error(String place, String reason);
+
+    /** An integer wrapped around. The row continues with the wrapped value. */
+    void overflow();
+}

@@ -1,0 +1,3 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/** The format {@code AVRO}. */
+package io.sluice.sql.format.avro;

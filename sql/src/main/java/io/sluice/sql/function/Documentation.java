@@ -1,0 +1,7 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.sql.function;
+
+import java.util.List;
+
+/** What {@code DESCRIBE FUNCTION} and the manual say about a function. */
+public record Documentation(String name, String group, List<String> signatures, String description) {}

@@ -1,0 +1,70 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.sql.plan;
+
+import io.sluice.sql.Name;
+import io.sluice.sql.Settings;
+import io.sluice.sql.source.Source;
+import io.sluice.sql.syntax.Expression;
+import io.sluice.sql.syntax.Node;
+import io.sluice.sql.type.Coercion;
+import io.sluice.sql.type.Decimals;
+import io.sluice.sql.type.Field;
+import io.sluice.sql.type.Kind;
+import io.sluice.sql.type.SqlType;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What a query computes, with the settings under which it was planned. */
+public record Plan(Step root, List<Output> outputs, Settings settings) {
+    public List<Field> columns() {
+        return outputs.stream().map(Output::field).toList();
+    }
+
+    /** Casts each value column that widens to the one of its name, and each number that is meant as a decimal. */
+    public Plan widenedTo(List<Field> targets) {
+        return new Plan(
+                root, outputs.stream().map(output -> widened(output, targets)).toList(), settings);
+    }
+
+    private static Output widened(Output output, List<Field> targets) {
+        int index = Field.indexOf(targets, output.field().name());
+        if (index < 0 || output.keyPart().isPresent()) {
+            return output;
+        }
+        SqlType from = output.field().type();
+        SqlType to = targets.get(index).type();
+        boolean fits = Coercion.widens(from, to)
+                || (to.is(Kind.DECIMAL)
+                        && output.expression().node() instanceof Node.Literal literal
+                        && literal.value() instanceof Number number
+                        && Coercion.widens(Decimals.typeOf(Decimals.of(number).stripTrailingZeros()), to));
+        return fits && !from.equals(to)
+                ? new Output(
+                        targets.get(index),
+                        new Expression(
+                                new Node.Cast(to),
+                                List.of(output.expression()),
+                                output.expression().position()),
+                        output.keyPart())
+                : output;
+    }
+
+    /** In the order of {@code FROM}. */
+    public List<Source> sources() {
+        return root.all().stream()
+                .filter(Step.Scan.class::isInstance)
+                .map(step -> ((Step.Scan) step).source())
+                .toList();
+    }
+
+    /** The columns that some expression reads. */
+    public Set<Name> columnsRead() {
+        return Stream.concat(
+                        root.all().stream().flatMap(step -> step.expressions().stream()),
+                        outputs.stream().map(Output::expression))
+                .flatMap(expression -> expression.columns().stream())
+                .collect(Collectors.toSet());
+    }
+}

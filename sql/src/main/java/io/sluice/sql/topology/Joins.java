@@ -1,0 +1,140 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.sql.topology;
+
+import io.sluice.sql.evaluation.Evaluation;
+import io.sluice.sql.expression.Projection;
+import io.sluice.sql.plan.Step;
+import io.sluice.sql.source.Key;
+import io.sluice.sql.syntax.Query;
+import io.sluice.sql.syntax.Query.JoinType;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.function.Function;
+import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.utils.Bytes;
+import org.apache.kafka.streams.kstream.JoinWindows;
+import org.apache.kafka.streams.kstream.Joined;
+import org.apache.kafka.streams.kstream.KStream;
+import org.apache.kafka.streams.kstream.KTable;
+import org.apache.kafka.streams.kstream.Materialized;
+import org.apache.kafka.streams.kstream.StreamJoined;
+import org.apache.kafka.streams.kstream.TableJoined;
+import org.apache.kafka.streams.kstream.ValueJoiner;
+import org.apache.kafka.streams.state.KeyValueStore;
+
+/** The joins, as the operators of Streams. */
+final class Joins {
+    private Joins() {}
+
+    static Rows of(Step.Join join, Rows left, Rows right, Environment environment) {
+        if (join.shape().isTable()) {
+            KTable<Key, Object[]> joined = tables(join, left.table(), right.table());
+            return Rows.of(
+                    join.addedKeyParts().isEmpty() ? joined : joined.mapValues((key, row) -> withKey(join, key, row)));
+        }
+        KStream<Key, Object[]> joined = join.within().isPresent()
+                ? streams(join, left.stream(), right.stream(), environment)
+                : streamAndTable(join, left.stream(), right.table());
+        return Rows.of(
+                join.addedKeyParts().isEmpty() ? joined : joined.mapValues((key, row) -> withKey(join, key, row)));
+    }
+
+    private static ValueJoiner<Object[], Object[], Object[]> joiner(Step join) {
+        int width = join.shape().columns().size();
+        int leftWidth = join.inputs().get(0).shape().columns().size();
+        return (left, right) -> {
+            Object[] row = left == null ? new Object[width] : Arrays.copyOf(left, width);
+            if (right != null) {
+                System.arraycopy(right, 0, row, leftWidth, right.length);
+            }
+            return row;
+        };
+    }
+
+    private static ValueJoiner<Object[], Object[], Object[]> swapped(ValueJoiner<Object[], Object[], Object[]> joiner) {
+        return (right, left) -> joiner.apply(left, right);
+    }
+
+    private static Object[] withKey(Step.Join join, Key key, Object[] row) {
+        List<Integer> parts = join.addedKeyParts();
+        for (int i = 0; key != null && i < parts.size(); i++) {
+            row[row.length - parts.size() + i] = key.part(parts.get(i));
+        }
+        return row;
+    }
+
+    private static KTable<Key, Object[]> tables(
+            Step.Join join, KTable<Key, Object[]> left, KTable<Key, Object[]> right) {
+        return switch (join.type()) {
+            case INNER -> left.join(right, joiner(join));
+            case LEFT -> left.leftJoin(right, joiner(join));
+            case RIGHT -> right.leftJoin(left, swapped(joiner(join)));
+            case FULL -> left.outerJoin(right, joiner(join));
+        };
+    }
+
+    private static KStream<Key, Object[]> streamAndTable(
+            Step.Join join, KStream<Key, Object[]> left, KTable<Key, Object[]> right) {
+        Joined<Key, Object[], Object[]> named =
+                Joined.with(InternalSerdes.keys(join.shape()), rows(join.left()), rows(join.right()), join.name());
+        return join.type() == JoinType.INNER
+                ? left.join(right, joiner(join), named)
+                : left.leftJoin(right, joiner(join), named);
+    }
+
+    private static KStream<Key, Object[]> streams(
+            Step.Join join, KStream<Key, Object[]> left, KStream<Key, Object[]> right, Environment environment) {
+        boolean swaps = join.type() == JoinType.RIGHT;
+        Query.Within within = join.within().orElseThrow();
+        JoinWindows windows = windows(within.before(), within.after(), within.grace());
+        StreamJoined<Key, Object[], Object[]> stores = StreamJoined.with(
+                        InternalSerdes.keys(join.shape()),
+                        rows(swaps ? join.right() : join.left()),
+                        rows(swaps ? join.left() : join.right()))
+                .withName(join.name())
+                .withStoreName(join.name());
+        stores = environment.logged() ? stores : stores.withLoggingDisabled();
+        return switch (join.type()) {
+            case INNER -> left.join(right, joiner(join), windows, stores);
+            case LEFT -> left.leftJoin(right, joiner(join), windows, stores);
+            case RIGHT -> right.leftJoin(left, swapped(joiner(join)), windows, stores);
+            case FULL -> left.outerJoin(right, joiner(join), windows, stores);
+        };
+    }
+
+    @SuppressWarnings(
+            "deprecation") // only the old windows emit an unmatched row at once, as scripts without GRACE PERIOD expect
+    private static JoinWindows windows(long before, long after, OptionalLong grace) {
+        JoinWindows windows = grace.isPresent()
+                ? JoinWindows.ofTimeDifferenceAndGrace(Duration.ofMillis(before), Duration.ofMillis(grace.getAsLong()))
+                : JoinWindows.of(Duration.ofMillis(before));
+        return windows.after(Duration.ofMillis(after));
+    }
+
+    static Rows of(Step.ForeignKeyJoin join, Rows left, Rows right, Environment environment) {
+        Projection foreignKey = environment.compiler(join.left().shape()).projection(join.expressions());
+        Evaluation evaluation = environment.evaluation();
+        Function<Object[], Key> extractor = row -> {
+            Key key = Key.of(foreignKey.apply(evaluation.start(row)));
+            return key.hasNull() ? null : key;
+        };
+        TableJoined<Key, Key> partitions = TableJoined.<Key, Key>with(
+                        Partitioners.of(
+                                join.leftPartitioning(), join.left().shape().key(), environment),
+                        Partitioners.of(
+                                join.rightPartitioning(), join.right().shape().key(), environment))
+                .withName(join.name());
+        Materialized<Key, Object[], KeyValueStore<Bytes, byte[]>> store = InternalSerdes.store(
+                join.name(), InternalSerdes.keys(join.shape()), join.shape().types(), environment);
+        return Rows.of(
+                join.type() == JoinType.INNER
+                        ? left.table().join(right.table(), extractor, joiner(join), partitions, store)
+                        : left.table().leftJoin(right.table(), extractor, joiner(join), partitions, store));
+    }
+
+    private static Serde<Object[]> rows(Step step) {
+        return InternalSerdes.rows(step.shape().types());
+    }
+}

@@ -1,0 +1,176 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.sql.topology;
+
+import io.sluice.sql.Name;
+import io.sluice.sql.evaluation.Evaluation;
+import io.sluice.sql.evaluation.Evaluator;
+import io.sluice.sql.expression.ExpressionCompiler;
+import io.sluice.sql.expression.Projection;
+import io.sluice.sql.plan.Plan;
+import io.sluice.sql.plan.Shape;
+import io.sluice.sql.plan.Step;
+import io.sluice.sql.source.Key;
+import io.sluice.sql.syntax.Expression;
+import io.sluice.sql.type.Field;
+import io.sluice.sql.type.SqlType;
+import io.sluice.sql.type.Values;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.apache.kafka.streams.StreamsBuilder;
+import org.apache.kafka.streams.kstream.KStream;
+import org.apache.kafka.streams.kstream.KTable;
+import org.apache.kafka.streams.kstream.Repartitioned;
+import org.apache.kafka.streams.kstream.Windowed;
+
+/** Adds the steps of a plan to a topology. */
+final class Steps {
+    private final StreamsBuilder builder;
+    private final Plan plan;
+    private final Environment environment;
+
+    Steps(StreamsBuilder builder, Plan plan, Environment environment) {
+        this.builder = builder;
+        this.plan = plan;
+        this.environment = environment;
+    }
+
+    Rows build(Step step) {
+        if (step instanceof Step.Scan scan) {
+            return Rows.of(Scans.of(builder, scan, needed(scan), environment), scan.name(), scan.shape(), environment);
+        } else if (step instanceof Step.Filter filter) {
+            return filter(filter);
+        } else if (step instanceof Step.Explode explode) {
+            return Rows.of(explode(explode));
+        } else if (step instanceof Step.Over over) {
+            return Rows.of(new OverWindows(over, plan.settings(), environment).applyTo(build(over.input()).stream()));
+        } else if (step instanceof Step.Rekey rekey) {
+            return Rows.of(rekey(rekey));
+        } else if (step instanceof Step.Repartition repartition) {
+            return repartition(repartition);
+        } else if (step instanceof Step.Join join) {
+            return Joins.of(join, build(join.left()), build(join.right()), environment);
+        } else if (step instanceof Step.ForeignKeyJoin join) {
+            return Joins.of(join, build(join.left()), build(join.right()), environment);
+        } else if (step instanceof Step.Aggregate aggregate) {
+            return aggregate(aggregate, Optional.empty());
+        }
+        Step.FinalWindows closing = (Step.FinalWindows) step;
+        Step.Aggregate aggregate = (Step.Aggregate) closing.input();
+        KTable<Windowed<Key>, Object[]> windows = new Aggregation(aggregate, false, plan.settings(), environment)
+                .withWindows(build(aggregate.input()), false);
+        return Rows.of(
+                windows.toStream((key, row) -> Aggregation.plain(key)).process(new FinalWindows(closing, environment)));
+    }
+
+    /** Rows that are stored keep all columns, because a replacement of the query may read more. */
+    private Predicate<Name> needed(Step.Scan scan) {
+        boolean isStored = scan.shape().isTable()
+                || plan.root().all().stream()
+                        .anyMatch(step ->
+                                step instanceof Step.Join join && join.within().isPresent());
+        return isStored ? name -> true : plan.columnsRead()::contains;
+    }
+
+    private Rows filter(Step.Filter filter) {
+        Predicate<Evaluation> condition = environment.compiler(filter.shape()).condition(filter.condition());
+        Evaluation evaluation = environment.evaluation();
+        Predicate<Object[]> test = row -> row != null && condition.test(evaluation.start(row));
+        if (filter.input() instanceof Step.Aggregate aggregate) {
+            return aggregate(aggregate, Optional.of(test));
+        }
+        Rows input = build(filter.input());
+        if (filter.shape().isTable() && !(filter.input() instanceof Step.FinalWindows)) {
+            return Rows.of(input.table().filter((key, row) -> test.test(row)));
+        }
+        return Rows.of(input.stream().filter((key, row) -> test.test(row)));
+    }
+
+    private Rows aggregate(Step.Aggregate step, Optional<Predicate<Object[]>> having) {
+        Aggregation aggregation = new Aggregation(step, having.isPresent(), plan.settings(), environment);
+        Rows input = build(step.input());
+        if (step.window().isEmpty()) {
+            return Rows.of(having(aggregation.withoutWindows(input), having));
+        }
+        return Rows.of(
+                having(aggregation.withWindows(input, true), having).toStream((key, row) -> Aggregation.plain(key)));
+    }
+
+    private static <K> KTable<K, Object[]> having(KTable<K, Object[]> table, Optional<Predicate<Object[]>> test) {
+        return test.map(given -> table.filter((key, row) -> given.test(row))).orElse(table);
+    }
+
+    private KStream<Key, Object[]> explode(Step.Explode step) {
+        ExpressionCompiler compiler = environment.compiler(step.input().shape());
+        List<Evaluator> functions = step.expressions().stream()
+                .map(call -> compiler.rows(call).evaluator())
+                .toList();
+        Evaluation evaluation = environment.evaluation();
+        return build(step.input()).stream().flatMapValues(row -> {
+            evaluation.start(row);
+            List<List<Object>> arrays = functions.stream()
+                    .map(function -> Objects.requireNonNullElse(
+                            row == null ? null : Values.list(function.evaluate(evaluation)), List.of()))
+                    .toList();
+            int count = arrays.stream().mapToInt(List::size).max().orElse(0);
+            // one at a time, because each is a copy of the whole row
+            return () -> IntStream.range(0, count)
+                    .mapToObj(i -> withElements(row, arrays, i))
+                    .iterator();
+        });
+    }
+
+    private static Object[] withElements(Object[] row, List<List<Object>> arrays, int index) {
+        Object[] copy = Arrays.copyOf(row, row.length + arrays.size());
+        for (int i = 0; i < arrays.size(); i++) {
+            copy[row.length + i] = index < arrays.get(i).size() ? arrays.get(i).get(index) : null;
+        }
+        return copy;
+    }
+
+    private KStream<Key, Object[]> rekey(Step.Rekey step) {
+        List<Field> columns = step.shape().columns();
+        Projection newKey = environment.compiler(step.shape()).projection(step.expressions());
+        int[] oldKey = step.oldKey().stream()
+                .mapToInt(name -> Field.indexOf(columns, name))
+                .toArray();
+        // a null value still gets the parts of its new key that follow from the old one
+        Projection withoutValue = environment
+                .compiler(step.shape())
+                .projection(step.expressions().stream()
+                        .map(part -> step.oldKey().containsAll(part.columns())
+                                ? part
+                                : Expression.literal(SqlType.NULL, null))
+                        .toList());
+        boolean isJoined = plan.root().all().stream()
+                .anyMatch(other ->
+                        other instanceof Step.Repartition moved && moved.input().equals(step));
+        Evaluation evaluation = environment.evaluation();
+        return build(step.input()).stream().selectKey((key, value) -> {
+            if (step.expressions().isEmpty()) {
+                return null;
+            }
+            Object[] row = value == null ? new Object[columns.size()] : value;
+            for (int i = 0; value == null && key != null && i < oldKey.length; i++) {
+                row[oldKey[i]] = key.part(i);
+            }
+            Object[] parts = (value == null ? withoutValue : newKey).apply(evaluation.start(row));
+            Key next = new Key(Arrays.asList(parts), key == null ? 0 : key.start(), key == null ? 0 : key.end());
+            // null equals nothing, and Streams matches no null key
+            return isJoined && next.hasNull() ? null : next;
+        });
+    }
+
+    private Rows repartition(Step.Repartition step) {
+        Shape shape = step.shape();
+        KStream<Key, Object[]> moved = build(step.input()).stream()
+                .repartition(Repartitioned.with(InternalSerdes.keys(shape), InternalSerdes.rows(shape.types()))
+                        .withName(step.name())
+                        .withNumberOfPartitions(step.partitioning().count())
+                        .withStreamPartitioner(Partitioners.of(step.partitioning(), shape.key(), environment)));
+        return Rows.of(moved, step.name() + "-table", shape, environment);
+    }
+}

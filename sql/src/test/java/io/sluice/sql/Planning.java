@@ -1,0 +1,92 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.sql;
+
+import io.sluice.schemas.lookup.RegisteredSchema;
+import io.sluice.schemas.lookup.SchemaId;
+import io.sluice.schemas.lookup.SchemaSource;
+import io.sluice.sql.definition.Catalog;
+import io.sluice.sql.definition.Change;
+import io.sluice.sql.definition.Context;
+import io.sluice.sql.definition.Definitions;
+import io.sluice.sql.definition.Inserts;
+import io.sluice.sql.definition.Origin;
+import io.sluice.sql.definition.PersistentQuery;
+import io.sluice.sql.format.Registry;
+import io.sluice.sql.format.all.Formats;
+import io.sluice.sql.plan.Plan;
+import io.sluice.sql.syntax.Bindings;
+import io.sluice.sql.syntax.Script;
+import io.sluice.sql.syntax.Statement;
+import io.sluice.sql.syntax.Syntax;
+import io.sluice.sql.topology.Environment;
+import io.sluice.sql.topology.Topologies;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/** A catalog without a broker and without running queries. A topic's name ends with its number of partitions. */
+final class Planning {
+    private static final Registry EMPTY = new Registry() {
+        @Override
+        public RegisteredSchema register(String subject, SchemaSource source) {
+            throw new AssertionError("planning registers nothing");
+        }
+
+        @Override
+        public Optional<RegisteredSchema> find(SchemaId id) {
+            return Optional.empty();
+        }
+
+        @Override
+        public Optional<RegisteredSchema> latest(String subject) {
+            return Optional.empty();
+        }
+    };
+
+    private final Limits limits;
+    private final Map<String, Integer> created = new HashMap<>();
+    private Catalog catalog = Catalog.EMPTY;
+
+    Planning(Limits limits) {
+        this.limits = limits;
+    }
+
+    private OptionalInt partitions(String topic) {
+        Integer count =
+                topic.matches("[a-z]+[1-9]") ? (Integer) (topic.charAt(topic.length() - 1) - '0') : created.get(topic);
+        return count == null ? OptionalInt.empty() : OptionalInt.of(count);
+    }
+
+    int partitionsOf(String topic) {
+        return partitions(topic).orElseThrow();
+    }
+
+    /** Also builds each topology. Returns the plan of the last statement, if it has one. */
+    Optional<Plan> run(String script) {
+        Optional<Plan> plan = Optional.empty();
+        for (Script.Piece piece : Script.split(script)) {
+            plan = run(Syntax.statement(piece, new Bindings(Map.of(), Map.of(), catalog.typesByName()), limits));
+        }
+        return plan;
+    }
+
+    private Optional<Plan> run(Statement statement) {
+        Context context = new Context(
+                catalog, Settings.DEFAULT, this::partitions, new Formats(EMPTY, limits), limits, warning -> {});
+        if (statement instanceof Statement.Definition definition) {
+            Change change = Definitions.apply(definition, context, new Origin("", "", ""));
+            change.createTopic().ifPresent(topic -> created.put(topic.name(), topic.numPartitions()));
+            change.started()
+                    .ifPresent(query -> Topologies.persistent(
+                            query.plan(), query.sink(), new Environment(context.formats(), limits, null, true, true)));
+            catalog = change.catalog();
+            return change.started().map(PersistentQuery::plan);
+        } else if (statement instanceof Statement.InsertValues insert) {
+            new Inserts(insert.target(), context);
+        }
+        return statement instanceof Statement.Select select
+                ? Optional.of(context.plan(select.query()))
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,47 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.sql.format.binary;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sluice.sql.format.RandomRows;
+import io.sluice.sql.type.Field;
+import io.sluice.sql.type.SqlType;
+import io.sluice.testing.Seed;
+import java.math.BigDecimal;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+class BinaryRowsTest {
+    @Test
+    void aRowIsReadAsItWasWritten() {
+        RandomRows random = new RandomRows(new Random(Seed.get()));
+        for (int i = 0; i < 500; i++) {
+            List<Field> columns = random.columns(2);
+            BinaryRows format = new BinaryRows(columns.stream().map(Field::type).toList());
+            Object[] row = random.row(columns, true);
+
+            assertThat(format.read(format.write(row))).isEqualTo(row);
+        }
+    }
+
+    @Test
+    void theBytesAreThoseOfTheDescription() {
+        BinaryRows format = new BinaryRows(
+                List.of(SqlType.INTEGER, SqlType.STRING, SqlType.decimal(3, 1), SqlType.array(SqlType.BOOLEAN)));
+
+        byte[] data = format.write(new Object[] {-2, "é", new BigDecimal("1.5"), Arrays.asList(true, null)});
+
+        assertThat(HexFormat.of().formatHex(data)).isEqualTo("01" + "0203" + "0604c3a9" + "0402020f" + "0b04010100");
+    }
+
+    @Test
+    void anOlderRowLacksTheNewColumns() {
+        byte[] older = new BinaryRows(List.of(SqlType.INTEGER)).write(new Object[] {1});
+
+        assertThat(new BinaryRows(List.of(SqlType.INTEGER, SqlType.STRING)).read(older))
+                .containsExactly(1, null);
+    }
+}
