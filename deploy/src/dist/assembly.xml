@@ -29,6 +29,11 @@
       <outputDirectory>lib/connect</outputDirectory>
       <destName>sluice-connectors.jar</destName>
     </file>
+    <file>
+      <source>${maven.multiModuleProjectDirectory}/sql/target/sluice-sql-${project.version}.jar</source>
+      <outputDirectory>lib/sql</outputDirectory>
+      <destName>sluice-sql.jar</destName>
+    </file>
     <file><source>${maven.multiModuleProjectDirectory}/LICENSE</source><outputDirectory>/</outputDirectory></file>
     <file><source>${maven.multiModuleProjectDirectory}/NOTICE</source><outputDirectory>/</outputDirectory></file>
   </files>
@@ -53,6 +58,10 @@
     <fileSet>
       <directory>${maven.multiModuleProjectDirectory}/connect-install/target/dependency</directory>
       <outputDirectory>lib/connect</outputDirectory>
+    </fileSet>
+    <fileSet>
+      <directory>${maven.multiModuleProjectDirectory}/sql/target/dependency</directory>
+      <outputDirectory>lib/sql</outputDirectory>
     </fileSet>
   </fileSets>
   <dependencySets>

@@ -4,6 +4,7 @@ package io.sluice.deploy.command;
 import io.sluice.deploy.command.connect.ConnectCommand;
 import io.sluice.deploy.command.mirror.MirrorCommand;
 import io.sluice.deploy.command.schemas.SchemasCommand;
+import io.sluice.deploy.command.sql.SqlCommand;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -55,6 +56,7 @@ public final class SluiceCommand {
         commands.put("groups", GroupsCommand::new);
         commands.put("schemas", SchemasCommand::new);
         commands.put("connect", ConnectCommand::new);
+        commands.put("sql", SqlCommand::new);
         commands.put("cluster", ClusterCommand::new);
         commands.put("security", SecurityCommand::new);
         commands.put("quotas", QuotasCommand::new);

@@ -50,6 +50,11 @@ class GuidesIT {
     }
 
     @Test
+    void sqlIsTestedWithoutABroker() throws Exception {
+        follow(steps("sql.md"));
+    }
+
+    @Test
     void kafkasClientsReachASecuredBroker() throws Exception {
         // Given
         follow(steps("security.md").subList(0, 2));
