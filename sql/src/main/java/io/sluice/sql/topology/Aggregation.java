@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.utils.Bytes;
@@ -39,6 +40,9 @@ import org.apache.kafka.streams.state.WindowStore;
 
 /** {@code GROUP BY}. The store has a row for each group, with the state of each accumulator. */
 final class Aggregation {
+    /** Stands for null while a deletion passes the filter. */
+    private static final Object[] DELETED = {};
+
     private final Step.Aggregate step;
     private final Environment environment;
     private final Evaluation evaluation;
@@ -74,7 +78,32 @@ final class Aggregation {
     }
 
     /** @param cached false if every change must pass at once */
-    KTable<Windowed<Key>, Object[]> withWindows(Rows input, boolean cached) {
+    KStream<Key, Object[]> withWindows(Rows input, boolean cached, Optional<Predicate<Object[]>> having) {
+        KTable<Windowed<Key>, Object[]> states = windows(input, cached);
+        KTable<Windowed<Key>, Object[]> rows = having.isEmpty()
+                ? states.mapValues((key, state) -> result(plain(key), state))
+                : states.mapValues((key, state) -> matching(plain(key), state, having.get()))
+                        .filter((key, row) -> row != null);
+        return rows.toStream((key, row) -> plain(key)).mapValues(row -> row == DELETED ? null : row);
+    }
+
+    /**
+     * Streams passes a deletion on only if it knows that the row has matched before. Without a cache, it does not know that of a
+     * session whose records all have one time. The state before then comes from {@link #merge}.
+     */
+    private Object[] matching(Key key, Object[] state, Predicate<Object[]> having) {
+        Object[] row = result(key, state);
+        if (having.test(row)) {
+            return row;
+        }
+        return key.start() == key.end()
+                        && state[state.length - 1] instanceof Object[] before
+                        && having.test(result(key, before))
+                ? DELETED
+                : null;
+    }
+
+    private KTable<Windowed<Key>, Object[]> windows(Rows input, boolean cached) {
         Window window = step.window().orElseThrow();
         Duration size = Duration.ofMillis(window.size());
         Duration grace = Duration.ofMillis(window.grace().orElseThrow());
@@ -99,10 +128,10 @@ final class Aggregation {
                             this::add,
                             (cached ? store : store.withCachingDisabled()).withRetention(retention));
         }
-        return states.mapValues((key, state) -> result(plain(key), state));
+        return states;
     }
 
-    static Key plain(Windowed<Key> key) {
+    private static Key plain(Windowed<Key> key) {
         return new Key(key.key().values(), key.window().start(), key.window().end());
     }
 
@@ -143,7 +172,11 @@ final class Aggregation {
 
     private Object[] merge(Key key, Object[] earlier, Object[] later) {
         evaluation.start(later);
-        return update(earlier, (i, own) -> accumulators[i].merge(own, copy(state(later, i)), evaluation));
+        Object[] merged = Arrays.copyOf(
+                update(earlier, (i, own) -> accumulators[i].merge(own, copy(state(later, i)), evaluation)),
+                accumulators.length + 1);
+        merged[accumulators.length] = later; // beyond the columns that are stored
+        return merged;
     }
 
     @FunctionalInterface
@@ -152,8 +185,8 @@ final class Aggregation {
     }
 
     private Object[] update(Object[] before, Update update) {
-        Object[] after = new Object[accumulators.length];
-        for (int i = 0; i < after.length; i++) {
+        Object[] after = before.clone();
+        for (int i = 0; i < accumulators.length; i++) {
             Object own = state(before, i);
             try {
                 after[i] = update.apply(i, copy(own));

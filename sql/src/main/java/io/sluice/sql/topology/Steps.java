@@ -24,7 +24,6 @@ import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.kstream.KStream;
 import org.apache.kafka.streams.kstream.KTable;
 import org.apache.kafka.streams.kstream.Repartitioned;
-import org.apache.kafka.streams.kstream.Windowed;
 
 /** Adds the steps of a plan to a topology. */
 final class Steps {
@@ -60,10 +59,9 @@ final class Steps {
         }
         Step.FinalWindows closing = (Step.FinalWindows) step;
         Step.Aggregate aggregate = (Step.Aggregate) closing.input();
-        KTable<Windowed<Key>, Object[]> windows = new Aggregation(aggregate, false, plan.settings(), environment)
-                .withWindows(build(aggregate.input()), false);
-        return Rows.of(
-                windows.toStream((key, row) -> Aggregation.plain(key)).process(new FinalWindows(closing, environment)));
+        KStream<Key, Object[]> windows = new Aggregation(aggregate, false, plan.settings(), environment)
+                .withWindows(build(aggregate.input()), false, Optional.empty());
+        return Rows.of(windows.process(new FinalWindows(closing, environment)));
     }
 
     /** Rows that are stored keep all columns, because a replacement of the query may read more. */
@@ -93,14 +91,11 @@ final class Steps {
         Aggregation aggregation = new Aggregation(step, having.isPresent(), plan.settings(), environment);
         Rows input = build(step.input());
         if (step.window().isEmpty()) {
-            return Rows.of(having(aggregation.withoutWindows(input), having));
+            KTable<Key, Object[]> groups = aggregation.withoutWindows(input);
+            return Rows.of(having.map(test -> groups.filter((key, row) -> test.test(row)))
+                    .orElse(groups));
         }
-        return Rows.of(
-                having(aggregation.withWindows(input, true), having).toStream((key, row) -> Aggregation.plain(key)));
-    }
-
-    private static <K> KTable<K, Object[]> having(KTable<K, Object[]> table, Optional<Predicate<Object[]>> test) {
-        return test.map(given -> table.filter((key, row) -> given.test(row))).orElse(table);
+        return Rows.of(aggregation.withWindows(input, true, having));
     }
 
     private KStream<Key, Object[]> explode(Step.Explode step) {
