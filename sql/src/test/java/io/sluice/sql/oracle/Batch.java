@@ -25,10 +25,11 @@ import org.apache.calcite.runtime.Hook;
 import org.apache.calcite.schema.ScannableTable;
 import org.apache.calcite.schema.SchemaPlus;
 import org.apache.calcite.schema.impl.AbstractTable;
+import org.apache.calcite.schema.impl.ScalarFunctionImpl;
 import org.apache.calcite.sql.type.SqlTypeName;
 
 /** Answers a query in standard SQL with Apache Calcite, which shares no code with our engine. */
-final class Batch {
+public final class Batch {
     static {
         // Calcite's simplifier asserts that a type allows null, which it does not always. Its results are compared
         // anyway
@@ -36,6 +37,11 @@ final class Batch {
     }
 
     private Batch() {}
+
+    /** Stands in for {@code COALESCE}. Calcite simplifies some conditions with that one into others that hold for nulls. */
+    public static Integer orElse(Integer value, Integer fallback) {
+        return value == null ? fallback : value;
+    }
 
     static List<JsonNode> rows(String query, Data data) throws SQLException {
         // this rule takes some conditions with CASE for false on nulls, and then drops rows of an outer join
@@ -47,6 +53,7 @@ final class Batch {
             Stream.of("s", "r", "t", "u")
                     .forEach(name ->
                             schema.add(name, new Table(List.of("id", "seq", "g", "a", "b", "ts"), data.batch(name))));
+            schema.add("OR_ELSE", ScalarFunctionImpl.create(Batch.class, "orElse"));
             schema.add(
                     "times",
                     new Table(

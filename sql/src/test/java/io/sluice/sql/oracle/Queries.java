@@ -41,7 +41,8 @@ record Queries(Random random) {
                 arithmetic("($1 " + pick("+", "-", "*") + " $2)", value(source, depth - 1), value(source, depth - 1));
             case 5 -> arithmetic("($1 / $2)", value(source, depth - 1), number(1, 4));
             case 6 -> of("AS_VALUE($1 % $2)", "MOD($1, $2)", value(source, depth - 1), number(1, 4));
-            case 7 -> both("COALESCE($1, ABS($2))", value(source, depth - 1), value(source, depth - 1));
+            case 7 ->
+                of("COALESCE($1, ABS($2))", "OR_ELSE($1, ABS($2))", value(source, depth - 1), value(source, depth - 1));
             default ->
                 both(
                         "CASE WHEN $1 THEN $2 ELSE $3 END",
@@ -62,7 +63,11 @@ record Queries(Random random) {
                 test("$1 " + pick("=", "<>", "<", "<=", ">", ">=") + " $2", value(source, depth), value(source, depth));
             case 2 -> test("$1 BETWEEN $2 AND $3", value(source, depth), number(0, 2), number(2, 8));
             case 3 -> test("$1 IN ($2, $3)", value(source, depth), number(0, 2), number(3, 5));
-            case 4 -> same("(COALESCE(" + source + ".g, '') LIKE '" + pick("x%", "%z", "_z", "%y%") + "')");
+            case 4 ->
+                of(
+                        "IFNULL($1, FALSE)",
+                        "(($1) IS TRUE)",
+                        same(source + ".g LIKE '" + pick("x%", "%z", "_z", "%y%") + "'"));
             case 5 -> both("($1 IS " + pick("", "NOT ") + "NULL)", value(source, depth));
             case 6 -> both("(NOT $1)", condition(source, depth - 1));
             default ->
