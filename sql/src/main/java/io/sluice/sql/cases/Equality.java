@@ -47,6 +47,7 @@ final class Equality {
                 : expected.equals(actual);
     }
 
+    @SuppressWarnings("BigDecimalEquals") // the scale belongs to the type: 1.5 is not 1.50
     private static boolean numbers(JsonNode expected, JsonNode actual, Kind kind) {
         if (actual.isDouble() && !Double.isFinite(actual.doubleValue())) {
             return expected.asText().equals(actual.asText());

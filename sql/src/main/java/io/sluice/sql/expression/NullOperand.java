@@ -6,15 +6,13 @@ package io.sluice.sql.expression;
  * but fails too, and so does a function that calls it in a lambda. It is no error, because nulls are normal data.
  */
 final class NullOperand extends RuntimeException {
-    private static final NullOperand INSTANCE = new NullOperand();
-
     private NullOperand() {
-        super(null, null, false, false);
+        super(null, null, false, false); // without a stack trace, because every row may have a null
     }
 
     static Object require(Object value) {
         if (value == null) {
-            throw INSTANCE;
+            throw new NullOperand();
         }
         return value;
     }

@@ -201,7 +201,7 @@ final class TextFunctions {
             if (found < 0 || seen == occurrence) {
                 return found + 1;
             }
-            from = found + Integer.signum(start);
+            from = (long) found + Integer.signum(start);
         }
         return 0;
     }

@@ -2,7 +2,6 @@
 package io.sluice.sql.oracle;
 
 import static io.sluice.sql.oracle.Text.both;
-import static io.sluice.sql.oracle.Text.of;
 import static io.sluice.sql.oracle.Text.same;
 
 import java.util.Random;
@@ -40,9 +39,13 @@ record Queries(Random random) {
             case 3, 4 ->
                 arithmetic("($1 " + pick("+", "-", "*") + " $2)", value(source, depth - 1), value(source, depth - 1));
             case 5 -> arithmetic("($1 / $2)", value(source, depth - 1), number(1, 4));
-            case 6 -> of("AS_VALUE($1 % $2)", "MOD($1, $2)", value(source, depth - 1), number(1, 4));
+            case 6 -> Text.of("AS_VALUE($1 % $2)", "MOD($1, $2)", value(source, depth - 1), number(1, 4));
             case 7 ->
-                of("COALESCE($1, ABS($2))", "OR_ELSE($1, ABS($2))", value(source, depth - 1), value(source, depth - 1));
+                Text.of(
+                        "COALESCE($1, ABS($2))",
+                        "OR_ELSE($1, ABS($2))",
+                        value(source, depth - 1),
+                        value(source, depth - 1));
             default ->
                 both(
                         "CASE WHEN $1 THEN $2 ELSE $3 END",
@@ -54,7 +57,7 @@ record Queries(Random random) {
 
     /** Arithmetic on null fails, and the argument of a function turns that into the null of standard SQL. */
     private static Text arithmetic(String pattern, Text... parts) {
-        return of("AS_VALUE" + pattern, pattern, parts);
+        return Text.of("AS_VALUE" + pattern, pattern, parts);
     }
 
     private Text condition(String source, int depth) {
@@ -64,7 +67,7 @@ record Queries(Random random) {
             case 2 -> test("$1 BETWEEN $2 AND $3", value(source, depth), number(0, 2), number(2, 8));
             case 3 -> test("$1 IN ($2, $3)", value(source, depth), number(0, 2), number(3, 5));
             case 4 ->
-                of(
+                Text.of(
                         "IFNULL($1, FALSE)",
                         "(($1) IS TRUE)",
                         same(source + ".g LIKE '" + pick("x%", "%z", "_z", "%y%") + "'"));
@@ -80,7 +83,7 @@ record Queries(Random random) {
 
     /** A comparison with null is false. */
     private static Text test(String pattern, Text... parts) {
-        return of("(" + pattern + ")", "((" + pattern + ") IS TRUE)", parts);
+        return Text.of("(" + pattern + ")", "((" + pattern + ") IS TRUE)", parts);
     }
 
     private Text where(String source) {
@@ -92,8 +95,8 @@ record Queries(Random random) {
         Text value = value(source, 1);
         return switch (random.nextInt(5)) {
             case 0 -> both(pick("COUNT(*)", "COUNT($1)", "COUNT(DISTINCT $1)"), value);
-            case 1, 2 -> of("SUM($1)", "COALESCE(SUM($1), 0)", value);
-            case 3 -> of("AVG($1)", "COALESCE(AVG(CAST($1 AS DOUBLE)), 0)", value);
+            case 1, 2 -> Text.of("SUM($1)", "COALESCE(SUM($1), 0)", value);
+            case 3 -> Text.of("AVG($1)", "COALESCE(AVG(CAST($1 AS DOUBLE)), 0)", value);
             default -> both(pick("MIN($1)", "MAX($1)"), value);
         };
     }
@@ -114,7 +117,7 @@ record Queries(Random random) {
     }
 
     private static Text define(boolean isTable, Text query) {
-        return of("CREATE " + (isTable ? "TABLE" : "STREAM") + " result AS $1", "$1", query);
+        return Text.of("CREATE " + (isTable ? "TABLE" : "STREAM") + " result AS $1", "$1", query);
     }
 
     private Text filter(String source) {
@@ -133,7 +136,7 @@ record Queries(Random random) {
         String end = " GROUP BY $1, $2 HAVING $5";
         return define(
                 true,
-                of(
+                Text.of(
                         start + end,
                         start + " AND $1 IS NOT NULL AND $2 IS NOT NULL" + end,
                         key(source),
@@ -148,7 +151,7 @@ record Queries(Random random) {
         int size = advance + (random.nextBoolean() ? 0 : random.nextInt(20));
         return define(
                 true,
-                of(
+                Text.of(
                         "SELECT $1 AS k, $2 FROM s WINDOW "
                                 + (size == advance
                                         ? "TUMBLING (SIZE $5 MILLISECONDS)"
@@ -168,7 +171,7 @@ record Queries(Random random) {
         String order = " OVER (PARTITION BY $1 ORDER BY ts, seq)";
         return define(
                 true,
-                of(
+                Text.of(
                         "SELECT $1 AS k, $2 FROM s WINDOW SESSION ($5 MILLISECONDS) WHERE $3 GROUP BY $1 HAVING $4",
                         "SELECT $1, MIN(ts), MAX(ts), $2 FROM (SELECT s.*, SUM(opens)" + order
                                 + " AS nth FROM (SELECT s.*, CASE WHEN ts - LAG(ts)" + order
@@ -183,14 +186,14 @@ record Queries(Random random) {
     /** The rows arrive in the order of {@code seq}. */
     private Text over() {
         Text frame = random.nextBoolean() ? same("") : both(" ROWS $1 PRECEDING", number(0, 5));
-        Text window = of(
+        Text window = Text.of(
                 "OVER (PARTITION BY $1 ORDER BY ROWTIME$2)", "OVER (PARTITION BY $1 ORDER BY seq$2)", key("s"), frame);
-        Text all = of("OVER (PARTITION BY $1 ORDER BY ROWTIME)", "OVER (PARTITION BY $1 ORDER BY seq)", key("s"));
+        Text all = Text.of("OVER (PARTITION BY $1 ORDER BY ROWTIME)", "OVER (PARTITION BY $1 ORDER BY seq)", key("s"));
         String rest = " AS p, " + pick("MIN", "MAX", "COUNT")
                 + "($2) $1 AS q, ROW_NUMBER() $3 AS n, LAG(b, $4) $3 AS earlier FROM s WHERE $5";
         return define(
                 false,
-                of(
+                Text.of(
                         "SELECT id, seq, SUM($2) $1" + rest,
                         "SELECT id, seq, COALESCE(SUM($2) $1, 0)" + rest,
                         window,
@@ -207,7 +210,7 @@ record Queries(Random random) {
         String on = "ON s." + column + " = r." + column;
         return define(
                 false,
-                of(
+                Text.of(
                         "SELECT " + joinKey(kind, "s", "r", column).ours() + rest
                                 + "WITHIN ($1 MILLISECONDS, $2 MILLISECONDS) GRACE PERIOD 100 MILLISECONDS " + on
                                 + " WHERE $4",

@@ -65,7 +65,10 @@ enum WellKnown {
         return switch (this) {
             case NONE -> Values.list(value);
             case WRAPPER -> List.of(value);
-            case TIMESTAMP -> List.of(((Instant) value).getEpochSecond(), ((Instant) value).getNano());
+            case TIMESTAMP -> {
+                Instant instant = (Instant) value;
+                yield List.of(instant.getEpochSecond(), instant.getNano());
+            }
             case DATE -> {
                 LocalDate date = (LocalDate) value;
                 yield List.of(date.getYear(), date.getMonthValue(), date.getDayOfMonth());
