@@ -250,7 +250,18 @@ public final class ExpressionCompiler {
         return new Operand(operand.type(), new Guard(inner, expression));
     }
 
-    private record Guard(Evaluator inner, Expression expression) implements Evaluator {
+    private static final class Guard implements Evaluator {
+        private final Evaluator inner;
+        private final Expression expression;
+
+        /** Printed at the first failure, because every row of a topic may fail. */
+        private String place;
+
+        Guard(Evaluator inner, Expression expression) {
+            this.inner = inner;
+            this.expression = expression;
+        }
+
         @Override
         public Object evaluate(Evaluation evaluation) {
             try {
@@ -258,11 +269,10 @@ public final class ExpressionCompiler {
             } catch (NullOperand expected) {
                 return null;
             } catch (RuntimeException failure) {
+                place = place == null ? expression.brief() : place;
                 evaluation
                         .problems()
-                        .error(
-                                expression.brief(),
-                                Objects.requireNonNullElse(failure.getMessage(), failure.toString()));
+                        .error(place, Objects.requireNonNullElse(failure.getMessage(), failure.toString()));
                 return null;
             }
         }
