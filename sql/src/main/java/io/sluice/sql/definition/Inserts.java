@@ -8,6 +8,7 @@ import io.sluice.sql.SqlException;
 import io.sluice.sql.evaluation.Evaluation;
 import io.sluice.sql.evaluation.Problems;
 import io.sluice.sql.expression.ExpressionCompiler;
+import io.sluice.sql.format.RowFormat;
 import io.sluice.sql.source.Key;
 import io.sluice.sql.source.PseudoColumn;
 import io.sluice.sql.source.Source;
@@ -46,7 +47,7 @@ public final class Inserts {
             throw new SqlException("The keys of " + name + " have windows, which VALUES cannot give");
         }
         limits = context.limits();
-        writer = new SourceWriter(target, context.formats(), limits);
+        writer = new SourceWriter(target, context.formats(), RowFormat::inserter, limits);
         columns.addAll(target.fields(Role.KEY));
         columns.addAll(target.fields(Role.VALUE));
     }

@@ -3,6 +3,8 @@ package io.sluice.sql.source;
 
 import io.sluice.sql.Limits;
 import io.sluice.sql.Limits.Limit;
+import io.sluice.sql.format.Layout;
+import io.sluice.sql.format.RowFormat;
 import io.sluice.sql.format.RowWriter;
 import io.sluice.sql.format.all.Formats;
 import io.sluice.sql.syntax.ColumnDefinition;
@@ -11,6 +13,7 @@ import io.sluice.sql.type.RowException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.ToLongFunction;
 import org.apache.kafka.common.utils.Utils;
 
@@ -24,14 +27,15 @@ public final class SourceWriter {
     private final ToLongFunction<Object> eventTime;
     private final Limits limits;
 
-    public SourceWriter(Source source, Formats formats, Limits limits) {
+    /** @param open {@link RowFormat#writer} or {@link RowFormat#inserter} */
+    public SourceWriter(Source source, Formats formats, BiFunction<RowFormat, Layout, RowWriter> open, Limits limits) {
         this.limits = limits;
         List<Field> columns = new ArrayList<>(source.fields(ColumnDefinition.Role.KEY));
         keyCount = columns.size();
         columns.addAll(source.fields(ColumnDefinition.Role.VALUE));
         window = source.window().orElse(null);
-        keys = keyCount == 0 ? null : formats.of(source.key().format()).writer(source.keyLayout());
-        values = formats.of(source.value().format()).writer(source.valueLayout());
+        keys = keyCount == 0 ? null : open.apply(formats.of(source.key().format()), source.keyLayout());
+        values = open.apply(formats.of(source.value().format()), source.valueLayout());
         timeColumn = source.eventTime()
                 .map(time -> Field.indexOf(columns, time.column()))
                 .orElse(-1);

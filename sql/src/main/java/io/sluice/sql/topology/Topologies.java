@@ -3,6 +3,7 @@ package io.sluice.sql.topology;
 
 import io.sluice.sql.evaluation.Evaluation;
 import io.sluice.sql.expression.Projection;
+import io.sluice.sql.format.RowFormat;
 import io.sluice.sql.plan.Output;
 import io.sluice.sql.plan.Plan;
 import io.sluice.sql.plan.Shape;
@@ -27,7 +28,7 @@ public final class Topologies {
     private Topologies() {}
 
     public static Topology persistent(Plan plan, Source sink, Environment environment) {
-        SourceWriter writer = new SourceWriter(sink, environment.formats(), environment.limits());
+        SourceWriter writer = new SourceWriter(sink, environment.formats(), RowFormat::writer, environment.limits());
         Projection values = projection(plan, output -> output.keyPart().isEmpty(), environment);
         Evaluation evaluation = environment.evaluation();
         return build(plan, environment, sink.topic(), sink.window(), record -> {
