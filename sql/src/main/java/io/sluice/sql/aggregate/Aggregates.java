@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Declares each aggregate function once, for the type check, {@code DESCRIBE FUNCTION} and the manual. */
+/** Declares each aggregate function once, for the type check and the manual. */
 public final class Aggregates {
     private static final List<Declaration> ALL = List.of(
             new Declaration(

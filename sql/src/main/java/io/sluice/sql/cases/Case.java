@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** One line of a file of cases, as {@code docs/reference/sql-tests.md} describes it. A missing list is empty. */
+/** One case of a file, as {@code docs/reference/sql-tests.md} describes it. A missing list is empty. */
 public record Case(
         String name,
         Map<String, String> settings,

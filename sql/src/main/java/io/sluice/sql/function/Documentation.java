@@ -3,5 +3,5 @@ package io.sluice.sql.function;
 
 import java.util.List;
 
-/** What {@code DESCRIBE FUNCTION} and the manual say about a function. */
+/** What the manual says about a function. */
 public record Documentation(String name, String group, List<String> signatures, String description) {}

@@ -21,7 +21,7 @@ final class SyntaxErrors {
             "ORDER",
                     "ORDER BY is not supported, because a stream has no end. Sort the rows in the program that reads them",
             "MATCH_RECOGNIZE", "MATCH_RECOGNIZE is not supported. Use a join with WITHIN, or LAG with OVER",
-            "FUNCTION", "Functions of your own are not supported. SHOW FUNCTIONS lists those that exist",
+            "FUNCTION", "Functions of your own are not supported. The manual lists those that exist",
             "DISTINCT", "SELECT DISTINCT is not supported. Use GROUP BY");
 
     private SyntaxErrors() {}
