@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -149,6 +150,14 @@ class FormatsTest {
         }
 
         assertThat(refused).isGreaterThan(ROUNDS);
+    }
+
+    @Test
+    void anAvroValueHasTheNameThatGeneratedClassesExpect() {
+        formats.of(Format.AVRO).register(layout(Format.AVRO), true);
+
+        assertThat(schemas.get(0).parsed().codec(List.of()).name())
+                .contains("io.confluent.ksql.avro_schemas.KsqlDataSourceSchema");
     }
 
     @ParameterizedTest
