@@ -37,7 +37,7 @@ class DirectoryLockIT {
                         System.getProperty("java.class.path"),
                         AnotherProcess.class.getName(),
                         folder.toString())
-                .redirectErrorStream(true)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
     }
