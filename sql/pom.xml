@@ -13,14 +13,16 @@
   <description>Streaming SQL: the language, and its queries as topologies of Kafka Streams</description>
 
   <dependencies>
+    <!-- only for io.sluice.engine.child and .login, which need nothing but the JDK -->
+    <dependency><groupId>io.sluice</groupId><artifactId>sluice-engine</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-schemas</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
-    <!-- cases keep their state in memory, and RocksDB would add 70 MB to every package -->
-    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-streams</artifactId><exclusions><exclusion><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId></exclusion></exclusions></dependency>
+    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-streams</artifactId></dependency>
     <!-- not only for our tests: "sluice sql test" runs queries without a broker -->
-    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-streams-test-utils</artifactId><exclusions><exclusion><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId></exclusion></exclusions></dependency>
+    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-streams-test-utils</artifactId></dependency>
     <dependency><groupId>org.antlr</groupId><artifactId>antlr4-runtime</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
+    <dependency><groupId>com.fasterxml.jackson.datatype</groupId><artifactId>jackson-datatype-jdk8</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
     <!-- the batch oracle -->
@@ -45,6 +47,7 @@
         <configuration>
           <archive>
             <manifest>
+              <mainClass>io.sluice.sql.process.SqlMain</mainClass>
               <addClasspath>true</addClasspath>
               <classpathLayoutType>custom</classpathLayoutType>
               <customClasspathLayout>${sluice.engine.classpath}</customClasspathLayout>
@@ -78,7 +81,7 @@
                 <bannedDependencies>
                   <message>SQL does not run in the broker's JVM, so it uses none of its modules</message>
                   <excludes><exclude>io.sluice:*</exclude></excludes>
-                  <includes><include>io.sluice:sluice-schemas</include></includes>
+                  <includes><include>io.sluice:sluice-schemas</include><include>io.sluice:sluice-engine</include></includes>
                 </bannedDependencies>
               </rules>
             </configuration>

@@ -1,9 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.sql;
 
-/** What one statement or one row may cost. */
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.concurrent.atomic.LongAdder;
+
+/** What statements, rows and queries may cost, and how often each limit was reached. Thread-safe. */
 public final class Limits {
-    public static final Limits DEFAULT = new Limits();
+    public static final Limits DEFAULT = new Limits(Map.of());
 
     /** One limit, with its name after {@code sluice.sql.}. */
     public enum Limit {
@@ -14,12 +18,22 @@ public final class Limits {
         DECIMAL_DIGITS("decimal.digits.max", 1_000),
         WINDOWS_PER_ROW("windows.per.row.max", 1_000),
         ROW_STEPS("row.steps.max", 1_000_000),
-        ROW_BYTES("row.bytes.max", 1024 * 1024);
+        ROW_BYTES("row.bytes.max", 1024 * 1024),
+        QUERIES("queries.max", 200),
+        QUERIES_PER_USER("queries.per.user.max", 50),
+        LIVE("live.max", 100),
+        LIVE_PER_USER("live.per.user.max", 20),
+        LIVE_BYTES("live.bytes.max", 1L << 30),
+        LOOKUPS("lookups.max", 16),
+        LOOKUP_TIMEOUT_MS("lookup.timeout.ms", 30_000),
+        RESULT_BYTES("result.bytes.max", 16 << 20),
+        STATE_BYTES("state.bytes.max", 10L << 30),
+        CACHE_BYTES("cache.bytes", 256 << 20);
 
         private final String setting;
-        private final int standard;
+        private final long standard;
 
-        Limit(String setting, int standard) {
+        Limit(String setting, long standard) {
             this.setting = "sluice.sql." + setting;
             this.standard = standard;
         }
@@ -29,20 +43,39 @@ public final class Limits {
         }
     }
 
-    private Limits() {}
+    private final Map<Limit, Long> values = new EnumMap<>(Limit.class);
+    private final Map<Limit, LongAdder> reached = new EnumMap<>(Limit.class);
 
-    public int get(Limit limit) {
-        return limit.standard;
+    /** @param settings of the node, which has checked them */
+    public Limits(Map<String, String> settings) {
+        for (Limit limit : Limit.values()) {
+            String value = settings.get(limit.setting);
+            values.put(limit, value == null ? limit.standard : Long.parseLong(value));
+            reached.put(limit, new LongAdder());
+        }
     }
 
-    /** The end of a message about a value above a limit. */
+    public int get(Limit limit) {
+        return Math.toIntExact(getLong(limit));
+    }
+
+    public long getLong(Limit limit) {
+        return values.get(limit);
+    }
+
+    /** The end of a message about a value above a limit. Each call counts as one time that it was reached. */
     public String describe(Limit limit) {
-        return "the limit is " + get(limit) + " (" + limit.setting + ")";
+        reached.get(limit).increment();
+        return "the limit is " + getLong(limit) + " (" + limit.setting + ")";
+    }
+
+    public long timesReached(Limit limit) {
+        return reached.get(limit).sum();
     }
 
     /** @param what a phrase such as "The number of joins" */
     public void require(Limit limit, long amount, String what) {
-        if (amount > get(limit)) {
+        if (amount > getLong(limit)) {
             throw new SqlException(what + " is " + amount + ", and " + describe(limit));
         }
     }

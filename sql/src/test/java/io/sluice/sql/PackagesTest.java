@@ -17,9 +17,10 @@ class PackagesTest {
             slices().matching("io.sluice.sql.(**)").should().beFreeOfCycles();
 
     @ArchTest
-    static final ArchRule ONLY_TOPOLOGIES_KNOW_KAFKA_STREAMS = noClasses()
+    static final ArchRule ONLY_WHAT_BUILDS_OR_RUNS_TOPOLOGIES_KNOWS_KAFKA_STREAMS = noClasses()
             .that()
-            .resideOutsideOfPackages("io.sluice.sql.topology", "io.sluice.sql.cases")
+            .resideOutsideOfPackages(
+                    "io.sluice.sql.topology", "io.sluice.sql.cases", "io.sluice.sql.run", "io.sluice.sql.state")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("org.apache.kafka.streams..");

@@ -23,6 +23,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.security.cert.CertificateException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -76,6 +77,22 @@ public final class RegistryClient implements SchemaLookup {
                 .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofString(body))));
         return cache.get(id).orElseGet(() -> parse(id, call(request(path(id)))));
+    }
+
+    /** Those of all versions of a subject. Asks the registry each time. */
+    public List<Integer> ids(String subject) {
+        return get(versions(subject)).stream()
+                .flatMap(JsonNode::valueStream)
+                .flatMap(version -> get(versions(subject) + "/" + version.asInt()).stream())
+                .map(version -> version.path("id").asInt())
+                .toList();
+    }
+
+    /** Deletes softly, so the ids stay readable. A subject that does not exist is no failure. */
+    public void delete(String subject) {
+        if (latest(subject).isPresent()) {
+            call(request(versions(subject).replaceFirst("/versions$", "")).DELETE());
+        }
     }
 
     private RegisteredSchema parse(SchemaId id, JsonNode json) {
@@ -140,7 +157,7 @@ public final class RegistryClient implements SchemaLookup {
         HttpResponse<String> response = send(request.build());
         int status = response.statusCode();
         JsonNode body = json(response.body());
-        if (status == 200 && body.isObject()) {
+        if (status == 200 && (isList(response.request()) ? body.isArray() : body.isObject())) {
             return body;
         }
         throw new RegistryClientException(
@@ -148,6 +165,11 @@ public final class RegistryClient implements SchemaLookup {
                 body.path("error_code").asInt(status),
                 status >= 500 || status == 408 || status == 429,
                 null);
+    }
+
+    private static boolean isList(HttpRequest request) {
+        return request.method().equals("DELETE")
+                || (request.method().equals("GET") && request.uri().getRawPath().endsWith("/versions"));
     }
 
     private HttpResponse<String> send(HttpRequest request) {

@@ -5,12 +5,14 @@ import io.sluice.sql.Limits;
 import io.sluice.sql.Settings;
 import io.sluice.sql.Spelling;
 import io.sluice.sql.SqlException;
+import io.sluice.sql.catalog.EntryFormat;
 import io.sluice.sql.definition.Catalog;
 import io.sluice.sql.definition.Change;
 import io.sluice.sql.definition.Context;
 import io.sluice.sql.definition.Definitions;
 import io.sluice.sql.definition.Inserts;
 import io.sluice.sql.definition.Origin;
+import io.sluice.sql.definition.PersistentQuery;
 import io.sluice.sql.evaluation.Problems;
 import io.sluice.sql.format.all.Formats;
 import io.sluice.sql.lookup.Lookup;
@@ -25,6 +27,8 @@ import io.sluice.sql.topology.Environment;
 import io.sluice.sql.topology.LiveRow;
 import io.sluice.sql.topology.Topologies;
 import io.sluice.sql.type.Field;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -158,6 +162,7 @@ final class Session implements Problems {
                 .filter(id -> !change.catalog().queries().containsKey(id))
                 .forEach(broker::stop);
         change.started()
+                .map(Session::stored)
                 .ifPresent(query -> broker.start(
                         query.id(),
                         query.plan(),
@@ -166,6 +171,15 @@ final class Session implements Problems {
         catalog = change.catalog();
         catalog.queries().forEach((id, query) -> broker.pause(id, query.paused()));
         broker.catchUp();
+    }
+
+    /** A node runs what it reads from its catalog, so a case does too. */
+    private static PersistentQuery stored(PersistentQuery query) {
+        try {
+            return EntryFormat.read(EntryFormat.write(query), PersistentQuery.class);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     Result select(Query query) {
@@ -193,11 +207,11 @@ final class Session implements Problems {
         Lookup lookup = new Lookup(plan, formats, Limits.DEFAULT, this);
         Map<Object, Optional<Object[]>> rows = new LinkedHashMap<>();
         for (ConsumerRecord<byte[], byte[]> record : broker.records(source.topic())) {
-            lookup.entry(record)
+            lookup.read(record)
                     .ifPresent(entry -> rows.put(source.isTable() ? entry.key() : record.offset(), entry.row()));
         }
         return rows.values().stream()
-                .flatMap(Optional::stream)
+                .flatMap(row -> row.flatMap(lookup::select).stream())
                 .map(row -> new LiveRow(null, row, false))
                 .toList();
     }

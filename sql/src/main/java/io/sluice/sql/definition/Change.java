@@ -24,7 +24,7 @@ public record Change(
         Optional<PersistentQuery> started,
         Optional<Source> deleteTopic) {
 
-    static Change of(Catalog catalog, String message) {
+    public static Change of(Catalog catalog, String message) {
         return new Change(catalog, message, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
     }
 

@@ -95,8 +95,7 @@ public final class Definitions {
         if (replaced.isEmpty()) {
             requireFree(id);
         }
-        return define(
-                sink, with, Optional.of(checked(new PersistentQuery(id, number, origin, plan, sink, false, false))));
+        return define(sink, with, Optional.of(checked(new PersistentQuery(id, number, origin, plan, sink, false))));
     }
 
     private Change define(Source source, With with, Optional<PersistentQuery> query) {
@@ -138,7 +137,7 @@ public final class Definitions {
             throw new SqlException("QUERY_ID takes up to 200 letters, digits and '_', and cannot be ALL");
         }
         requireFree(id);
-        PersistentQuery query = checked(new PersistentQuery(id, catalog.nextNumber(), origin, plan, sink, true, false));
+        PersistentQuery query = checked(new PersistentQuery(id, catalog.nextNumber(), origin, plan, sink, true));
         return new Change(
                 catalog.withQuery(id, query),
                 "Started the query " + id,

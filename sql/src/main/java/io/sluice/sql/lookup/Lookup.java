@@ -50,11 +50,11 @@ public final class Lookup {
                 plan.outputs().stream().map(Output::expression).toList());
     }
 
-    /** @param row empty if the record is deleted or does not match */
+    /** @param row empty if the record is deleted */
     public record Entry(Key key, Optional<Object[]> row) {}
 
     /** Empty if the record cannot be read, or has no key in a table. An earlier row of its key then stays. */
-    public Optional<Entry> entry(ConsumerRecord<byte[], byte[]> record) {
+    public Optional<Entry> read(ConsumerRecord<byte[], byte[]> record) {
         try {
             Key key = reader.key(record.key());
             Object[] row = reader.value(record.value());
@@ -70,9 +70,7 @@ public final class Lookup {
                     record.partition(),
                     record.offset(),
                     record.headers());
-            return Optional.of(new Entry(
-                    key,
-                    test.test(evaluation.start(row)) ? Optional.of(projection.apply(evaluation)) : Optional.empty()));
+            return Optional.of(new Entry(key, Optional.of(row)));
         } catch (RowException unreadable) {
             evaluation
                     .problems()
@@ -81,5 +79,10 @@ public final class Lookup {
                             unreadable.getMessage());
             return Optional.empty();
         }
+    }
+
+    /** The selected columns of a row that was read. Empty if it does not match. */
+    public Optional<Object[]> select(Object[] row) {
+        return test.test(evaluation.start(row)) ? Optional.of(projection.apply(evaluation)) : Optional.empty();
     }
 }

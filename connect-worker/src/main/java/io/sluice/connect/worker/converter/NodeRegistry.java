@@ -3,17 +3,22 @@ package io.sluice.connect.worker.converter;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.sluice.engine.login.NodeTrust;
 import io.sluice.schemas.client.RegistryClient;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import javax.net.ssl.SSLContext;
+import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.connect.storage.Converter;
 
@@ -56,7 +61,7 @@ public final class NodeRegistry {
                         .version(HttpClient.Version.HTTP_1_1)
                         .proxy(HttpClient.Builder.NO_PROXY);
                 if (node.getScheme().equals("https")) {
-                    builder.sslContext(NodeTrust.context(worker));
+                    builder.sslContext(tls(worker));
                 }
                 http = builder.build();
             }
@@ -74,5 +79,16 @@ public final class NodeRegistry {
         }
         byte[] hash = MessageDigest.getInstance("SHA-256").digest(("derived token" + login.group(2)).getBytes(UTF_8));
         return "Bearer sluice." + HexFormat.of().formatHex(hash) + "." + login.group(1);
+    }
+
+    /** With the certificate of the worker's Kafka clients, if they have one. */
+    private static SSLContext tls(Map<String, String> worker) throws GeneralSecurityException {
+        Map<String, String> settings = new HashMap<>(Utils.entriesWithPrefix(worker, "listeners.https."));
+        settings.putAll(Utils.entriesWithPrefix(worker, "ssl.key", false));
+        try (DefaultSslEngineFactory stores = new DefaultSslEngineFactory()) {
+            stores.configure(new ConfigDef().withClientSslSupport().parse(settings));
+            String password = settings.getOrDefault("ssl.key.password", settings.get("ssl.keystore.password"));
+            return NodeTrust.context(stores.truststore(), stores.keystore(), password);
+        }
     }
 }

@@ -1,6 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.sql.format.all;
 
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.sluice.schemas.Json;
+import io.sluice.schemas.SchemaException;
+import io.sluice.schemas.lookup.RegisteredSchema;
+import io.sluice.schemas.lookup.WireFormat;
 import io.sluice.sql.Limits;
 import io.sluice.sql.format.Format;
 import io.sluice.sql.format.Registry;
@@ -14,6 +19,10 @@ import io.sluice.sql.format.plain.NoFormat;
 import io.sluice.sql.format.protobuf.PlainProtobufFormat;
 import io.sluice.sql.format.protobuf.ProtobufMapping;
 import io.sluice.sql.format.schema.RegistryFormat;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.nio.ByteBuffer;
+import java.util.Optional;
 
 /** Finds the reader and writer of a format. Thread-safe. */
 public final class Formats {
@@ -36,5 +45,22 @@ public final class Formats {
             case KAFKA -> new KafkaFormat();
             case NONE -> new NoFormat();
         };
+    }
+
+    /** As JSON, if the data begins with the id of a known schema and fits it. */
+    public Optional<String> decode(byte[] data) {
+        ByteBuffer buffer = ByteBuffer.wrap(data);
+        StringWriter text = new StringWriter();
+        try (JsonGenerator json = Json.MAPPER.createGenerator(text)) {
+            Optional<RegisteredSchema> schema = registry.find(WireFormat.id(buffer, null));
+            if (schema.isEmpty()) {
+                return Optional.empty();
+            }
+            WireFormat.Payload payload = WireFormat.payload(buffer, null, schema.get());
+            payload.codec().decode(payload.bytes(), json);
+        } catch (SchemaException | IOException other) {
+            return Optional.empty();
+        }
+        return Optional.of(text.toString());
     }
 }

@@ -1,0 +1,68 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.sql.broker;
+
+import io.sluice.sql.SqlException;
+import io.sluice.sql.broker.RequestException.Reason;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.kafka.clients.admin.DescribeClusterOptions;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
+
+/**
+ * The user behind one request. These checks give a quick and clear answer; what protects the data is that each client
+ * has the user's own login.
+ *
+ * @param login see {@code Origin}
+ */
+public record Caller(String principal, String login, Client client) {
+    /** @throws SqlException if the topic does not exist */
+    public TopicDescription require(AclOperation operation, String topic) {
+        return ifExists(operation, topic).orElseThrow(() -> new SqlException("The topic " + topic + " does not exist"));
+    }
+
+    /** Empty if the topic does not exist. */
+    public Optional<TopicDescription> ifExists(AclOperation operation, String topic) {
+        try {
+            Optional<TopicDescription> found = client.topic(topic);
+            if (found.isPresent() && !found.get().authorizedOperations().contains(operation)) {
+                throw lacks(operation, topic);
+            }
+            return found;
+        } catch (TopicAuthorizationException hidden) {
+            throw lacks(operation, topic);
+        }
+    }
+
+    public void create(NewTopic topic) {
+        try {
+            client.create(topic);
+        } catch (TopicAuthorizationException denied) {
+            throw lacks(AclOperation.CREATE, topic.name());
+        }
+    }
+
+    /** Whether the user may change what others have defined. */
+    public boolean isAdministrator() {
+        DescribeClusterOptions options = new DescribeClusterOptions().includeAuthorizedOperations(true);
+        Set<AclOperation> allowed =
+                Client.await(client.admin().describeCluster(options).authorizedOperations());
+        return allowed != null && allowed.contains(AclOperation.ALTER);
+    }
+
+    /** @param what as in "the query X" */
+    public void requireOwner(String owner, String what) {
+        if (!owner.equals(principal) && !isAdministrator()) {
+            throw new RequestException(
+                    Reason.FORBIDDEN,
+                    principal + " does not own " + what + ", and needs the right ALTER on the cluster");
+        }
+    }
+
+    private RequestException lacks(AclOperation operation, String topic) {
+        return new RequestException(
+                Reason.FORBIDDEN, principal + " needs the right " + operation + " on the topic " + topic);
+    }
+}

@@ -1,0 +1,148 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.sql.broker;
+
+import io.sluice.sql.SqlException;
+import io.sluice.sql.broker.RequestException.Reason;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.DescribeTopicsOptions;
+import org.apache.kafka.clients.admin.ListOffsetsOptions;
+import org.apache.kafka.clients.admin.ListTopicsOptions;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.InterruptException;
+import org.apache.kafka.common.errors.InvalidTopicException;
+import org.apache.kafka.common.errors.TopicExistsException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+
+/** The cluster under one login. Calls block, and the broker decides the rights. Thread-safe. */
+public final class Client {
+    private final Map<String, Object> settings;
+    private final Admin admin;
+    private KafkaProducer<byte[], byte[]> producer;
+
+    public Client(Map<String, Object> settings) {
+        this.settings = settings;
+        this.admin = Admin.create(settings);
+    }
+
+    /** Throws the cause of a failure. Kafka's clients have time limits of their own. */
+    public static <T> T await(Future<T> future) {
+        try {
+            return future.get();
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : new KafkaException(e.getCause());
+        } catch (InterruptedException e) {
+            throw new InterruptException(e);
+        }
+    }
+
+    public Admin admin() {
+        return admin;
+    }
+
+    /** With the operations that this login may perform. Empty if it does not exist. */
+    public Optional<TopicDescription> topic(String name) {
+        try {
+            DescribeTopicsOptions options = new DescribeTopicsOptions().includeAuthorizedOperations(true);
+            return Optional.of(
+                    await(admin.describeTopics(List.of(name), options).allTopicNames())
+                            .get(name));
+        } catch (UnknownTopicOrPartitionException | InvalidTopicException missing) {
+            return Optional.empty();
+        }
+    }
+
+    /** @throws SqlException if it does not exist */
+    public TopicDescription existing(String name) {
+        return topic(name).orElseThrow(() -> new SqlException("The topic " + name + " does not exist"));
+    }
+
+    /** The topics that this login may describe. */
+    public Set<String> topics() {
+        return await(
+                admin.listTopics(new ListTopicsOptions().listInternal(true)).names());
+    }
+
+    /** Returns when the topic can be described. It may exist already. */
+    public void create(NewTopic topic) {
+        try {
+            await(admin.createTopics(List.of(topic)).all());
+        } catch (TopicExistsException there) {
+            // another process was faster
+        }
+        if (!Deadline.after(Duration.ofSeconds(15))
+                .await(() -> topic(topic.name()).isPresent())) {
+            throw new RequestException(
+                    Reason.UNAVAILABLE, "The new topic " + topic.name() + " is not ready. Try again");
+        }
+    }
+
+    public static List<TopicPartition> partitions(TopicDescription topic) {
+        return topic.partitions().stream()
+                .map(partition -> new TopicPartition(topic.name(), partition.partition()))
+                .toList();
+    }
+
+    public static short replicas(TopicDescription topic) {
+        return (short) topic.partitions().get(0).replicas().size();
+    }
+
+    /** The latest offset is that of the first open transaction. */
+    public Map<TopicPartition, Long> offsets(Collection<TopicPartition> partitions, OffsetSpec which) {
+        Map<TopicPartition, Long> offsets = new HashMap<>();
+        await(admin.listOffsets(
+                                partitions.stream()
+                                        .collect(Collectors.toMap(partition -> partition, partition -> which)),
+                                new ListOffsetsOptions(IsolationLevel.READ_COMMITTED))
+                        .all())
+                .forEach((partition, found) -> offsets.put(partition, found.offset()));
+        return offsets;
+    }
+
+    /** Returns when all are written. */
+    public void write(List<ProducerRecord<byte[], byte[]>> records) {
+        KafkaProducer<byte[], byte[]> writer = producer();
+        records.stream().map(writer::send).toList().forEach(Client::await);
+    }
+
+    private synchronized KafkaProducer<byte[], byte[]> producer() {
+        if (producer == null) {
+            Map<String, Object> all = new HashMap<>(settings);
+            all.putAll(Map.of(
+                    "linger.ms",
+                    0,
+                    "max.block.ms",
+                    10_000,
+                    "delivery.timeout.ms",
+                    30_000,
+                    "max.request.size",
+                    16 << 20));
+            producer = new KafkaProducer<>(all, new ByteArraySerializer(), new ByteArraySerializer());
+        }
+        return producer;
+    }
+
+    synchronized void close() {
+        admin.close(Duration.ZERO);
+        if (producer != null) {
+            producer.close(Duration.ZERO);
+        }
+    }
+}

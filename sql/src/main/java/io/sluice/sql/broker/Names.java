@@ -1,0 +1,40 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.sql.broker;
+
+import java.util.Optional;
+
+/** The names that the broker reserves for SQL. A job is a persistent query or a run of a live one. They are stored data. */
+public final class Names {
+    public static final String CATALOG = "__sluice_sql";
+
+    /** The group of the processes, and the transactional id with which they change the catalog. */
+    public static final String ENGINE = "sluice-sql";
+
+    /** The job of a user's statements and lookups. It has no rights of its own. */
+    public static final String SESSION = "session";
+
+    public static final String PREFIX = "_sluice_sql_";
+
+    private Names() {}
+
+    /** The application of Kafka Streams. It is the group, and begins the names of changelogs and transactional ids. */
+    public static String application(String job) {
+        return PREFIX + job + "_query";
+    }
+
+    public static String errors(String job) {
+        return PREFIX + job + "_errors";
+    }
+
+    public static String rows(String job) {
+        return PREFIX + job + "_rows";
+    }
+
+    /** The job to which a topic, a group or a folder of state belongs. */
+    public static Optional<String> job(String name) {
+        int end = name.indexOf('_', PREFIX.length());
+        return name.startsWith(PREFIX) && end > 0
+                ? Optional.of(name.substring(PREFIX.length(), end))
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,194 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.sql.catalog;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.sluice.sql.SqlException;
+import io.sluice.sql.broker.Client;
+import io.sluice.sql.broker.Connection;
+import io.sluice.sql.broker.Deadline;
+import io.sluice.sql.broker.Names;
+import io.sluice.sql.broker.RequestException;
+import io.sluice.sql.broker.RequestException.Reason;
+import io.sluice.sql.catalog.Entries.Snapshot;
+import io.sluice.sql.definition.Catalog;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Future;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.RecordTooLargeException;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.apache.kafka.common.utils.Utils;
+
+/**
+ * Reads and changes the cluster's catalog. Thread-safe.
+ *
+ * <p>No process leads. All write with one transactional id, and taking it fences whoever had it before. A writer takes
+ * it first and reads afterwards, so its transaction commits only if nothing has changed since it read.
+ */
+public final class CatalogTopic {
+    private static final TopicPartition PARTITION = new TopicPartition(Names.CATALOG, 0);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration POLL = Duration.ofMillis(100);
+    private static final int BACKOFF_MAX_MS = 500;
+
+    private final Connection connection;
+    private final KafkaConsumer<byte[], byte[]> consumer;
+    private final Entries entries = new Entries();
+    private final ReentrantLock writing = new ReentrantLock(true);
+    private Snapshot snapshot;
+    private KafkaProducer<byte[], byte[]> producer;
+
+    /** Another process has taken the transactional id, and this one has written nothing. */
+    private static final class FencedException extends RuntimeException {}
+
+    public CatalogTopic(Connection connection) {
+        this.connection = connection;
+        this.consumer = Connection.reader(connection.ofEngine());
+        consumer.assign(List.of(PARTITION));
+    }
+
+    /** Has every change that any process has confirmed before this call. */
+    public Snapshot latest() {
+        return readTo(0);
+    }
+
+    private synchronized Snapshot readTo(long offset) {
+        Deadline deadline = Deadline.after(TIMEOUT);
+        long end = Math.max(offset, consumer.endOffsets(List.of(PARTITION)).get(PARTITION));
+        while (consumer.position(PARTITION) < end) {
+            if (deadline.hasPassed()) {
+                throw new RequestException(
+                        Reason.UNAVAILABLE, "The topic " + Names.CATALOG + " can't be read. Try again");
+            }
+            for (ConsumerRecord<byte[], byte[]> record : consumer.poll(POLL)) {
+                entries.apply(new String(record.key(), UTF_8), record.value());
+                snapshot = null;
+            }
+        }
+        if (snapshot == null) {
+            snapshot = entries.snapshot();
+        }
+        return snapshot;
+    }
+
+    /**
+     * Runs work that calls {@link #store}. If another process comes between, it runs again with the newer catalog, so
+     * its other effects must bear repeating.
+     */
+    public <T> T change(Function<Snapshot, T> work) {
+        Deadline deadline = Deadline.after(TIMEOUT);
+        if (deadline.lock(writing)) {
+            try {
+                do {
+                    try {
+                        takeId();
+                        return work.apply(latest());
+                    } catch (FencedException e) {
+                        Utils.sleep(ThreadLocalRandom.current().nextLong(BACKOFF_MAX_MS));
+                    }
+                } while (!deadline.hasPassed());
+            } finally {
+                writing.unlock();
+            }
+        }
+        throw new RequestException(Reason.UNAVAILABLE, "Other statements keep the catalog busy. Try again");
+    }
+
+    /** Inside {@link #change}: no later query gets this number, even if this one is never stored. */
+    public void reserve(long number) {
+        if (!commit(Map.of(Entries.NEXT, number + 1))) {
+            throw new FencedException();
+        }
+    }
+
+    /** Inside {@link #change}: writes what differs, and returns when all processes can read it. */
+    public void store(Catalog before, Catalog after) {
+        Map<String, Object> changed = Entries.difference(before, after);
+        if (changed.isEmpty() || commit(changed)) {
+            return;
+        }
+        // The answer to a commit may have been lost. Taking the id decides the transaction.
+        takeId();
+        if (!Collections.disjoint(
+                changed.keySet(), Entries.difference(latest().catalog(), after).keySet())) {
+            throw new FencedException();
+        }
+    }
+
+    /** Inside {@link #change}. */
+    public void remove(String key) {
+        if (!commit(Collections.singletonMap(key, null))) {
+            throw new FencedException();
+        }
+    }
+
+    private boolean commit(Map<String, Object> changed) {
+        List<ProducerRecord<byte[], byte[]>> records = new ArrayList<>();
+        changed.forEach((key, entry) -> records.add(new ProducerRecord<>(
+                Names.CATALOG, key.getBytes(UTF_8), entry == null ? null : EntryFormat.write(entry))));
+        long last;
+        try {
+            producer.beginTransaction();
+            List<Future<RecordMetadata>> sent =
+                    records.stream().map(producer::send).toList();
+            last = sent.stream()
+                    .mapToLong(one -> Client.await(one).offset())
+                    .max()
+                    .orElseThrow();
+            producer.commitTransaction();
+        } catch (KafkaException | IllegalStateException failure) {
+            dropId();
+            if (RequestException.of(failure).getCause() instanceof RecordTooLargeException) {
+                throw new SqlException("The definition is too large for the catalog. Use fewer columns or joins");
+            }
+            return false;
+        }
+        // The marker of the transaction is written after the commit has been answered.
+        readTo(last + 1);
+        return true;
+    }
+
+    private void takeId() {
+        if (producer == null) {
+            Map<String, Object> settings = connection.ofEngine();
+            settings.putAll(Map.of(
+                    "transactional.id",
+                    Names.ENGINE,
+                    "linger.ms",
+                    0,
+                    "max.block.ms",
+                    TIMEOUT.toMillis(),
+                    "delivery.timeout.ms",
+                    (int) TIMEOUT.toMillis(),
+                    "max.request.size",
+                    32 << 20,
+                    "compression.type",
+                    "gzip"));
+            producer = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
+            try {
+                producer.initTransactions();
+            } catch (KafkaException failure) {
+                dropId();
+                throw failure;
+            }
+        }
+    }
+
+    private void dropId() {
+        producer.close(Duration.ZERO);
+        producer = null;
+    }
+}

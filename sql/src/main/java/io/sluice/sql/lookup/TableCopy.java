@@ -1,0 +1,183 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.sql.lookup;
+
+import io.sluice.sql.Limits;
+import io.sluice.sql.Limits.Limit;
+import io.sluice.sql.SqlException;
+import io.sluice.sql.broker.Client;
+import io.sluice.sql.broker.Connection;
+import io.sluice.sql.broker.Deadline;
+import io.sluice.sql.format.binary.BinaryRows;
+import io.sluice.sql.source.Source;
+import io.sluice.sql.state.StateFolder;
+import io.sluice.sql.syntax.ColumnDefinition;
+import io.sluice.sql.type.Field;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.rocksdb.BlockBasedTableConfig;
+import org.rocksdb.Options;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
+import org.rocksdb.WriteOptions;
+
+/**
+ * The committed rows of a table in a local RocksDB, by their keys and windows. Both are in {@link BinaryRows}, so a
+ * lookup decodes nothing, and a key is found whatever its bytes in the topic are. Thread-safe.
+ */
+final class TableCopy {
+    private static final Duration POLL = Duration.ofMillis(100);
+
+    private final Source table;
+    private final Lookup reader;
+    private final BinaryRows keys;
+    private final BinaryRows rows;
+    private final Path folder;
+    private final Options options = new Options().setCreateIfMissing(true);
+    private final WriteOptions unlogged = new WriteOptions().setDisableWAL(true);
+    private final RocksDB database;
+    private final KafkaConsumer<byte[], byte[]> consumer;
+    private final List<TopicPartition> partitions;
+    private final ReentrantLock following = new ReentrantLock(true);
+    private volatile Map<TopicPartition, Long> starts = Map.of();
+    private volatile RuntimeException failure;
+
+    /** @param reader of the table's records */
+    TableCopy(Source table, Lookup reader, TopicDescription topic, Map<String, Object> client, StateFolder state) {
+        this.table = table;
+        this.reader = reader;
+        this.keys = new BinaryRows(table.fields(ColumnDefinition.Role.KEY).stream()
+                .map(Field::type)
+                .toList());
+        this.rows = new BinaryRows(table.row().stream().map(Field::type).toList());
+        this.folder = state.temporary().resolve("table-" + UUID.randomUUID());
+        state.configure(options, new BlockBasedTableConfig());
+        try {
+            this.database = RocksDB.open(options, folder.toString());
+        } catch (RocksDBException e) {
+            throw new IllegalStateException(e);
+        }
+        this.partitions = Client.partitions(topic);
+        this.consumer = Connection.reader(client);
+        consumer.assign(partitions);
+    }
+
+    /** Whether it has all that was committed before this call. */
+    boolean catchUp(Deadline deadline) {
+        if (!deadline.lock(following)) {
+            return false;
+        }
+        try {
+            if (failure != null) {
+                throw failure;
+            }
+            Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
+            while (partitions.stream().anyMatch(partition -> consumer.position(partition) < ends.get(partition))) {
+                if (deadline.hasPassed()) {
+                    return false;
+                }
+                consumer.poll(POLL).forEach(this::apply);
+            }
+            return true;
+        } catch (TimeoutException e) {
+            throw e;
+        } catch (RuntimeException e) {
+            // The consumer may be past records that were not applied.
+            failure = e;
+            throw e;
+        } finally {
+            following.unlock();
+        }
+    }
+
+    private void apply(ConsumerRecord<byte[], byte[]> record) {
+        reader.read(record).ifPresent(entry -> {
+            byte[] columns = keys.write(entry.key().values().toArray());
+            byte[] key = table.window()
+                    .map(window -> window.append(
+                            columns, entry.key().start(), entry.key().end()))
+                    .orElse(columns);
+            try {
+                if (entry.row().isPresent()) {
+                    database.put(unlogged, key, rows.write(entry.row().get()));
+                } else {
+                    database.delete(unlogged, key);
+                }
+            } catch (RocksDBException e) {
+                throw new IllegalStateException(e);
+            }
+        });
+    }
+
+    /** Learns what retention has deleted, and fails the copy if it has grown too large. */
+    void check(Limits limits) {
+        following.lock();
+        try {
+            starts = consumer.beginningOffsets(partitions);
+            limits.require(Limit.STATE_BYTES, bytes(), "The size in bytes of the copy of " + table.name());
+        } catch (SqlException tooLarge) {
+            failure = tooLarge;
+        } finally {
+            following.unlock();
+        }
+    }
+
+    /**
+     * @param wanted the keys, or empty for all
+     * @param each gets whole rows, until it returns false
+     */
+    void read(Optional<List<List<Object>>> wanted, Predicate<Object[]> each) {
+        long[] start = partitions.stream()
+                .mapToLong(partition -> starts.getOrDefault(partition, 0L))
+                .toArray();
+        List<byte[]> prefixes = wanted.map(all ->
+                        all.stream().map(key -> keys.write(key.toArray())).toList())
+                .orElse(List.of(new byte[0]));
+        try (RocksIterator cursor = database.newIterator()) {
+            for (byte[] prefix : prefixes) {
+                for (cursor.seek(prefix); cursor.isValid() && startsWith(cursor.key(), prefix); cursor.next()) {
+                    Object[] row = rows.read(cursor.value());
+                    // the columns ROWPARTITION and ROWOFFSET
+                    if ((long) row[2] >= start[(int) row[1]] && !each.test(row)) {
+                        return;
+                    }
+                }
+                cursor.status();
+            }
+        } catch (RocksDBException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private static boolean startsWith(byte[] key, byte[] prefix) {
+        return key.length >= prefix.length && Arrays.equals(key, 0, prefix.length, prefix, 0, prefix.length);
+    }
+
+    boolean hasFailed() {
+        return failure != null;
+    }
+
+    long bytes() {
+        return StateFolder.bytes(folder);
+    }
+
+    void close() {
+        consumer.close();
+        database.close();
+        options.close();
+        unlogged.close();
+        StateFolder.delete(folder);
+    }
+}

@@ -1,0 +1,199 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.sql.process;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.sluice.engine.child.Child;
+import io.sluice.engine.child.ChildProtocol;
+import io.sluice.schemas.Json;
+import io.sluice.sql.Limits.Limit;
+import io.sluice.sql.broker.Caller;
+import io.sluice.sql.broker.Names;
+import io.sluice.sql.definition.PersistentQuery;
+import io.sluice.sql.state.StateFolder;
+import io.sluice.sql.statement.Descriptions;
+import io.sluice.sql.statement.Dialect;
+import io.sluice.sql.statement.Failures;
+import io.sluice.sql.statement.QueryRun;
+import io.sluice.sql.statement.Request;
+import io.sluice.sql.statement.ScriptRun;
+import io.sluice.sql.statement.Services;
+import io.sluice.sql.statement.Session;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URLDecoder;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * The port on which the node asks. Each request has a thread; the node limits their number. An answer is one or more
+ * lines of JSON with the status 200, and a failure is a last line with the member {@code error}.
+ *
+ * <pre>
+ *   /statements                  a script; see {@link ScriptRun}
+ *   /query                       a lookup or a live query; see {@link QueryRun}
+ *   /sources /queries /errors    see {@link Descriptions}
+ *   /runs                        keeps live runs, and tells which have failed
+ *   /status                      the figures for the node's metrics
+ * </pre>
+ */
+final class NodeRoutes {
+    /** The parser and the planner recurse as deep as {@code nesting.max} allows. */
+    static final long STACK_BYTES = 16 << 20;
+
+    private static final Duration SEND_GRACE = Duration.ofSeconds(30);
+
+    private final Child child;
+    private final Services services;
+    private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1);
+
+    NodeRoutes(Child child, Services services) {
+        this.child = child;
+        this.services = services;
+        timer.setRemoveOnCancelPolicy(true);
+    }
+
+    /** @return the port */
+    int start() throws IOException {
+        System.setProperty("sun.net.httpserver.nodelay", "true");
+        HttpServer server =
+                HttpServer.create(new InetSocketAddress(InetAddress.getByAddress(new byte[] {127, 0, 0, 1}), 0), 256);
+        server.setExecutor(Executors.newCachedThreadPool(work -> new Thread(null, work, "sql-request", STACK_BYTES)));
+        server.createContext("/", this::handle);
+        server.start();
+        return server.getAddress().getPort();
+    }
+
+    private void handle(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            if (!child.isFromNode(exchange.getRequestHeaders().getFirst("Authorization"))) {
+                exchange.sendResponseHeaders(401, -1);
+                return;
+            }
+            byte[] body = exchange.getRequestBody().readAllBytes();
+            exchange.getResponseHeaders().set("Content-Type", "application/json");
+            exchange.sendResponseHeaders(200, 0);
+            OutputStream out = exchange.getResponseBody();
+            Consumer<byte[]> lines = line -> {
+                try {
+                    out.write(line);
+                    out.write('\n');
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            };
+            try {
+                answer(exchange, body, lines);
+            } catch (UncheckedIOException e) {
+                // The reader has left. If the cause is another, this write succeeds.
+                out.write(Dialect.bytes(object().set("error", Failures.json(e))));
+            } catch (JsonProcessingException | RuntimeException | StackOverflowError | LinkageError failure) {
+                lines.accept(Dialect.bytes(object().set("error", Failures.json(failure))));
+            }
+        }
+    }
+
+    private void answer(HttpExchange exchange, byte[] body, Consumer<byte[]> lines) throws IOException {
+        String path = exchange.getRequestURI().getPath();
+        if (path.equals("/status")) {
+            lines.accept(Dialect.bytes(status()));
+        } else if (path.equals("/runs")) {
+            List<String> runs = Json.MAPPER
+                    .readTree(body)
+                    .path("runs")
+                    .valueStream()
+                    .map(JsonNode::asText)
+                    .toList();
+            ObjectNode ended = object();
+            services.live().renew(runs).forEach((run, failure) -> ended.set(run, Failures.json(failure)));
+            lines.accept(Dialect.bytes(object().set("ended", ended)));
+        } else {
+            Request request = Json.MAPPER
+                    .readerFor(Request.class)
+                    .without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+                    .readValue(body);
+            String principal =
+                    URLDecoder.decode(exchange.getRequestHeaders().getFirst(ChildProtocol.PRINCIPAL_HEADER), UTF_8);
+            services.resources().clients().as(request.login(), Names.SESSION, client -> {
+                answer(
+                        path,
+                        request,
+                        new Session(services, new Caller(principal, request.login(), client), request),
+                        lines);
+                return null;
+            });
+        }
+    }
+
+    private void answer(String path, Request request, Session session, Consumer<byte[]> lines) {
+        switch (path) {
+            case "/statements" -> {
+                try (ScriptRun script = new ScriptRun(session)) {
+                    lines.accept(Dialect.bytes(script.run()));
+                }
+            }
+            case "/query" -> query(session, lines);
+            case "/sources" ->
+                lines.accept(list("sources", session.descriptions().sources()));
+            case "/queries" ->
+                lines.accept(list("queries", session.descriptions().queries()));
+            case "/errors" -> lines.accept(list("errors", session.descriptions().errors(request.query())));
+            default -> throw new IllegalArgumentException("There is no route " + path);
+        }
+    }
+
+    /** A reader that takes no more rows would keep its lookup's place for ever. The interrupt closes its connection. */
+    private void query(Session session, Consumer<byte[]> lines) {
+        long limitMs = services.resources().limits().get(Limit.LOOKUP_TIMEOUT_MS) + SEND_GRACE.toMillis();
+        ScheduledFuture<?> cutOff = timer.schedule(Thread.currentThread()::interrupt, limitMs, TimeUnit.MILLISECONDS);
+        try {
+            new QueryRun(session, lines).run();
+        } finally {
+            cutOff.cancel(false);
+        }
+    }
+
+    private ObjectNode status() {
+        ObjectNode status = object();
+        ObjectNode states = status.putObject("queries");
+        Stream.of("running", "starting", "paused", "stopped", "failed").forEach(state -> states.put(state, 0));
+        for (PersistentQuery query :
+                services.catalog().latest().catalog().queries().values()) {
+            String state = Descriptions.state(query, services.queries());
+            states.put(state, states.get(state).asInt() + 1);
+        }
+        ObjectNode reached = status.putObject("limits");
+        for (Limit limit : Limit.values()) {
+            reached.put(limit.setting(), services.resources().limits().timesReached(limit));
+        }
+        StateFolder state = services.resources().state();
+        return status.put("live", services.live().count())
+                .put("lookups", services.lookups().running())
+                .put("copies", services.lookups().copies())
+                .put("stateBytes", StateFolder.bytes(state.queries()) + StateFolder.bytes(state.temporary()))
+                .put("rowErrors", services.resources().rowErrors().sum());
+    }
+
+    private static byte[] list(String name, List<?> items) {
+        return Dialect.bytes(object().putPOJO(name, items));
+    }
+
+    private static ObjectNode object() {
+        return Json.MAPPER.createObjectNode();
+    }
+}

@@ -1,0 +1,150 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.sql.run;
+
+import io.sluice.sql.Limits.Limit;
+import io.sluice.sql.Settings;
+import io.sluice.sql.Settings.Setting;
+import io.sluice.sql.broker.Names;
+import io.sluice.sql.broker.RequestException;
+import io.sluice.sql.definition.PersistentQuery;
+import io.sluice.sql.evaluation.Problems;
+import io.sluice.sql.plan.Plan;
+import io.sluice.sql.plan.Step;
+import io.sluice.sql.state.StateFolder;
+import io.sluice.sql.state.StoreOptions;
+import io.sluice.sql.topology.Environment;
+import io.sluice.sql.topology.Topologies;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.common.Metric;
+import org.apache.kafka.streams.CloseOptions;
+import org.apache.kafka.streams.CloseOptions.GroupMembershipOperation;
+import org.apache.kafka.streams.KafkaStreams;
+import org.apache.kafka.streams.StreamsConfig;
+import org.apache.kafka.streams.Topology;
+import org.apache.kafka.streams.TopologyDescription;
+import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
+
+/** One query in this process, from its start to its first failure. Thread-safe. */
+final class Application {
+    private static final int SESSION_TIMEOUT_MS = 10_000;
+
+    /** A row in a changelog has all its columns, and one of an aggregate its state too. */
+    private static final int RECORD_BYTES_MAX = 16 << 20;
+
+    private final KafkaStreams streams;
+    private final Path folder;
+    private volatile RequestException failure;
+
+    private Application(Topology topology, Map<String, Object> settings, Resources resources) {
+        if (topology.describe().subtopologies().stream()
+                .flatMap(part -> part.nodes().stream())
+                .anyMatch(node -> node instanceof TopologyDescription.Processor processor
+                        && !processor.stores().isEmpty())) {
+            resources.state().loadRocksDb();
+        }
+        folder = Path.of((String) settings.get(StreamsConfig.STATE_DIR_CONFIG), (String)
+                settings.get(StreamsConfig.APPLICATION_ID_CONFIG));
+        streams = new KafkaStreams(topology, new StreamsConfig(settings));
+        streams.setUncaughtExceptionHandler(cause -> {
+            failure = RequestException.of(cause);
+            return StreamThreadExceptionResponse.SHUTDOWN_CLIENT;
+        });
+        streams.start();
+    }
+
+    /** @param replicas of its internal topics */
+    static Application persistent(PersistentQuery query, short replicas, Problems problems, Resources resources) {
+        Settings chosen = query.plan().settings();
+        String login = query.origin().login();
+        Map<String, Object> settings =
+                settings(login, query.job(), resources.state().queries(), resources);
+        int commitMs = chosen.get(Setting.COMMIT_INTERVAL_MS)
+                .map(Integer::parseInt)
+                .orElse(hasState(query.plan()) ? 1_000 : 100);
+        // The other half is RocksDB's.
+        long share = resources.limits().getLong(Limit.CACHE_BYTES)
+                / 2
+                / resources.limits().get(Limit.QUERIES);
+        settings.put(
+                StreamsConfig.STATESTORE_CACHE_MAX_BYTES_CONFIG,
+                Math.min(
+                        share,
+                        chosen.get(Setting.CACHE_BYTES).map(Long::parseLong).orElse(share)));
+        settings.put(StreamsConfig.COMMIT_INTERVAL_MS_CONFIG, commitMs);
+        settings.put(StreamsConfig.REPLICATION_FACTOR_CONFIG, (int) replicas);
+        if (!chosen.get(Setting.GUARANTEE).equals(Optional.of(StreamsConfig.AT_LEAST_ONCE))) {
+            settings.put(StreamsConfig.PROCESSING_GUARANTEE_CONFIG, StreamsConfig.EXACTLY_ONCE_V2);
+            settings.put("producer.transaction.timeout.ms", commitMs + SESSION_TIMEOUT_MS);
+        }
+        // A process that comes back within the session takes its old place, with its state.
+        settings.put(
+                "main.consumer.group.instance.id",
+                "node-" + resources.clients().connection().nodeId());
+        Environment environment = new Environment(resources.formats(login), resources.limits(), problems, true, false);
+        return new Application(Topologies.persistent(query.plan(), query.sink(), environment), settings, resources);
+    }
+
+    /** It has no cache, changelog or transaction. */
+    static Application live(Topology topology, String login, String job, Resources resources) {
+        Map<String, Object> settings = settings(login, job, resources.state().temporary(), resources);
+        settings.put(StreamsConfig.STATESTORE_CACHE_MAX_BYTES_CONFIG, 0);
+        settings.put("producer.linger.ms", 2);
+        return new Application(topology, settings, resources);
+    }
+
+    private static Map<String, Object> settings(String login, String job, Path folder, Resources resources) {
+        Map<String, Object> settings = resources.clients().connection().ofJob(login, job);
+        settings.put(StreamsConfig.APPLICATION_ID_CONFIG, Names.application(job));
+        settings.put(StreamsConfig.CLIENT_ID_CONFIG, "sluice-sql-" + job);
+        settings.put(StreamsConfig.STATE_DIR_CONFIG, folder.toString());
+        settings.put(StreamsConfig.ROCKSDB_CONFIG_SETTER_CLASS_CONFIG, StoreOptions.class);
+        settings.put(StoreOptions.FOLDER, resources.state());
+        settings.put(StreamsConfig.LOG_SUMMARY_INTERVAL_MS_CONFIG, 3_600_000);
+        settings.put("topic.max.message.bytes", RECORD_BYTES_MAX);
+        settings.put("producer.max.request.size", RECORD_BYTES_MAX);
+        settings.put("producer.batch.size", 128 << 10);
+        settings.put("consumer.fetch.max.bytes", 4 << 20);
+        settings.put("consumer.session.timeout.ms", SESSION_TIMEOUT_MS);
+        settings.put("main.consumer.isolation.level", "read_committed");
+        return settings;
+    }
+
+    static boolean hasState(Plan plan) {
+        return plan.root().all().stream()
+                .anyMatch(step -> step.shape().isTable() || step instanceof Step.Join || step instanceof Step.Over);
+    }
+
+    Optional<RequestException> failure() {
+        return Optional.ofNullable(failure);
+    }
+
+    boolean isRunning() {
+        return streams.state() == KafkaStreams.State.RUNNING;
+    }
+
+    /** Records a second, over the last minute at most. */
+    double rate() {
+        return streams.metrics().values().stream()
+                .filter(metric -> metric.metricName().name().equals("process-rate")
+                        && metric.metricName().group().equals("stream-thread-metrics"))
+                .map(Metric::metricValue)
+                .mapToDouble(value -> (double) value)
+                .sum();
+    }
+
+    long stateBytes() {
+        return StateFolder.bytes(folder);
+    }
+
+    /** Commits and leaves the group, so that others take over at once. A zero timeout only begins that. */
+    void close(Duration timeout) {
+        streams.close(CloseOptions.timeout(timeout).withGroupMembershipOperation(GroupMembershipOperation.LEAVE_GROUP));
+    }
+
+    Path folder() {
+        return folder;
+    }
+}

@@ -1,0 +1,255 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.sql.run;
+
+import io.sluice.sql.Limits;
+import io.sluice.sql.Limits.Limit;
+import io.sluice.sql.broker.Caller;
+import io.sluice.sql.broker.Client;
+import io.sluice.sql.broker.Deadline;
+import io.sluice.sql.broker.Names;
+import io.sluice.sql.broker.RequestException;
+import io.sluice.sql.broker.RequestException.Reason;
+import io.sluice.sql.state.StateFolder;
+import io.sluice.sql.topology.Environment;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.TopicConfig;
+import org.apache.kafka.streams.Topology;
+
+/**
+ * The live queries of this process. A run writes its rows to a topic with one partition, from which the node delivers
+ * them. Readers share a run if that does not change their rows. Thread-safe.
+ */
+public final class LiveRuns {
+    /** A reader that has lost its connection can resume for so long. */
+    private static final Duration LEASE = Duration.ofMinutes(1);
+
+    /** The node renews the lease of a run with readers every two seconds. */
+    private static final Duration UNREAD = Duration.ofSeconds(6);
+
+    private static final Duration SHARED_AGE = Duration.ofMinutes(30);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
+
+    private final Resources resources;
+    private final Map<String, LiveRun> runs = new ConcurrentHashMap<>();
+
+    /** @param fromStart whether the reader begins at the start of the topic, and not at its end */
+    public record Reading(String run, String topic, boolean fromStart) {}
+
+    private static final class LiveRun {
+        private final String job;
+        private final Caller caller;
+        private final LiveQuery query;
+        private final Deadline shared = Deadline.after(SHARED_AGE);
+        private final CompletableFuture<Application> started = new CompletableFuture<>();
+        private final AtomicLong rows = new AtomicLong();
+        private volatile Deadline lease = Deadline.after(LEASE);
+        private volatile RequestException failure;
+        private volatile boolean stopped;
+
+        private LiveRun(String job, Caller caller, LiveQuery query) {
+            this.job = job;
+            this.caller = caller;
+            this.query = query;
+        }
+
+        private boolean isSame(Caller other, LiveQuery wanted) {
+            return caller.principal().equals(other.principal())
+                    && query.identity().equals(wanted.identity());
+        }
+
+        private Optional<Application> application() {
+            return started.isCompletedExceptionally() ? Optional.empty() : Optional.ofNullable(started.getNow(null));
+        }
+
+        private boolean isUnread() {
+            return started.isDone() && lease.left().compareTo(LEASE.minus(UNREAD)) < 0;
+        }
+    }
+
+    public LiveRuns(Resources resources) {
+        this.resources = resources;
+    }
+
+    /** Returns when the offsets are fixed, so the reader misses no later record. The caller has checked the rights. */
+    public Reading open(Caller caller, LiveQuery query) {
+        LiveRun fresh = new LiveRun(jobPrefix() + UUID.randomUUID(), caller, query);
+        LiveRun run = share(fresh, other -> true);
+        if (!run.equals(fresh) && !query.canJoinAtEnd() && !isComplete(run)) {
+            LiveRun incomplete = run;
+            run = share(fresh, other -> other.shared.nanos() - incomplete.shared.nanos() > 0);
+        }
+        if (run.equals(fresh)) {
+            start(run);
+        }
+        Client.await(run.started);
+        return new Reading(run.job, Names.rows(run.job), run.equals(fresh) || !query.canJoinAtEnd());
+    }
+
+    public Reading resume(Caller caller, LiveQuery query, String job) {
+        LiveRun run = runs.get(job);
+        if (run == null || !run.isSame(caller, query)) {
+            throw gone();
+        } else if (run.failure != null) {
+            throw run.failure;
+        }
+        run.lease = Deadline.after(LEASE);
+        return new Reading(job, Names.rows(job), true);
+    }
+
+    private static RequestException gone() {
+        return new RequestException(Reason.INVALID, "The run of this live query has ended. Start the query again");
+    }
+
+    /** An equal run, or else the fresh one, which is then counted. */
+    private synchronized LiveRun share(LiveRun fresh, Predicate<LiveRun> allowed) {
+        LiveQuery query = fresh.query;
+        Optional<LiveRun> equal = runs.values().stream()
+                .filter(run ->
+                        !run.stopped && run.failure == null && run.isSame(fresh.caller, query) && allowed.test(run))
+                .filter(run -> run.query.limit().isEmpty() && query.limit().isEmpty())
+                .filter(run -> query.canJoinAtEnd() || (query.canJoinAtStart() && !run.shared.hasPassed()))
+                .max(Comparator.comparing(run -> run.shared.left()));
+        if (equal.isPresent()) {
+            equal.get().lease = Deadline.after(LEASE);
+            return equal.get();
+        }
+        requireRoom(
+                Limit.LIVE_PER_USER,
+                run -> run.caller.principal().equals(fresh.caller.principal()),
+                "of " + fresh.caller.principal());
+        requireRoom(Limit.LIVE, run -> true, "on this node");
+        runs.put(fresh.job, fresh);
+        return fresh;
+    }
+
+    /** Somebody who tries one query after another must not wait for the leases of the earlier ones. */
+    private void requireRoom(Limit limit, Predicate<LiveRun> counted, String whose) {
+        List<LiveRun> running = runs.values().stream()
+                .filter(run -> !run.stopped && run.failure == null && counted.test(run))
+                .toList();
+        if (running.size() >= resources.limits().get(limit)) {
+            running.stream()
+                    .filter(LiveRun::isUnread)
+                    .min(Comparator.comparing(run -> run.lease.left()))
+                    .orElseThrow(() -> new RequestException(
+                            Reason.LIMIT,
+                            "There are too many live queries " + whose + ": "
+                                    + resources.limits().describe(limit)))
+                    .failure = gone();
+        }
+    }
+
+    private boolean isComplete(LiveRun run) {
+        Client.await(run.started);
+        TopicPartition rows = new TopicPartition(Names.rows(run.job), 0);
+        return resources
+                        .clients()
+                        .engine()
+                        .offsets(List.of(rows), OffsetSpec.earliest())
+                        .get(rows)
+                == 0;
+    }
+
+    private void start(LiveRun run) {
+        String login = run.caller.login();
+        long bytes = resources.limits().getLong(Limit.LIVE_BYTES);
+        Map<String, String> settings = Map.of(
+                TopicConfig.CLEANUP_POLICY_CONFIG, TopicConfig.CLEANUP_POLICY_DELETE,
+                TopicConfig.MESSAGE_TIMESTAMP_TYPE_CONFIG, "LogAppendTime",
+                TopicConfig.MAX_MESSAGE_BYTES_CONFIG, Integer.toString(16 << 20),
+                TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG, "1",
+                TopicConfig.RETENTION_MS_CONFIG,
+                        Long.toString(SHARED_AGE.multipliedBy(2).toMillis()),
+                TopicConfig.RETENTION_BYTES_CONFIG, Long.toString(bytes),
+                TopicConfig.SEGMENT_BYTES_CONFIG, Long.toString(Math.min(1L << 30, Math.max(32 << 20, bytes / 8))));
+        try {
+            StartOffsets.commit(run.query.earliest(), login, run.job, resources.clients());
+            NewTopic topic = new NewTopic(Names.rows(run.job), Optional.of(1), Optional.empty()).configs(settings);
+            resources.clients().as(login, run.job, client -> {
+                client.create(topic);
+                return null;
+            });
+            Environment environment = new Environment(
+                    resources.formats(login), resources.limits(), new RowErrors(resources.rowErrors()), false, false);
+            Topology topology = run.query.topology().build(topic.name(), environment, run.rows::incrementAndGet);
+            run.lease = Deadline.after(LEASE);
+            run.started.complete(Application.live(topology, login, run.job, resources));
+        } catch (RuntimeException | LinkageError e) {
+            run.failure = RequestException.of(e);
+            run.started.completeExceptionally(run.failure);
+        }
+    }
+
+    /** @return the reason for each of these runs that gives no more rows although it should */
+    public Map<String, RequestException> renew(List<String> jobs) {
+        Map<String, RequestException> ended = new HashMap<>();
+        for (String job : jobs) {
+            LiveRun run = runs.get(job);
+            RequestException failure = run == null ? gone() : run.failure;
+            if (failure == null) {
+                run.lease = Deadline.after(LEASE);
+            } else {
+                ended.put(job, failure);
+            }
+        }
+        return ended;
+    }
+
+    /** Stops what has failed, has reached its limit or has no readers. One thread calls it. */
+    public void check() {
+        for (LiveRun run : runs.values()) {
+            boolean expired = run.started.isDone() && removeIfExpired(run);
+            run.application().filter(application -> !run.stopped).ifPresent(application -> {
+                application.failure().or(() -> tooLarge(application)).ifPresent(failure -> run.failure = failure);
+                if (expired
+                        || run.failure != null
+                        || run.rows.get() >= run.query.limit().orElse(Long.MAX_VALUE)) {
+                    run.stopped = true;
+                    application.close(CLOSE_TIMEOUT);
+                    StateFolder.delete(application.folder());
+                }
+            });
+        }
+    }
+
+    private synchronized boolean removeIfExpired(LiveRun run) {
+        return run.lease.hasPassed() && runs.remove(run.job) != null;
+    }
+
+    private Optional<RequestException> tooLarge(Application application) {
+        Limits limits = resources.limits();
+        return application.stateBytes() > limits.getLong(Limit.STATE_BYTES)
+                ? Optional.of(new RequestException(
+                        Reason.LIMIT,
+                        "The state of the live query is too large: " + limits.describe(Limit.STATE_BYTES)))
+                : Optional.empty();
+    }
+
+    public long count() {
+        return runs.values().stream()
+                .filter(run -> !run.stopped && run.failure == null)
+                .count();
+    }
+
+    /** Whether a job was a run on this node, perhaps in an earlier process. */
+    boolean hasEnded(String job) {
+        return job.startsWith(jobPrefix()) && !runs.containsKey(job);
+    }
+
+    private String jobPrefix() {
+        return "live-" + resources.clients().connection().nodeId() + "-";
+    }
+}

@@ -1,0 +1,85 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.sql.run;
+
+import io.sluice.sql.broker.Client;
+import io.sluice.sql.broker.Clients;
+import io.sluice.sql.broker.Connection;
+import io.sluice.sql.broker.Names;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.kafka.clients.admin.MemberDescription;
+import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.GroupIdNotFoundException;
+
+/** The SQL processes that are alive. Each is a member of one group, which reads nothing. One thread uses it. */
+final class Members {
+    private final Clients clients;
+    private final String self;
+    private KafkaConsumer<byte[], byte[]> consumer;
+
+    Members(Clients clients) {
+        this.clients = clients;
+        this.self = "node-" + clients.connection().nodeId();
+    }
+
+    String self() {
+        return self;
+    }
+
+    /** With this process. Call it often, because the group's rebalances wait for it. */
+    Set<String> current() {
+        if (consumer == null) {
+            join();
+        }
+        consumer.poll(Duration.ZERO);
+        Set<String> members = new HashSet<>(clientIds(Names.ENGINE, clients.engine()));
+        members.add(self);
+        return members;
+    }
+
+    static List<String> clientIds(String group, Client client) {
+        try {
+            return Client.await(client.admin()
+                            .describeConsumerGroups(List.of(group))
+                            .all())
+                    .get(group)
+                    .members()
+                    .stream()
+                    .map(MemberDescription::clientId)
+                    .toList();
+        } catch (GroupIdNotFoundException none) {
+            return List.of();
+        }
+    }
+
+    private void join() {
+        Map<String, Object> settings = clients.connection().ofEngine();
+        settings.putAll(Map.of(
+                "group.id",
+                Names.ENGINE,
+                "client.id",
+                self,
+                "enable.auto.commit",
+                false,
+                "session.timeout.ms",
+                10_000));
+        consumer = Connection.reader(settings);
+        consumer.subscribe(List.of(Names.CATALOG), new ConsumerRebalanceListener() {
+            @Override
+            public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
+                consumer.pause(partitions);
+            }
+
+            @Override
+            public void onPartitionsRevoked(Collection<TopicPartition> partitions) {
+                // nothing was read
+            }
+        });
+    }
+}

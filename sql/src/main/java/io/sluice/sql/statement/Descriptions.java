@@ -1,0 +1,123 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.sql.statement;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.util.RawValue;
+import io.sluice.schemas.Json;
+import io.sluice.sql.broker.Caller;
+import io.sluice.sql.broker.Names;
+import io.sluice.sql.catalog.Entries.Snapshot;
+import io.sluice.sql.definition.Catalog;
+import io.sluice.sql.definition.PersistentQuery;
+import io.sluice.sql.run.PersistentQueries;
+import io.sluice.sql.run.RowErrors;
+import io.sluice.sql.run.Run;
+import io.sluice.sql.source.Source;
+import io.sluice.sql.syntax.ColumnDefinition;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Sources and queries as JSON, as far as one caller may see them. */
+public final class Descriptions {
+    private final Services services;
+    private final Snapshot snapshot;
+    private final Caller caller;
+    private final Visible visible;
+
+    Descriptions(Services services, Snapshot snapshot, Caller caller) {
+        this.services = services;
+        this.snapshot = snapshot;
+        this.caller = caller;
+        this.visible = new Visible(snapshot.catalog(), caller);
+    }
+
+    Visible visible() {
+        return visible;
+    }
+
+    public List<ObjectNode> sources() {
+        return visible.sources().stream().map(this::source).toList();
+    }
+
+    /** Its name is the one that a statement can put in backticks. Those of its columns may be spelled otherwise in rows. */
+    ObjectNode source(Catalog.Entry<Source> entry) {
+        Source source = entry.value();
+        ObjectNode json = Json.MAPPER
+                .createObjectNode()
+                .put("name", source.name().text())
+                .put("kind", source.kind())
+                .put("topic", source.topic())
+                .put("keyFormat", source.key().format().name())
+                .put("valueFormat", source.value().format().name());
+        source.window().ifPresent(window -> json.put("window", Explanation.lower(window.type())));
+        json.set(
+                "columns",
+                Dialect.columns(source.fields(), i -> source.columns().get(i).role() == ColumnDefinition.Role.KEY));
+        return json.put("owner", entry.origin().owner())
+                .put("statement", entry.origin().text());
+    }
+
+    public List<ObjectNode> queries() {
+        List<ObjectNode> all = new ArrayList<>();
+        for (PersistentQuery query : visible.queries()) {
+            ObjectNode json = query(query);
+            services.queries().lag(query).ifPresent(lag -> json.put("lag", lag));
+            all.add(json);
+        }
+        if (!snapshot.unreadableQueries().isEmpty() && visible.isAdministrator()) {
+            snapshot.unreadableQueries().forEach((id, reason) -> {
+                ObjectNode json = Json.MAPPER
+                        .createObjectNode()
+                        .put("id", id)
+                        .put("state", "failed")
+                        .put("reason", reason);
+                Stream.of("owner", "statement", "sink", "sinkTopic", "errorTopic")
+                        .forEach(unknown -> json.put(unknown, ""));
+                Stream.of("rate", "errors", "overflows", "stateBytes").forEach(unknown -> json.put(unknown, 0));
+                Stream.of("sources", "plan").forEach(json::putArray);
+                all.add(json);
+            });
+        }
+        return all;
+    }
+
+    ObjectNode query(PersistentQuery query) {
+        Optional<Run> run = services.queries().run(query);
+        ObjectNode json =
+                Json.MAPPER.createObjectNode().put("id", query.id()).put("state", state(query, services.queries()));
+        query.reason().or(() -> run.flatMap(Run::failure)).ifPresent(reason -> json.put("reason", reason));
+        json.put("owner", query.origin().owner())
+                .put("statement", query.origin().text());
+        ArrayNode sources = json.putArray("sources");
+        query.plan().sources().forEach(source -> sources.add(source.name().text()));
+        Explanation.lines(query.plan()).forEach(json.putArray("plan")::add);
+        return json.put("sink", query.sink().name().text())
+                .put("sinkTopic", query.sink().topic())
+                .put("rate", Math.round(run.map(Run::rate).orElse(0.0) * 10) / 10.0)
+                .put("errors", run.map(here -> here.errors().errors()).orElse(0L))
+                .put("overflows", run.map(here -> here.errors().overflows()).orElse(0L))
+                .put("stateBytes", run.map(Run::stateBytes).orElse(0L))
+                .put("errorTopic", Names.errors(query.job()));
+    }
+
+    /** As this process knows it. A query that only other processes run counts as running. */
+    public static String state(PersistentQuery query, PersistentQueries queries) {
+        Optional<Run> run = queries.run(query);
+        if (query.paused()) {
+            return query.reason().isPresent() ? "stopped" : "paused";
+        } else if (run.flatMap(Run::failure).isPresent()) {
+            return "failed";
+        }
+        return run.map(Run::isRunning).orElseGet(() -> !queries.isHere(query)) ? "running" : "starting";
+    }
+
+    /** They quote records, so they are only for the owner. */
+    public List<RawValue> errors(String id) {
+        PersistentQuery query = visible.query(id);
+        caller.requireOwner(query.origin().owner(), "the query " + id);
+        return RowErrors.newest(query, services.resources().clients());
+    }
+}

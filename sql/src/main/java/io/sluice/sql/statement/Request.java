@@ -1,0 +1,30 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.sql.statement;
+
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * What the node sends for a user. Each member but {@code login} may be missing.
+ *
+ * @param login see {@code Origin}
+ * @param dialect {@code sluice} or {@code ksqldb}
+ * @param run of a live query that is resumed
+ * @param query whose errors are wanted
+ */
+public record Request(
+        String login,
+        String sql,
+        Map<String, Object> parameters,
+        Map<String, String> settings,
+        Map<String, String> variables,
+        String dialect,
+        String run,
+        String query) {
+    public Request {
+        sql = Objects.requireNonNullElse(sql, "");
+        parameters = Objects.requireNonNullElse(parameters, Map.of());
+        settings = Objects.requireNonNullElse(settings, Map.of());
+        variables = Objects.requireNonNullElse(variables, Map.of());
+    }
+}

@@ -1,0 +1,125 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.sql.statement;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.sluice.schemas.Json;
+import io.sluice.sql.Settings;
+import io.sluice.sql.broker.Caller;
+import io.sluice.sql.catalog.Entries.Snapshot;
+import io.sluice.sql.definition.Catalog;
+import io.sluice.sql.definition.Context;
+import io.sluice.sql.format.all.Formats;
+import io.sluice.sql.plan.Plan;
+import io.sluice.sql.plan.Topics;
+import io.sluice.sql.syntax.Bindings;
+import io.sluice.sql.syntax.Query;
+import io.sluice.sql.syntax.Script;
+import io.sluice.sql.syntax.Statement;
+import io.sluice.sql.syntax.Syntax;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.apache.kafka.common.acl.AclOperation;
+
+/** The settings and variables of one request, and the catalog as its current statement sees it. One thread uses it. */
+public final class Session {
+    private final Services services;
+    private final Caller caller;
+    private final Request request;
+    private final Formats formats;
+    private final Map<String, String> variables = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    private final Set<String> warnings = new LinkedHashSet<>();
+    private Settings settings = Settings.DEFAULT;
+    private Snapshot snapshot;
+
+    /** @throws SqlException for a setting that is not allowed */
+    public Session(Services services, Caller caller, Request request) {
+        this.services = services;
+        this.caller = caller;
+        this.request = request;
+        this.formats = services.resources().formats(caller.login());
+        request.variables().forEach((name, value) -> define(name, Optional.ofNullable(value)));
+        request.settings().forEach((name, value) -> set(name, Optional.ofNullable(value)));
+    }
+
+    Services services() {
+        return services;
+    }
+
+    Caller caller() {
+        return caller;
+    }
+
+    Request request() {
+        return request;
+    }
+
+    /** Reads the catalog anew, because the statement may use what an earlier one has defined. */
+    Statement parse(Script.Piece piece) {
+        snapshot = services.catalog().latest();
+        return Syntax.statement(
+                piece,
+                new Bindings(variables, request.parameters(), snapshot.catalog().typesByName()),
+                services.limits());
+    }
+
+    Catalog catalog() {
+        return snapshot.catalog();
+    }
+
+    Context context(Catalog catalog) {
+        Topics topics = topic -> caller.ifExists(AclOperation.DESCRIBE, topic).stream()
+                .mapToInt(found -> found.partitions().size())
+                .findFirst();
+        return new Context(catalog, settings, topics, formats, services.limits(), warnings::add);
+    }
+
+    Plan plan(Query query) {
+        new Visible(catalog(), caller).requireReadable(query);
+        return context(catalog()).plan(query);
+    }
+
+    public Descriptions descriptions() {
+        return new Descriptions(services, snapshot == null ? services.catalog().latest() : snapshot, caller);
+    }
+
+    Listings listings() {
+        return new Listings(descriptions(), context(catalog()), caller, variables);
+    }
+
+    Dialect dialect() {
+        return Dialect.of("ksqldb".equals(request.dialect()), settings);
+    }
+
+    void set(String name, Optional<String> value) {
+        if (Settings.isIgnored(name)) {
+            warn("The setting " + name + " has no effect");
+        }
+        settings = value.map(text -> settings.with(name, text)).orElseGet(() -> settings.without(name));
+    }
+
+    void define(String name, Optional<String> value) {
+        variables.compute(name, (same, old) -> value.orElse(null));
+    }
+
+    void warn(String warning) {
+        warnings.add(warning);
+    }
+
+    /** Those since the last call. */
+    ArrayNode takeWarnings() {
+        ArrayNode taken = Json.MAPPER.valueToTree(warnings);
+        warnings.clear();
+        return taken;
+    }
+
+    /** The client sends them with its next request. */
+    void addState(ObjectNode answer) {
+        ObjectNode chosen = answer.putObject("settings");
+        settings.values().forEach((setting, value) -> chosen.put(setting.key(), value));
+        variables.forEach(answer.putObject("variables")::put);
+    }
+}
