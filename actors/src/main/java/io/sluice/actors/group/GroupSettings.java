@@ -39,6 +39,9 @@ public record GroupSettings(
         long maxMemoryBytes)
         implements CoordinatorKind.Limits {
 
+    /** The offsets of groups that begin like this never expire. They are those of SQL queries, which may be paused for long. */
+    public static final String PERMANENT_GROUPS = "_sluice_sql_";
+
     /** Kafka's defaults where Kafka has the key. */
     public static final GroupSettings DEFAULTS = new GroupSettings(
             6_000,

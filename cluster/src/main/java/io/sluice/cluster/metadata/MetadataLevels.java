@@ -15,6 +15,7 @@ package io.sluice.cluster.metadata;
  *   level 6   logouts
  *   level 7   derived logins, and internal topics that belong to an engine
  *   level 8   the schema registry, and its topic settings
+ *   level 9   SQL: its catalog, the logins of queries, and the names that belong to them
  * </pre>
  *
  * @param min lowest that it can work at
@@ -28,7 +29,7 @@ public record MetadataLevels(short min, short max) {
     public static final MetadataLevels FIRST = new MetadataLevels(1, 1);
 
     /** Of this program. */
-    public static final MetadataLevels KNOWN = new MetadataLevels(1, 8);
+    public static final MetadataLevels KNOWN = new MetadataLevels(1, 9);
 
     /** From this level on a registered broker has an address for each of its listeners. */
     public static final short LISTENERS = 2;
@@ -53,6 +54,9 @@ public record MetadataLevels(short min, short max) {
 
     /** From this level on schemas can be registered. An older node would let clients write to their topic, and validate nothing. */
     public static final short SCHEMAS = 8;
+
+    /** From this level on SQL can run. An older node would refuse the logins of queries, and let clients read their topics. */
+    public static final short SQL = 9;
 
     public MetadataLevels {
         if (min < 1 || max < min) {

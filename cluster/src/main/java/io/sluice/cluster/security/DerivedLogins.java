@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Issues and checks the logins of engines and their connectors. They work on every listener, also on one without SASL,
+ * Issues and checks the logins of engines and their jobs. They work on every listener, also on one without SASL,
  * so an engine is configured in the same way on every cluster. Thread-safe.
  *
  * <p>The settings of a Kafka client have two parts. {@link #credentials} come from the permanent cluster secret, never
@@ -61,7 +61,7 @@ public final class DerivedLogins {
 
     /** The login of an engine itself. */
     public DerivedLogin ofEngine(EngineResources engine) {
-        return DerivedLogin.named(engine.engine());
+        return DerivedLogin.of(engine);
     }
 
     /**
@@ -71,11 +71,32 @@ public final class DerivedLogins {
      * @throws IllegalArgumentException if the principal is no user
      */
     public DerivedLogin ofConnector(Principal user, String connector) {
+        return new DerivedLogin(
+                EngineResources.CONNECT, user, Optional.of(new Job.Connector(connector)), needsStoredUser(user));
+    }
+
+    /**
+     * What the SQL process completes to the name of a login: it appends a dot and the id of a query.
+     *
+     * @throws IllegalArgumentException if the client is no user
+     */
+    public String queryStem(Session client) {
+        return DerivedLogin.queryStem(client.principal(), needsStoredUser(client.principal()), client.address());
+    }
+
+    /**
+     * The key with which the SQL process signs the names of queries' logins, because it starts queries without a request.
+     * It signs no other name.
+     */
+    public Secret queryKey() {
+        return Secret.of(secret().derive("query logins", "", new byte[0]));
+    }
+
+    private boolean needsStoredUser(Principal user) {
         if (!user.equals(Principal.user(user.name()))) {
             throw new IllegalArgumentException(UserText.quoted(user.toString()) + " is not a user.");
         }
-        boolean stored = isStored(user) || !mayBeExternal(user);
-        return new DerivedLogin(EngineResources.CONNECT, user, Optional.of(connector), stored);
+        return isStored(user) || !mayBeExternal(user);
     }
 
     /** Whether a user exists. Where tokens or certificates name users, any name may. */
@@ -155,7 +176,8 @@ public final class DerivedLogins {
     }
 
     private Optional<Identity> identity(String signedName) {
-        return Optional.of(DerivedLogin.named(signedName))
+        return DerivedLogin.named(signedName)
+                .filter(login -> login.engine().isAvailable(metadata.get()))
                 .filter(login -> !login.stored() || isStored(login.principal()))
                 .map(DerivedLogin::identity);
     }
@@ -179,7 +201,11 @@ public final class DerivedLogins {
     }
 
     private String sign(String purpose, String name) {
-        return HexFormat.of().formatHex(secret().derive(purpose, name, new byte[0]));
+        return HexFormat.of()
+                .formatHex(
+                        name.startsWith(EngineResources.SQL.engine() + ".")
+                                ? queryKey().newMac("HmacSHA256").doFinal((purpose + "\n" + name).getBytes(UTF_8))
+                                : secret().derive(purpose, name, new byte[0]));
     }
 
     /** Never the secret of this process alone, which would make what is derived from it stale. */

@@ -8,7 +8,7 @@ import io.sluice.actors.group.GroupResponse.Described;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.Controller.TopicResult;
 import io.sluice.cluster.metadata.InternalTopic;
-import io.sluice.cluster.metadata.MetadataLevels;
+import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.log.ErrorCode;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -32,8 +32,8 @@ public record EngineClaim(Node node, EngineResources resources) {
     }
 
     private void requireLevel() {
-        if (MetadataLevels.of(node.metadata()) < MetadataLevels.ENGINES) {
-            throw new IllegalStateException(MetadataLevels.required("Connectors", MetadataLevels.ENGINES));
+        if (!resources.isAvailable(node.metadata())) {
+            throw new IllegalStateException(resources.levelRequired());
         }
     }
 
@@ -44,6 +44,14 @@ public record EngineClaim(Node node, EngineResources resources) {
                     .filter(topic -> !topic.internal())
                     .isPresent()) {
                 throw taken("topic", wanted.topic());
+            }
+        }
+        MetadataImage image = node.metadata();
+        if (resources.equals(EngineResources.SQL) && !resources.isClaimed(image)) {
+            for (MetadataImage.TopicInfo topic : image.topics().values()) {
+                if (topic.name().startsWith(EngineResources.QUERY_PREFIX)) {
+                    throw taken("topic", topic.name());
+                }
             }
         }
     }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.security;
 
+import io.sluice.actors.group.GroupSettings;
 import io.sluice.cluster.metadata.InternalTopic;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
@@ -18,25 +19,35 @@ import java.util.stream.Stream;
  * engine only if {@link EngineClaim} has created it, which marks it as internal. The other names follow the topics.
  *
  * @param engine the name of its principal
+ * @param work what it runs, as a plural that begins a sentence
  */
-public record EngineResources(String engine, List<InternalTopic> topics, String group, String transactionalId) {
-    public static final InternalTopic CONNECT_CONFIGS = topic("__connect_configs", 1);
-    public static final InternalTopic CONNECT_OFFSETS = topic("__connect_offsets", 5);
-    public static final InternalTopic CONNECT_STATUS = topic("__connect_status", 1);
+public record EngineResources(
+        String engine, String work, List<InternalTopic> topics, String group, String transactionalId) {
+    public static final InternalTopic CONNECT_CONFIGS = topic("__connect_configs", 1, MetadataLevels.ENGINES);
+    public static final InternalTopic CONNECT_OFFSETS = topic("__connect_offsets", 5, MetadataLevels.ENGINES);
+    public static final InternalTopic CONNECT_STATUS = topic("__connect_status", 1, MetadataLevels.ENGINES);
+    public static final InternalTopic SQL_CATALOG = topic("__sluice_sql", 1, MetadataLevels.SQL);
+
+    /** Once {@link #SQL} is claimed, each name that begins like this belongs to a {@link Job.Query}. */
+    public static final String QUERY_PREFIX = GroupSettings.PERMANENT_GROUPS;
 
     /** Kafka Connect derives the id with which its leader writes from the name of the group. */
     public static final EngineResources CONNECT = new EngineResources(
             "connect",
+            "Connectors",
             List.of(CONNECT_CONFIGS, CONNECT_OFFSETS, CONNECT_STATUS),
             "sluice-connect",
             "connect-cluster-sluice-connect");
 
-    public static final List<EngineResources> ALL = List.of(CONNECT);
+    public static final EngineResources SQL =
+            new EngineResources("sql", "SQL statements", List.of(SQL_CATALOG), "sluice-sql", "sluice-sql");
 
-    private static InternalTopic topic(String name, int partitions) {
+    public static final List<EngineResources> ALL = List.of(CONNECT, SQL);
+
+    private static InternalTopic topic(String name, int partitions, short level) {
         return new InternalTopic(
                 name,
-                MetadataLevels.ENGINES,
+                level,
                 InternalTopic.CONSUMER_OFFSETS.settingsPrefix(),
                 Map.of("cleanup.policy", "compact", "max.message.bytes", InternalTopic.DEFAULT_MAX_MESSAGE_BYTES),
                 partitions);
@@ -54,6 +65,21 @@ public record EngineResources(String engine, List<InternalTopic> topics, String 
     /** Whether a topic belongs to an engine. False for a client's topic that has the same name. */
     public static boolean owns(TopicInfo topic) {
         return topic.internal() && topicNamed(topic.name()).isPresent();
+    }
+
+    /** Whether a resource belongs to some query, which need not exist. */
+    public static boolean isOfQuery(Resource resource, MetadataImage image) {
+        return resource.name().startsWith(QUERY_PREFIX) && SQL.isClaimed(image);
+    }
+
+    /** Whether the cluster has reached the engine's metadata level. */
+    public boolean isAvailable(MetadataImage image) {
+        return topics.get(0).isInUse(image);
+    }
+
+    /** The message for a cluster in which it is not {@linkplain #isAvailable available}. */
+    public String levelRequired() {
+        return MetadataLevels.required(work, topics.get(0).firstLevel());
     }
 
     public Principal principal() {

@@ -17,15 +17,10 @@ import java.util.Optional;
  * @param credentialId changes with the password but reveals nothing about it; 0 if no password was used
  * @param sessionId names a login that a {@linkplain Logouts logout} can end, and is higher for later ones; otherwise
  *     {@link #NO_SESSION}. It is an i64 at the very end of a message, where earlier releases ignore it
- * @param connector the connector that acts for the user with a {@link DerivedLogin}. It is not written
+ * @param job what acts for the user with a {@link DerivedLogin}. It is not written
  */
 public record Identity(
-        Principal principal,
-        long expiresAtMs,
-        boolean stored,
-        long credentialId,
-        long sessionId,
-        Optional<String> connector) {
+        Principal principal, long expiresAtMs, boolean stored, long credentialId, long sessionId, Optional<Job> job) {
     public static final long NEVER = Long.MAX_VALUE;
     public static final long NO_SESSION = 0;
     public static final Identity ANONYMOUS = of(Principal.ANONYMOUS);
@@ -42,15 +37,16 @@ public record Identity(
 
     /** The same identity, expiring at the given time at the latest. */
     public Identity withExpiry(long atMs) {
-        return new Identity(principal, Math.min(expiresAtMs, atMs), stored, credentialId, sessionId, connector);
+        return new Identity(principal, Math.min(expiresAtMs, atMs), stored, credentialId, sessionId, job);
     }
 
     public Identity withSession(long id) {
-        return new Identity(principal, expiresAtMs, stored, credentialId, id, connector);
+        return new Identity(principal, expiresAtMs, stored, credentialId, id, job);
     }
 
     Identity withoutConnector() {
-        return new Identity(principal, expiresAtMs, stored, credentialId, sessionId);
+        return new Identity(
+                principal, expiresAtMs, stored, credentialId, sessionId, job.filter(Job.Query.class::isInstance));
     }
 
     /** The same identity in the session that ends a message. The messages of earlier releases have none. */

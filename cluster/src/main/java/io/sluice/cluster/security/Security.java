@@ -92,9 +92,15 @@ public final class Security implements AutoCloseable {
         return derivedLogins;
     }
 
-    /** The rights of a session. The result caches its decisions, so keep it as long as the session. */
+    /**
+     * The rights of a session. The result caches its decisions, so keep it as long as the session. A query counts as
+     * coming from where its user was, or it would get around ACLs for hosts.
+     */
     public Access access(Session session) {
-        return new Access(session, authorizer, new EngineRights(session.identity(), metadata), audit);
+        Session judged = session.identity().job().orElse(null) instanceof Job.Query query
+                ? new Session(session.identity(), query.address(), session.listener())
+                : session;
+        return new Access(judged, authorizer, new EngineRights(session.identity(), metadata), audit);
     }
 
     /** Begins a SASL authentication. Empty if the peer's listener does not offer the mechanism. */

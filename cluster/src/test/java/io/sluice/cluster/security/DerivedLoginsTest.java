@@ -77,7 +77,10 @@ class DerivedLoginsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
             engine    | TOPIC            | __connect_configs              | READ WRITE DESCRIBE
             engine    | GROUP            | sluice-connect                 | READ DESCRIBE
             engine    | TRANSACTIONAL_ID | connect-cluster-sluice-connect | WRITE DESCRIBE
@@ -147,7 +150,7 @@ class DerivedLoginsTest {
         DerivedLogin login = logins.ofConnector(Principal.user("CN=ä.\"b\",O=\\"), "${x}. =");
 
         assertThat(login.name()).matches("[\\w.-]+");
-        assertThat(DerivedLogin.named(login.name())).isEqualTo(login);
+        assertThat(DerivedLogin.named(login.name())).contains(login);
     }
 
     @Test

@@ -124,9 +124,10 @@ final class GroupList {
                             answer -> answer.join().forEach(group -> byName.put((String) group.get(GROUP), group)));
                     byName.keySet().removeIf(group -> !query.matches(group));
                     Caller caller = exchange.caller();
-                    if (!caller.may(Operation.DESCRIBE, Resource.CLUSTER)) {
-                        byName.keySet().removeIf(group -> !caller.may(Operation.DESCRIBE, Resource.group(group)));
-                    }
+                    byName.keySet()
+                            .removeIf(group -> !caller.may(
+                                    Operation.DESCRIBE,
+                                    caller.access().orCluster(Operation.DESCRIBE, Resource.group(group))));
                     return page(caller, query, byName, missing);
                 });
     }

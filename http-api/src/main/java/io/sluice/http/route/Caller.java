@@ -68,7 +68,7 @@ public interface Caller {
 
     /** Like {@link #require}, but the same right on the cluster is also sufficient. */
     default void requireOrCluster(Operation operation, Resource resource) {
-        require(operation, may(operation, Resource.CLUSTER) ? Resource.CLUSTER : resource);
+        require(operation, access().orCluster(operation, resource));
     }
 
     /** Adds the member {@code operations} to the description of a resource, unless the client may do everything. */

@@ -68,6 +68,11 @@ record Check(Access access, String api, short version, MetadataImage image) {
         return access.allows(operation, Resource.CLUSTER) && cluster(operation).isEmpty();
     }
 
+    /** Whether a topic belongs to a SQL query, so that no right on the cluster covers it. */
+    boolean isOfQuery(String topic) {
+        return access.isOfQuery(Resource.topic(topic));
+    }
+
     /** Whether lists must omit the resource. */
     boolean hides(Resource resource) {
         return !access.allows(DESCRIBE, resource);

@@ -101,11 +101,11 @@ final class GroupGuards {
     }
 
     static Verdict<ListGroupsResponseData> list(Check check, ListGroupsRequestData request) {
-        if (check.hasOnCluster(DESCRIBE)) {
-            return Verdict.pass();
-        }
-        return Verdict.passAndEdit(
-                response -> response.groups().removeIf(group -> check.hides(Resource.group(group.groupId()))));
+        boolean all = check.hasOnCluster(DESCRIBE);
+        return Verdict.passAndEdit(response -> response.groups().removeIf(listed -> {
+            Resource group = Resource.group(listed.groupId());
+            return (!all || check.access().isOfQuery(group)) && check.hides(group);
+        }));
     }
 
     static Verdict<DeleteGroupsResponseData> delete(Check check, DeleteGroupsRequestData request) {

@@ -14,6 +14,7 @@ import io.sluice.kafka.wire.ResponseEntries;
 import io.sluice.log.ErrorCode;
 import java.util.List;
 import java.util.Optional;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.CreatePartitionsRequestData;
 import org.apache.kafka.common.message.CreatePartitionsResponseData;
 import org.apache.kafka.common.message.CreatePartitionsResponseData.CreatePartitionsTopicResult;
@@ -72,10 +73,11 @@ final class TopicGuards {
 
     static Verdict<CreateTopicsResponseData> create(Check check, CreateTopicsRequestData request) {
         Verdict<CreateTopicsResponseData> verdict = check.hasOnCluster(CREATE)
+                        && request.topics().stream().noneMatch(topic -> check.isOfQuery(topic.name()))
                 ? Verdict.pass()
                 : Verdict.each(
                         request.topics(),
-                        topic -> check.topic(CREATE, topic.name()),
+                        topic -> check.on(CREATE, check.access().orCluster(CREATE, Resource.topic(topic.name()))),
                         (topic, denial) -> ResponseEntries.creatableTopicResult()
                                 .setName(topic.name())
                                 .setErrorCode(denial.code())
@@ -95,7 +97,9 @@ final class TopicGuards {
     }
 
     static Verdict<DeleteTopicsResponseData> delete(Check check, DeleteTopicsRequestData request) {
-        if (check.hasOnCluster(DELETE)) {
+        if (check.hasOnCluster(DELETE)
+                && request.topicNames().stream().noneMatch(check::isOfQuery)
+                && request.topics().stream().noneMatch(topic -> mayBeOfQuery(check, topic))) {
             return Verdict.pass();
         }
         if (check.version() < DELETE_BY_ID_VERSION) {
@@ -107,14 +111,35 @@ final class TopicGuards {
         }
         return Verdict.each(
                 request.topics(),
-                topic -> topic.name() == null ? check.topic(DELETE, topic.topicId()) : deletion(check, topic.name()),
+                topic -> topic.name() == null ? deletion(check, topic.topicId()) : deletion(check, topic.name()),
                 (topic, denial) -> refusedDeletion(check, topic, denial),
                 DeleteTopicsResponseData::responses);
     }
 
+    /** The handler could find an unknown id in newer metadata. */
+    private static boolean mayBeOfQuery(Check check, DeleteTopicState topic) {
+        return Optional.ofNullable(topic.name())
+                .or(() -> check.topicName(topic.topicId()))
+                .map(check::isOfQuery)
+                .orElse(true);
+    }
+
+    private static Optional<Denial> deletion(Check check, Uuid id) {
+        return check.topicName(id).filter(name -> clusterCovers(check, name)).isPresent()
+                ? Optional.empty()
+                : check.topic(DELETE, id);
+    }
+
+    private static boolean clusterCovers(Check check, String name) {
+        return !check.isOfQuery(name) && check.hasOnCluster(DELETE);
+    }
+
     /** The answer shows whether the topic exists, so the client must also be allowed to describe it. */
     private static Optional<Denial> deletion(Check check, String name) {
-        if (!check.hides(Resource.topic(name)) && check.image().topic(name).isEmpty()) {
+        if (clusterCovers(check, name)) {
+            return Optional.empty();
+        } else if (!check.hides(Resource.topic(name))
+                && check.image().topic(name).isEmpty()) {
             return Optional.of(Denial.UNKNOWN_TOPIC);
         }
         return check.topic(DELETE, name).or(() -> check.topic(DESCRIBE, name));

@@ -124,8 +124,7 @@ final class MetadataHandler implements ApiHandler<MetadataRequestData, MetadataR
     /** Not audited: {@link #byName} reports the denial. */
     private static boolean mayCreate(RequestContext context, String topic) {
         Access access = context.access();
-        return access.allows(Operation.CREATE, Resource.CLUSTER)
-                || access.allows(Operation.CREATE, Resource.topic(topic));
+        return access.allows(Operation.CREATE, access.orCluster(Operation.CREATE, Resource.topic(topic)));
     }
 
     /** The field is there from version 10 on, but means nothing before 12. */

@@ -5,6 +5,7 @@ import io.sluice.actors.group.GroupRequest.DeleteOffsets;
 import io.sluice.actors.group.GroupRequest.PartitionKey;
 import io.sluice.actors.group.GroupResponse.Committed;
 import io.sluice.actors.group.GroupResponse.CommittedOffset;
+import io.sluice.actors.group.GroupSettings;
 import io.sluice.actors.group.GroupState;
 import io.sluice.actors.group.record.GroupEvent.GroupRemoved;
 import io.sluice.actors.group.record.GroupEvent.OffsetRemoved;
@@ -72,7 +73,9 @@ final class OffsetRemovals {
     /** Removes what has expired. Of a group with members only what they are not subscribed to can; nothing while that is not known. */
     void expire(Group group, long nowMs) {
         Set<String> subscribed;
-        if (!group.hasMembers()) {
+        if (group.id.startsWith(GroupSettings.PERMANENT_GROUPS)) {
+            return;
+        } else if (!group.hasMembers()) {
             subscribed = Set.of();
         } else if (group.is(GroupState.STABLE) || group.epochGroup() != null) {
             subscribed = subscribedTopics(group);

@@ -175,6 +175,20 @@ class OffsetsTest {
     }
 
     @Test
+    void offsetsOfASqlQueryNeverExpire() {
+        // Given
+        String group = "_sluice_sql_sales_";
+        scene.ask(new Commit(
+                group, -1, "", null, -1, true, List.of(new NewOffset("orders", Scene.TOPIC_ID, 0, 1, -1, ""))));
+
+        // When
+        scene.pass(30 * DAY_MS);
+
+        // Then
+        assertThat(scene.ask(new FetchOffsets(group, null)).offsets()).containsOnlyKeys(ORDERS_0);
+    }
+
+    @Test
     void offsetsOfAGroupExpireWhenItHasBeenEmptyForLong() {
         // Given
         a.sessionMs = 1_800_000;

@@ -22,6 +22,8 @@ public final class Access {
 
     private record Cached(Object version, ResourceType type, String name, int operations) {}
 
+    private record Version(Object acls, boolean reservesQueries) {}
+
     private final Session session;
     private final Authorizer authorizer;
     private final EngineRights engines;
@@ -64,7 +66,7 @@ public final class Access {
 
     /** Decisions stay valid as long as this returns an equal object. */
     public Object version() {
-        return unrestricted ? this : authorizer.acls().get().version();
+        return unrestricted ? this : new Version(authorizer.acls().get().version(), engines.reservesQueries());
     }
 
     public boolean allows(Operation operation, Resource resource) {
@@ -92,6 +94,9 @@ public final class Access {
         EngineResources owner = engines.owner(resource);
         if (owner != null) {
             return "The " + resource + " belongs to " + owner.principal() + ", and no ACL opens it to others.";
+        } else if (engines.isOfQuery(resource)) {
+            return "The " + resource.type().label() + " " + UserText.quoted(resource.name())
+                    + " belongs to a SQL query, and no ACL opens it to others.";
         }
         return session.principal() + " needs the right " + operation + " on the "
                 + resource.type().label()
@@ -100,7 +105,17 @@ public final class Access {
 
     /** Like {@link #check}, but the same right on the cluster is also sufficient. This is the rule for creating and deleting topics. */
     public boolean checkOrCluster(String action, Operation operation, Resource resource) {
-        return check(action, operation, allows(operation, Resource.CLUSTER) ? Resource.CLUSTER : resource);
+        return check(action, operation, orCluster(operation, resource));
+    }
+
+    /** The cluster, if the client has the right there and it covers the resource. Otherwise the resource. */
+    public Resource orCluster(Operation operation, Resource resource) {
+        return allows(operation, Resource.CLUSTER) && !isOfQuery(resource) ? Resource.CLUSTER : resource;
+    }
+
+    /** Whether a resource belongs to a SQL query. A right on the cluster does not replace one on such a resource. */
+    public boolean isOfQuery(Resource resource) {
+        return engines.isOfQuery(resource);
     }
 
     /** Whether the operation is allowed on at least one name. Not cached. */

@@ -10,16 +10,20 @@ import static io.sluice.cluster.security.acl.Operation.WRITE;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.security.EngineResources;
 import io.sluice.cluster.security.Identity;
+import io.sluice.cluster.security.Job;
 import java.util.function.Supplier;
 
 /**
  * The rights that no ACL can give or take: an engine has only its own resources, nobody else can use them, and a
- * connector has a few more than its user.
+ * {@link Job} has a few more than its user.
  *
  * <p>These are the requests of Kafka Connect 4.3. The worker's own clients read and write its three topics, join its
  * group, and write settings in transactions. All other clients have the connector's login. For a source, they write
  * records and offsets with the id {@code GROUP-CONNECTOR-TASK}, fence these ids, and read the offsets. A sink's consumer
  * is in the group {@code connect-CONNECTOR}, which a reset deletes. Topics for records need the user's ACLs.
+ *
+ * <p>The SQL process reads and writes its catalog. All that Kafka Streams creates for a query has the query's prefix. These
+ * topics hold data of the sources, so the process itself may only remove them.
  */
 public final class EngineRights {
     /** Connect first tries to create a topic, and then checks that the existing one is compacted. */
@@ -44,6 +48,16 @@ public final class EngineRights {
         return null;
     }
 
+    /** Whether a resource belongs to some query. Neither an ACL nor a right on the cluster opens it. */
+    boolean isOfQuery(Resource resource) {
+        return EngineResources.isOfQuery(resource, metadata.get());
+    }
+
+    /** Whether the names of queries are reserved. Rights change when this does. */
+    boolean reservesQueries() {
+        return EngineResources.SQL.isClaimed(metadata.get());
+    }
+
     /**
      * The operations that the client may perform.
      *
@@ -51,19 +65,28 @@ public final class EngineRights {
      * @param unrestricted whether it needs no ACLs
      */
     int adjust(Resource resource, int granted, boolean unrestricted) {
+        Job job = identity.job().orElse(null);
+        if (isOfQuery(resource)) {
+            if (unrestricted || (job instanceof Job.Query query && query.owns(resource.name()))) {
+                return Operation.EVERY;
+            }
+            return identity.principal().equals(EngineResources.SQL.principal())
+                    ? DESCRIBE.bit() | Operation.DELETE.bit()
+                    : 0;
+        }
         EngineResources owner = owner(resource);
         if (identity.principal().isEngine()) {
             return owner != null && owner.principal().equals(identity.principal()) ? USE : 0;
         }
         int operations = owner == null ? granted : granted & leftToOthers(resource, unrestricted);
-        return identity.connector().isEmpty()
-                ? operations
-                : operations | ofConnector(identity.connector().get(), resource, owner != null);
+        return job instanceof Job.Connector connector
+                ? operations | ofConnector(connector.name(), resource, owner != null)
+                : operations;
     }
 
     /** Whether there is a topic to which the client may write without an ACL. An idempotent producer needs one. */
     boolean writesSomeTopic() {
-        return identity.principal().isEngine() || identity.connector().isPresent();
+        return identity.principal().isEngine() || identity.job().isPresent();
     }
 
     /**
