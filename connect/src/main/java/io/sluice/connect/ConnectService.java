@@ -15,6 +15,7 @@ import io.sluice.connect.service.WorkerProgram;
 import io.sluice.engine.proxy.EngineProxy;
 import io.sluice.engine.supervisor.Engine;
 import io.sluice.engine.supervisor.Timing;
+import io.sluice.http.route.Json;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +61,7 @@ public final class ConnectService implements Service.Instance {
                 new WorkerProgram(node, context.options().dataDirectory(), plugins),
                 Timing.standard(node.settings().longValue("sluice.connect.idle.ms")),
                 context);
-        this.proxy = new EngineProxy(engine, context.system());
+        this.proxy = new EngineProxy(engine, context.system(), Json.MAPPER);
         this.stored = new StoredConnectors(node, context.system());
         this.restarter = new TaskRestarter(node, proxy, context);
         this.mirrorAges = new MirrorAges(proxy, context);

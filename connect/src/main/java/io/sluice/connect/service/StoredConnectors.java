@@ -2,19 +2,12 @@
 package io.sluice.connect.service;
 
 import akka.actor.typed.ActorSystem;
-import akka.stream.KillSwitches;
-import akka.stream.RestartSettings;
-import akka.stream.SharedKillSwitch;
-import akka.stream.javadsl.RestartSource;
-import akka.stream.javadsl.Sink;
-import io.sluice.actors.subscription.StartPosition;
 import io.sluice.actors.subscription.SubscriptionEvent;
-import io.sluice.actors.subscription.SubscriptionRequest;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.security.EngineResources;
+import io.sluice.engine.node.TopicFollower;
 import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemKind;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -31,8 +24,7 @@ public final class StoredConnectors {
     private record Waiter(long offset, CompletableFuture<Boolean> reached) {}
 
     private final Node node;
-    private final ActorSystem<?> system;
-    private final SharedKillSwitch stop = KillSwitches.shared(TOPIC);
+    private final TopicFollower follower;
     private final ConfigRecords records = new ConfigRecords();
     private final List<Waiter> waiters = new ArrayList<>();
     private volatile SortedMap<String, StoredConnector> known = Collections.emptySortedMap();
@@ -40,7 +32,7 @@ public final class StoredConnectors {
 
     public StoredConnectors(Node node, ActorSystem<?> system) {
         this.node = node;
-        this.system = system;
+        this.follower = new TopicFollower(node, system, TOPIC);
     }
 
     /** What this node has read so far. It may be a moment behind. */
@@ -70,21 +62,16 @@ public final class StoredConnectors {
 
     /** Whether a worker has ever started in this cluster. */
     public boolean hasTopic() {
-        return node.metadata().topic(TOPIC).filter(EngineResources::owns).isPresent();
+        return follower.hasTopic();
     }
 
     /** Call it once, when the topic exists. */
     public void follow() {
-        SubscriptionRequest all = SubscriptionRequest.of(StartPosition.earliest(), TOPIC);
-        RestartSettings backoff = RestartSettings.create(Duration.ofSeconds(1), Duration.ofSeconds(30), 0);
-        RestartSource.withBackoff(backoff, () -> node.subscriptions().internal().subscribe(all))
-                .via(stop.flow())
-                .to(Sink.foreach(this::apply))
-                .run(system);
+        follower.follow(this::apply);
     }
 
     public void close() {
-        stop.shutdown();
+        follower.close();
     }
 
     private synchronized CompletableFuture<Boolean> reach(long offset) {

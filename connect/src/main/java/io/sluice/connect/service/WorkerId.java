@@ -2,6 +2,7 @@
 package io.sluice.connect.service;
 
 import io.sluice.cluster.Node;
+import io.sluice.engine.node.EngineSetup;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.Map;
@@ -25,7 +26,6 @@ public final class WorkerId {
 
     /** As it is written in a URL. */
     static String host(InetSocketAddress http) {
-        String host = http.getHostString();
-        return host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host;
+        return EngineSetup.urlHost(http.getHostString());
     }
 }

@@ -16,12 +16,12 @@ import akka.http.javadsl.settings.ConnectionPoolSettings;
 import akka.http.scaladsl.model.EntityStreamSizeException;
 import akka.stream.BufferOverflowException;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.ConfigFactory;
 import io.sluice.cluster.security.Principal;
 import io.sluice.engine.child.ChildProtocol;
 import io.sluice.engine.supervisor.Engine;
 import io.sluice.engine.supervisor.EngineUnavailableException;
-import io.sluice.http.route.Json;
 import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemException;
 import io.sluice.http.route.ProblemKind;
@@ -89,9 +89,12 @@ public final class EngineProxy {
 
     private final Engine engine;
     private final ActorSystem<?> system;
+    private final ObjectMapper mapper;
     private ConnectionPoolSettings settings;
 
-    public EngineProxy(Engine engine, ActorSystem<?> system) {
+    /** @param mapper reads the answers */
+    public EngineProxy(Engine engine, ActorSystem<?> system, ObjectMapper mapper) {
+        this.mapper = mapper;
         this.engine = engine;
         this.system = system;
     }
@@ -155,11 +158,11 @@ public final class EngineProxy {
         return passed;
     }
 
-    private static JsonNode json(HttpEntity.Strict body) {
+    private JsonNode json(HttpEntity.Strict body) {
         try {
-            return Json.MAPPER.readTree(body.getData().toArray());
+            return mapper.readTree(body.getData().toArray());
         } catch (IOException notJson) {
-            return Json.MAPPER.getNodeFactory().textNode(body.getData().utf8String());
+            return mapper.getNodeFactory().textNode(body.getData().utf8String());
         }
     }
 

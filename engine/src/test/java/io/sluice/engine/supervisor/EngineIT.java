@@ -15,6 +15,7 @@ import akka.stream.javadsl.Sink;
 import io.sluice.cluster.security.Principal;
 import io.sluice.engine.child.Child;
 import io.sluice.engine.proxy.EngineProxy;
+import io.sluice.http.route.Json;
 import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemException;
 import io.sluice.http.route.ProblemKind;
@@ -118,7 +119,7 @@ class EngineIT {
         var supervisor = Supervisor.create(echo, timing, data, status, InstantSource.system());
         String name = UUID.randomUUID().toString();
         engine = new Engine(echo, status, system.systemActorOf(supervisor, name, DispatcherSelector.blocking()));
-        proxy = new EngineProxy(engine, system);
+        proxy = new EngineProxy(engine, system, Json.MAPPER);
     }
 
     private static <T> T join(CompletionStage<T> stage) {
