@@ -19,6 +19,8 @@ import io.sluice.kafka.replica.ReplicaFetcher;
 import io.sluice.kafka.server.ListenerOptions;
 import io.sluice.registry.Registry;
 import io.sluice.registry.route.RegistryApi;
+import io.sluice.sql.node.SqlService;
+import io.sluice.sql.node.route.SqlApi;
 import java.time.InstantSource;
 import java.util.List;
 
@@ -27,7 +29,8 @@ record Wiring(List<Part> parts) {
     static final Wiring STANDARD = new Wiring(List.of(
             new Part(ShareGroups.SERVICE, new QueueApi()),
             new Part(ConnectService.SERVICE, new ConnectApi()),
-            new Part(Registry.SERVICE, new RegistryApi())));
+            new Part(Registry.SERVICE, new RegistryApi()),
+            new Part(SqlService.SERVICE, new SqlApi())));
 
     /** A service and its routes. */
     record Part(Service service, HttpApi api) {}

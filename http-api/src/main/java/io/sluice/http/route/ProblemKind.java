@@ -10,6 +10,8 @@ public enum ProblemKind {
     BAD_BODY("bad-body", 400, "Invalid request body"),
     BAD_CONFIG("bad-config", 400, "Invalid configuration"),
     BAD_TOPIC("bad-topic", 400, "Invalid topic name or settings"),
+    BAD_SQL("bad-sql", 400, "Invalid SQL statement"),
+    LIVE_QUERY("live-query", 400, "A live query needs a stream"),
     UNAUTHORIZED("unauthorized", 401, "Authentication required"),
     FORBIDDEN("forbidden", 403, "Not allowed"),
     NOT_A_NODE("not-a-node", 403, "Not a node of this cluster"),
@@ -35,6 +37,7 @@ public enum ProblemKind {
     UPGRADE_REQUIRED("upgrade-required", 426, "WebSocket required"),
     TOO_MANY("too-many", 429, "Too many connections from one client"),
     OVER_QUOTA("over-quota", 429, "Quota exceeded"),
+    SQL_LIMIT("sql-limit", 429, "A limit of SQL is reached"),
     INTERNAL("internal", 500, "Internal error"),
     NO_TRANSACTIONS("no-transactions", 501, "Transactions are not available"),
     NO_ENGINE("no-engine", 501, "The engine can't run on this node"),
@@ -44,6 +47,7 @@ public enum ProblemKind {
     NOT_READY("not-ready", 503, "The node is not ready"),
     NO_LEADER("no-leader", 503, "No leader available"),
     NOT_ENOUGH_REPLICAS("not-enough-replicas", 503, "Not enough replicas"),
+    SQL_UNAVAILABLE("sql-unavailable", 503, "The statement can't run at the moment"),
     TIMED_OUT("timed-out", 504, "Timed out");
 
     private static final String PREFIX = "urn:sluice:problem:";

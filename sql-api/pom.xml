@@ -1,0 +1,48 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.sluice</groupId>
+    <artifactId>sluice</artifactId>
+    <version>0.1.0</version>
+  </parent>
+  <artifactId>sluice-sql-api</artifactId>
+  <name>Sluice sql-api</name>
+  <description>SQL as the node sees it: when its process is needed, the routes, live queries</description>
+
+  <properties>
+    <sluice.test.fixture>node</sluice.test.fixture>
+  </properties>
+
+  <dependencies>
+    <dependency><groupId>io.sluice</groupId><artifactId>sluice-engine</artifactId></dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-enforcer-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>edges</id>
+            <goals><goal>enforce</goal></goals>
+            <configuration>
+              <rules>
+                <bannedDependencies>
+                  <message>SQL runs in a JVM of its own, so the node has none of its libraries</message>
+                  <excludes>
+                    <exclude>org.apache.kafka:*:*:*:compile</exclude>
+                    <exclude>io.sluice:sluice-sql</exclude>
+                    <exclude>io.sluice:sluice-deploy</exclude>
+                  </excludes>
+                </bannedDependencies>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+</project>

@@ -1,0 +1,20 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.sql.node.route;
+
+import io.sluice.http.route.Endpoint;
+import io.sluice.http.route.Routes;
+import io.sluice.http.service.HttpApi;
+import io.sluice.http.service.HttpServices;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The routes of SQL. */
+public final class SqlApi implements HttpApi {
+    @Override
+    public Routes routes(HttpServices http) {
+        List<Endpoint> all = new ArrayList<>();
+        SqlCalls calls = new SqlCalls(http.node());
+        all.addAll(new StatementRoutes(calls, http.bodies()).endpoints());
+        return () -> all;
+    }
+}
