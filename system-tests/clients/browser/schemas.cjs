@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Drives the page Schemas and decoded records, with logins and behind a path prefix: node schemas.cjs http://HOST:PORT IMAGES
-// BrowserSchemasIT creates the users and the topic orders. One line a check; exit code 1 if one fails.
+// BrowserSchemasIT creates the users, the topic orders and the queue billing. One line a check; exit code 1 if one fails.
 'use strict';
 const assert = require('node:assert');
 const fs = require('node:fs');
@@ -31,7 +31,7 @@ const shows = (selector, texts) => eventually(async () => assert.deepStrictEqual
 async function rest(path, data) {
   const response = await page.request.fetch(new URL(path, page.url()).href, { method: data ? 'POST' : 'GET', data, headers: { 'content-type': 'application/json' } });
   assert.ok(response.ok(), `${path}: ${await response.text()}`);
-  return response.json();
+  return response.status() === 204 ? null : response.json();
 }
 
 const storedRecords = async () => (await rest('v1/topics/orders/partitions/0/records?value=base64')).records;
@@ -148,6 +148,21 @@ async function records() {
     await follow('schema 4');
     await page.getByRole('heading', { name: 'Version 2' }).waitFor();
   });
+  await check('a dead letter is decoded with the schema of the rejected record', async () => {
+    // with ACLs, a topic is decoded only with the schemas of its own subjects
+    const { schema, references } = await rest('subjects/orders-value/versions/2');
+    await rest('subjects/dlq.billing-value/versions', { schema, references });
+    const [{ lease, offset }] = await eventually(async () => {
+      const leased = (await rest('v1/queues/billing/lease', { topics: ['orders'] })).records;
+      assert.strictEqual(leased.length, 1);
+      return leased;
+    });
+    await rest('v1/queues/billing/acks', { lease, topic: 'orders', partition: 0, reject: [[offset, offset]] });
+    await go(page, '#/queues/billing');
+    await button('orders-0, offset 0').click();
+    assert.match(await told(page.locator('.inspector pre[aria-label=Value]')), new RegExp(`"id": ${BIG},.*"size": "L"`, 's'));
+    await page.locator('.inspector').getByRole('link', { name: 'schema 4' }).waitFor();
+  });
   await check('a copy keeps its bytes and the id in its header, until it is changed', async () => {
     const bytes = Buffer.from((await storedRecords())[0].value, 'base64');
     await rest('v1/topics/orders/records', [{ valueBase64: bytes.toString('base64', 5), headers: [{ key: '__value_schema_id', valueBase64: bytes.toString('base64', 0, 5) }] }]);
@@ -190,7 +205,7 @@ async function managing() {
     for (let i = 100; i < 199; i++) await rest(`subjects/more-${i}/versions`, { schema: SIZE });
     await go(page, '#/schemas');
     await button('Next').click();
-    await shows('tbody a', ['pieces-value', ODD]);
+    await shows('tbody a', ['orders-value', 'pieces-value', ODD]);
     await page.getByLabel('Subjects by name').fill('e-150');
     await shows('tbody a', ['more-150']);
     await follow('more-150');
@@ -199,7 +214,7 @@ async function managing() {
     await page.getByLabel('Permanently').check();
     await control('confirmation').fill('more-150');
     await button('Delete').click();
-    await page.getByText('101 subjects.').waitFor();
+    await page.getByText('102 subjects.').waitFor();
     assert.deepStrictEqual(await rest('subjects?deleted=true&subjectPrefix=more-150'), []);
     await picture('schemas');
   });

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("browser")
 @Timeout(420)
 class BrowserSchemasIT {
-    private static final int CHECKS = 15;
+    private static final int CHECKS = 16;
 
     @Test
     void usersManageSchemasAndReadDecodedRecords(@TempDir Path data) throws Exception {
