@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // What a strict TypeScript project writes: .ci/lint compiles it against sluice.d.ts.
-import { produce, subscribe } from '../src/main/resources/io/sluice/http/web/sluice.js';
+import { produce, query, subscribe } from '../src/main/resources/io/sluice/http/web/sluice.js';
 
 interface Order {
   amount: number;
@@ -15,6 +15,9 @@ export async function example(url: string): Promise<number | undefined> {
   }
   for await (const record of subscribe<Order>([url], { topic: 'orders', value: 'json' })) {
     console.log((record.value?.amount ?? 0) + 1);
+  }
+  for await (const { row, deleted } of query<Order>(url, 'SELECT amount FROM orders WHERE item = :item', { item: 'pen' })) {
+    console.log(deleted ? 0 : row.amount + 1);
   }
   const { results } = await produce(url, 'greetings', [{ key: 'a', value: 'hello' }]);
   return results[0]?.offset;

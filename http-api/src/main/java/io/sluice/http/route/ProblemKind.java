@@ -27,6 +27,7 @@ public enum ProblemKind {
     GROUP_IN_USE("group-in-use", 409, "The group has active members"),
     WRITER_FENCED("writer-fenced", 409, "The writer is fenced"),
     ACK_REFUSED("ack-refused", 409, "The acknowledgement was refused"),
+    RUN_GONE("run-gone", 410, "The query can't be continued"),
     TOO_LARGE("too-large", 413, "Too large"),
     WRONG_MEDIA_TYPE("wrong-media-type", 415, "Unsupported media type"),
     WRONG_ENCODING("wrong-encoding", 415, "Unsupported content encoding"),

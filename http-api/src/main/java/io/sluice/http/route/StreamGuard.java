@@ -48,7 +48,7 @@ public final class StreamGuard<T> extends GraphStage<FlowShape<T, T>> {
         if (caller.isPermanent()) {
             return Flow.create();
         }
-        Runnable check = () -> {
+        return checking(() -> {
             caller.requireSession();
             for (Resource resource : resources) {
                 // Only the denial belongs in the audit log.
@@ -56,7 +56,11 @@ public final class StreamGuard<T> extends GraphStage<FlowShape<T, T>> {
                     caller.require(operation, resource);
                 }
             }
-        };
+        });
+    }
+
+    /** Runs {@code check} before each element and once a second, and fails with its {@link ProblemException}. */
+    public static <T> Flow<T, T, NotUsed> checking(Runnable check) {
         return Flow.fromGraph(new StreamGuard<T>(check, element -> 0));
     }
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.server;
 
+import akka.stream.javadsl.Source;
 import io.sluice.actors.subscription.Subscriptions;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.produce.RecordProducer;
@@ -15,6 +16,8 @@ import io.sluice.http.group.GroupRoutes;
 import io.sluice.http.openapi.OpenApiRoutes;
 import io.sluice.http.operate.HealthRoutes;
 import io.sluice.http.operate.MetricsRoutes;
+import io.sluice.http.query.QueryEvent;
+import io.sluice.http.query.QuerySource;
 import io.sluice.http.record.BatchRoutes;
 import io.sluice.http.record.PartitionEnds;
 import io.sluice.http.record.PartitionFinder;
@@ -100,10 +103,18 @@ final class AllRoutes {
                         services.sockets(),
                         subscriptions,
                         queues,
+                        queries(node),
                         producer,
                         schemas,
                         services.memory(),
                         services.blocking()));
+    }
+
+    private static QuerySource queries(Node node) {
+        return (caller, request, position) -> node.findService(QuerySource.class)
+                .<Source<QueryEvent, ?>>map(sql -> sql.open(caller, request, position))
+                .orElseGet(() -> Source.failed(Problem.of(ProblemKind.NO_ENGINE, "This node has no SQL.")
+                        .asException()));
     }
 
     private static Stream<Endpoint> endpoints(Routes... resources) {
@@ -115,7 +126,8 @@ final class AllRoutes {
             if (!node.isReady()) {
                 throw Problem.of(
                                 ProblemKind.NOT_READY,
-                                "The node has not joined its cluster yet, or is still opening its partitions; see /health/ready.")
+                                "The node has not joined its cluster yet, or is still opening its partitions; see"
+                                        + " /health/ready.")
                         .asException();
             }
             return endpoint.handler().handle(exchange);

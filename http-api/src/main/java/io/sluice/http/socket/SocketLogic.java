@@ -16,6 +16,7 @@ import io.sluice.cluster.quota.QuotaType;
 import io.sluice.cluster.security.acl.Operation;
 import io.sluice.cluster.security.acl.Resource;
 import io.sluice.cluster.share.queue.Queues;
+import io.sluice.http.query.QuerySource;
 import io.sluice.http.record.SchemaRecords;
 import io.sluice.http.route.Caller;
 import io.sluice.http.route.ProblemException;
@@ -28,11 +29,15 @@ import io.sluice.http.socket.frame.Projection;
 import io.sluice.http.socket.frame.ServerFrame;
 import java.util.ArrayDeque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,6 +60,7 @@ final class SocketLogic extends GuardedLogic {
     private final Map<String, Running> running = new HashMap<>();
     private final SocketSession session;
     private final SocketQueues queues;
+    private final SocketQueries queries;
     private AsyncCallback<Began> began;
     private AsyncCallback<Runnable> later;
 
@@ -74,6 +80,7 @@ final class SocketLogic extends GuardedLogic {
             FlowShape<ByteString, ByteString> shape,
             Subscriptions subscriptions,
             Queues queues,
+            QuerySource queries,
             SchemaRecords schemas,
             Sockets sockets,
             FrameCodec codec,
@@ -84,13 +91,13 @@ final class SocketLogic extends GuardedLogic {
         this.sockets = sockets;
         this.codec = codec;
         this.session = new SocketSession(sockets.options(), effects::add);
-        this.queues = new SocketQueues(
-                queues,
-                frame -> effects.add(new SocketEffect.Send(frame)),
-                task -> later.invoke(() -> {
-                    task.run();
-                    step();
-                }));
+        Consumer<ServerFrame> out = frame -> effects.add(new SocketEffect.Send(frame));
+        Executor socket = task -> later.invoke(() -> {
+            task.run();
+            step();
+        });
+        this.queues = new SocketQueues(queues, out, socket);
+        this.queries = new SocketQueries(queries, sockets.options().maxRecordsBytes(), out, socket);
     }
 
     @Override
@@ -113,6 +120,12 @@ final class SocketLogic extends GuardedLogic {
         ClientFrame frame = codec.read(message);
         if (frame instanceof ClientFrame.Subscribe subscribe) {
             subscribe(subscribe);
+        } else if (frame instanceof ClientFrame.Query query) {
+            if (admits(query.id())) {
+                queries.open(query, caller().access(), materializer());
+            }
+        } else if (queries.ids().contains(frame.id())) {
+            queries.onFrame(frame);
         } else if (queues.ids().contains(frame.id())) {
             queues.onFrame(frame);
         } else {
@@ -120,8 +133,14 @@ final class SocketLogic extends GuardedLogic {
         }
     }
 
+    private boolean admits(String id) {
+        Set<String> others = new HashSet<>(queues.ids());
+        others.addAll(queries.ids());
+        return session.admits(id, others);
+    }
+
     private void subscribe(ClientFrame.Subscribe frame) {
-        if (!session.admits(frame.id(), queues.ids())) {
+        if (!admits(frame.id())) {
             return;
         }
         Optional<String> denial = denial(frame);
@@ -170,12 +189,14 @@ final class SocketLogic extends GuardedLogic {
     void onDemand() {
         session.onDemand(maySendRecords());
         queues.onDemand(maySendRecords());
+        queries.onDemand(maySendRecords());
     }
 
     @Override
     void onKeepAlive() {
         session.onKeepAlive();
         queues.onKeepAlive();
+        queries.onKeepAlive();
     }
 
     @Override
@@ -188,6 +209,7 @@ final class SocketLogic extends GuardedLogic {
         running.values().forEach(Running::cancel);
         running.clear();
         queues.close();
+        queries.close();
     }
 
     @Override
@@ -200,7 +222,7 @@ final class SocketLogic extends GuardedLogic {
     }
 
     private void count() {
-        int now = session.subscriptions() + queues.ids().size();
+        int now = session.subscriptions() + queues.ids().size() + queries.ids().size();
         long credit = session.recordCredit();
         int lacking = session.lackingCredit();
         if (now != counted || credit != countedCredit || lacking != countedLacking) {
@@ -235,11 +257,13 @@ final class SocketLogic extends GuardedLogic {
                     subscription.inlet.pull();
                 }
             } else if (effect instanceof SocketEffect.Send send) {
-                if (send.frame() instanceof ServerFrame.Error) {
+                if (send.frame() instanceof ServerFrame.Error || send.frame() instanceof ServerFrame.QueryFailed) {
                     sockets.wrong();
                 }
                 ByteString message = codec.write(send.frame());
-                if (send.frame() instanceof ServerFrame.Records || send.frame() instanceof ServerFrame.Delivered) {
+                if (send.frame() instanceof ServerFrame.Records
+                        || send.frame() instanceof ServerFrame.Delivered
+                        || send.frame() instanceof ServerFrame.Rows) {
                     charge(QuotaType.FETCH, message.size());
                 }
                 send(message);

@@ -115,14 +115,14 @@ public final class SocketSession {
     /**
      * Whether the socket can take a new subscription. If not, the client is told why.
      *
-     * @param queues the ids of the socket's queue subscriptions
+     * @param others the ids of the socket's queues and queries
      */
-    boolean admits(String id, Set<String> queues) {
-        if (subscriptions.containsKey(id) || queues.contains(id)) {
+    boolean admits(String id, Set<String> others) {
+        if (subscriptions.containsKey(id) || others.contains(id)) {
             error(id, FrameError.DUPLICATE_SUBSCRIPTION, "a subscription with this id already exists", false);
             return false;
         }
-        if (subscriptions.size() + queues.size() >= options.maxSubscriptions()) {
+        if (subscriptions.size() + others.size() >= options.maxSubscriptions()) {
             error(
                     id,
                     FrameError.TOO_MANY_SUBSCRIPTIONS,
@@ -195,7 +195,8 @@ public final class SocketSession {
             error(
                     subscription.id(),
                     FrameError.UNSUPPORTED,
-                    "commit: the subscription does not belong to a group; store the positions and resume with from.offsets",
+                    "commit: the subscription does not belong to a group; store the positions and resume with"
+                            + " from.offsets",
                     false);
         }
     }

@@ -10,6 +10,7 @@ import akka.stream.stage.GraphStageLogic;
 import akka.util.ByteString;
 import io.sluice.actors.subscription.Subscriptions;
 import io.sluice.cluster.share.queue.Queues;
+import io.sluice.http.query.QuerySource;
 import io.sluice.http.record.SchemaRecords;
 import io.sluice.http.route.Caller;
 import io.sluice.http.socket.frame.FrameCodec;
@@ -22,6 +23,7 @@ final class SocketStage extends GraphStage<FlowShape<ByteString, ByteString>> {
 
     private final Subscriptions subscriptions;
     private final Queues queues;
+    private final QuerySource queries;
     private final SchemaRecords schemas;
     private final Sockets sockets;
     private final FrameCodec codec;
@@ -30,12 +32,14 @@ final class SocketStage extends GraphStage<FlowShape<ByteString, ByteString>> {
     SocketStage(
             Subscriptions subscriptions,
             Queues queues,
+            QuerySource queries,
             SchemaRecords schemas,
             Sockets sockets,
             FrameCodec codec,
             Caller caller) {
         this.subscriptions = subscriptions;
         this.queues = queues;
+        this.queries = queries;
         this.schemas = schemas;
         this.sockets = sockets;
         this.codec = codec;
@@ -49,6 +53,6 @@ final class SocketStage extends GraphStage<FlowShape<ByteString, ByteString>> {
 
     @Override
     public GraphStageLogic createLogic(Attributes attributes) {
-        return new SocketLogic(shape, subscriptions, queues, schemas, sockets, codec, caller);
+        return new SocketLogic(shape, subscriptions, queues, queries, schemas, sockets, codec, caller);
     }
 }

@@ -6,6 +6,7 @@ import io.sluice.actors.subscription.Subscriptions;
 import io.sluice.cluster.produce.RecordProducer;
 import io.sluice.cluster.share.queue.Queues;
 import io.sluice.http.auth.Tickets;
+import io.sluice.http.query.QuerySource;
 import io.sluice.http.record.SchemaRecords;
 import io.sluice.http.route.Endpoint;
 import io.sluice.http.route.MemoryBudget;
@@ -24,6 +25,7 @@ public final class WebSocketRoute implements Routes {
     private final Sockets sockets;
     private final Supplier<Subscriptions> subscriptions;
     private final Queues queues;
+    private final QuerySource queries;
     private final RecordProducer producer;
     private final SchemaRecords schemas;
     private final MemoryBudget memory;
@@ -35,6 +37,7 @@ public final class WebSocketRoute implements Routes {
             Sockets sockets,
             Supplier<Subscriptions> subscriptions,
             Queues queues,
+            QuerySource queries,
             RecordProducer producer,
             SchemaRecords schemas,
             MemoryBudget memory,
@@ -43,6 +46,7 @@ public final class WebSocketRoute implements Routes {
         this.sockets = sockets;
         this.subscriptions = subscriptions;
         this.queues = queues;
+        this.queries = queries;
         this.producer = producer;
         this.schemas = schemas;
         this.memory = memory;
@@ -56,7 +60,7 @@ public final class WebSocketRoute implements Routes {
                         SUBSCRIBE,
                         "READ on each topic, and on the group if there is one",
                         (codec, caller) ->
-                                new SocketStage(subscriptions.get(), queues, schemas, sockets, codec, caller)),
+                                new SocketStage(subscriptions.get(), queues, queries, schemas, sockets, codec, caller)),
                 endpoint(
                         PRODUCE,
                         "WRITE on each topic",

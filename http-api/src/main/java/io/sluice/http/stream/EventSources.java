@@ -16,7 +16,7 @@ import java.util.Set;
  * other refusal stays what it is.
  */
 public final class EventSources {
-    private static final String PATH_END = "/stream";
+    private static final Set<String> PATH_ENDS = Set.of("/stream", "/v1/sql/events");
     private static final Set<Integer> PASSING = Set.of(429, 503, 504);
 
     private EventSources() {}
@@ -48,7 +48,7 @@ public final class EventSources {
     }
 
     private static boolean isEventSource(HttpRequest request) {
-        return request.getUri().path().endsWith(PATH_END)
+        return PATH_ENDS.stream().anyMatch(request.getUri().path()::endsWith)
                 && HeaderLines.joined(request, "Accept").orElse("").contains(StreamFormat.EVENTS.mediaType());
     }
 

@@ -157,9 +157,44 @@ export function queue<V = any, K = string>(url: Nodes, options: QueueOptions & {
 export function queue<V = Uint8Array, K = string>(url: Nodes, options: QueueOptions & { value: 'base64' }): Queue<V, K>;
 export function queue<V = string, K = string>(url: Nodes, options: QueueOptions): Queue<V, K>;
 
+export interface Column {
+  name: string;
+  /** As in SQL: `DECIMAL(10, 2)`. */
+  type: string;
+  key: boolean;
+}
+
+export interface QueryOptions extends Pick<SubscribeOptions, 'window' | 'onError' | 'retries' | 'silence' | 'credentials' | 'fetch' | 'ticket' | 'signal' | 'WebSocket'> {
+  /** As with `SET`: `{ 'auto.offset.reset': 'earliest' }`. */
+  settings?: Record<string, string | number | boolean>;
+  /** As with `DEFINE`. They become part of the text, so pass users' input as parameters instead. */
+  variables?: Record<string, string>;
+  /** Called once, before the first row. In a table, a row replaces the earlier one with the same `key`. */
+  onColumns?: (columns: Column[], isTable: boolean, warnings: string[]) => void;
+}
+
+export interface QueryRow<R = Record<string, any>> {
+  /** The values by column name. Decimals and integers beyond 2^53 are strings, times are ISO text, and bytes are base64. */
+  row: R;
+  /** Identifies a row of a live table. */
+  key?: string;
+  /** The row with this key has left the table. */
+  deleted?: true;
+}
+
+export interface Query<R = Record<string, any>> extends AsyncIterableIterator<QueryRow<R>> {
+  close(): void;
+}
+
+/** A live query or a lookup (docs/reference/sql-live.md). `parameters` has the value of each `:name` in the text. */
+export function query<R = Record<string, any>>(url: Nodes, sql: string, parameters?: Record<string, unknown>, options?: QueryOptions): Query<R>;
+
 export class SluiceError extends Error {
   constructor(code: string, message: string);
   readonly code: string;
+  /** The place of a mistake in a query. Both count from 1. */
+  readonly line?: number;
+  readonly column?: number;
 }
 
 /** As `POST /v1/topics/{topic}/records` takes them (docs/reference/http.md). */

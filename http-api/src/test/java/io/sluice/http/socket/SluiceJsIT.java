@@ -48,7 +48,7 @@ class SluiceJsIT {
         }
 
         // Then
-        assertThat(zipped.size()).isLessThanOrEqualTo(7_500);
+        assertThat(zipped.size()).isLessThanOrEqualTo(9_000);
     }
 
     private NodeScript node(String script) throws Exception {
@@ -57,7 +57,8 @@ class SluiceJsIT {
 
     /** @param nodes their addresses, separated by commas */
     private NodeScript reader(String nodes) throws Exception {
-        return node("""
+        return node(
+                """
                 import { subscribe } from './sluice.mjs';
                 const next = {};
                 let count = 0;
@@ -72,7 +73,8 @@ class SluiceJsIT {
                   if (count === %d) break;
                 }
                 console.log(count, JSON.stringify(records.positions));
-                """.formatted(nodes, PARTITIONS * RECORDS));
+                """
+                        .formatted(nodes, PARTITIONS * RECORDS));
     }
 
     private static final String ALL =
@@ -147,7 +149,8 @@ class SluiceJsIT {
         // Given
         try (SocketServer server = new SocketServer(new FakeLog(1, RECORDS, 1), SocketOptions.DEFAULTS)) {
             // When
-            NodeScript node = node("""
+            NodeScript node = node(
+                    """
                     import { subscribe } from './sluice.mjs';
                     let asked;
                     class Counting extends WebSocket {
@@ -164,7 +167,8 @@ class SluiceJsIT {
                       for await (const record of records) count += record.partition + 1;
                       console.log(count, asked, JSON.stringify(records.positions));
                     }
-                    """.formatted(server.uri()));
+                    """
+                            .formatted(server.uri()));
 
             // Then
             assertThat(node.output()).hasSize(3).containsOnly("10 10 {\"orders\":{\"0\":10}}");
@@ -183,7 +187,8 @@ class SluiceJsIT {
         FakeLog log = new FakeLog(PARTITIONS, RECORDS, 10);
         try (SocketServer first = serverForTicketsOnly(firstHalf);
                 SocketServer second = serverForTicketsOnly(log)) {
-            NodeScript node = node("""
+            NodeScript node = node(
+                    """
                     import { subscribe } from './sluice.mjs';
                     const tickets = ['wrong', '%s', '%s'];
                     const asked = [];
@@ -198,11 +203,12 @@ class SluiceJsIT {
                       if (count === %d) break;
                     }
                     console.log(count, asked.join(), tickets.length);
-                    """.formatted(
-                            first.tickets.issue(Identity.ANONYMOUS),
-                            second.tickets.issue(Identity.ANONYMOUS),
-                            first.uri(),
-                            PARTITIONS * RECORDS));
+                    """
+                            .formatted(
+                                    first.tickets.issue(Identity.ANONYMOUS),
+                                    second.tickets.issue(Identity.ANONYMOUS),
+                                    first.uri(),
+                                    PARTITIONS * RECORDS));
 
             // When
             org.awaitility.Awaitility.await().until(() -> firstHalf.pulled.get() > 1_000);
@@ -223,7 +229,8 @@ class SluiceJsIT {
         // Given
         try (SocketServer server = serverForTicketsOnly(new FakeLog(1, 5, 1))) {
             // When
-            NodeScript node = node("""
+            NodeScript node = node(
+                    """
                     import { subscribe } from './sluice.mjs';
                     let asked = 0;
                     const ticket = () => {
@@ -237,7 +244,8 @@ class SluiceJsIT {
                         console.log(error.name, error.code, asked);
                       }
                     }
-                    """.formatted(server.uri()));
+                    """
+                            .formatted(server.uri()));
 
             // Then
             assertThat(node.output()).containsExactly("SluiceError CONNECTION_LOST 0", "SluiceError NO_TICKET 3");
@@ -258,7 +266,7 @@ class SluiceJsIT {
                 .output();
 
         // Then
-        assertThat(lines).containsExactly("SluiceError,position,produce,queue,subscribe");
+        assertThat(lines).containsExactly("SluiceError,position,produce,query,queue,subscribe");
         assertThat(installed.resolve("sluice.d.ts")).exists();
         assertThat(Files.readString(installed.resolve("package.json"))).contains("\"version\": \"0.1.0\"");
     }
@@ -280,14 +288,16 @@ class SluiceJsIT {
         // Given
         try (SocketServer server = new SocketServer(new FakeLog(1, 5, 1), SocketOptions.DEFAULTS)) {
             // When
-            NodeScript node = node("""
+            NodeScript node = node(
+                    """
                     import { subscribe } from './sluice.mjs';
                     try {
                       for await (const record of subscribe('%s', { topic: 'nothing' })) console.log(record);
                     } catch (error) {
                       console.log(error.name, error.code, error.message);
                     }
-                    """.formatted(server.uri()));
+                    """
+                            .formatted(server.uri()));
 
             // Then
             assertThat(node.output()).containsExactly("SluiceError UNKNOWN_TOPIC topic 'nothing' does not exist");
@@ -299,14 +309,16 @@ class SluiceJsIT {
         // Given
         try (SocketServer server = new SocketServer(new FakeLog(1, 5, 1), SocketOptions.DEFAULTS)) {
             // When: to the server that is a frame, and no subscription
-            NodeScript node = node("""
+            NodeScript node = node(
+                    """
                     import { subscribe } from './sluice.mjs';
                     try {
                       for await (const record of subscribe('%s', { topic: 'orders', policy: 'hurry' })) console.log(record);
                     } catch (error) {
                       console.log(error.code);
                     }
-                    """.formatted(server.uri()));
+                    """
+                            .formatted(server.uri()));
 
             // Then
             assertThat(node.output()).containsExactly("MALFORMED_FRAME");
@@ -323,7 +335,8 @@ class SluiceJsIT {
     @Test
     void aNodeOfAnEarlierVersionIsToldNoIds() throws Exception {
         // Given: the first connection is to a node that tells ids, the second to one that refuses them
-        NodeScript node = node("""
+        NodeScript node = node(
+                """
                 import { subscribe } from './sluice.mjs';
                 let connections = 0;
                 class Fake {
@@ -361,7 +374,8 @@ class SluiceJsIT {
         Subscriptions log = failing(3, SubscriptionException.Code.LEADER_NOT_AVAILABLE, new FakeLog(1, 5, 1));
         try (SocketServer server = new SocketServer(log, SocketOptions.DEFAULTS)) {
             // When
-            NodeScript node = node("""
+            NodeScript node = node(
+                    """
                     import { subscribe } from './sluice.mjs';
                     const onError = (error) => console.log(error.code);
                     const offsets = [];
@@ -370,7 +384,8 @@ class SluiceJsIT {
                       if (offset === 4) break;
                     }
                     console.log(offsets.join());
-                    """.formatted(server.uri()));
+                    """
+                            .formatted(server.uri()));
 
             // Then
             assertThat(node.output())
@@ -386,13 +401,15 @@ class SluiceJsIT {
         gone.close();
 
         // When: the first attempt that fails is not worth a word
-        NodeScript node = node("""
+        NodeScript node = node(
+                """
                 import { subscribe } from './sluice.mjs';
                 const told = [];
                 const records = subscribe('%s', { topic: 'orders', onError: (error) => { if (told.push(error) === 2) records.close(); } });
                 for await (const record of records) console.log(record);
                 for (const { code, message } of told) console.log(code, message);
-                """.formatted(gone.uri()));
+                """
+                        .formatted(gone.uri()));
 
         // Then
         String line = "CONNECTION_LOST no connection to ws://127.0.0.1:" + gone.port() + "/v1/subscribe";
@@ -404,7 +421,8 @@ class SluiceJsIT {
         // Given: a vector that is larger than a frame may be
         try (SocketServer server = new SocketServer(new FakeLog(1, 5, 1), SocketOptions.DEFAULTS)) {
             // When
-            NodeScript node = node("""
+            NodeScript node = node(
+                    """
                     import { subscribe } from './sluice.mjs';
                     const orders = Object.fromEntries(Array.from({ length: 6000 }, (_, partition) => [partition, 1234567]));
                     try {
@@ -412,7 +430,8 @@ class SluiceJsIT {
                     } catch (error) {
                       console.log(error.name, error.code, error.message);
                     }
-                    """.formatted(server.uri()));
+                    """
+                            .formatted(server.uri()));
 
             // Then
             assertThat(node.output())
@@ -423,7 +442,8 @@ class SluiceJsIT {
     @Test
     void whatCanNeverWorkIsToldAtOnce() throws Exception {
         // When
-        NodeScript node = node("""
+        NodeScript node = node(
+                """
                 import { subscribe } from './sluice.mjs';
                 const url = 'http://127.0.0.1:1';
                 for (const options of [undefined, {}, { topics: [] }, { topic: 'orders', window: { records: 0 } }, { topic: 'orders', window: { bytes: -1 } }]) {
@@ -444,7 +464,8 @@ class SluiceJsIT {
     @Test
     void aTicketThatCanNotBeHadIsToldAndAskedForAgain() throws Exception {
         // When
-        NodeScript node = node("""
+        NodeScript node = node(
+                """
                 import { subscribe } from './sluice.mjs';
                 const onError = ({ code, message }) => console.log(code, message);
                 const ticket = () => { throw new Error('not signed in'); };
@@ -465,14 +486,16 @@ class SluiceJsIT {
         Subscriptions log = failing(1, SubscriptionException.Code.SLOW_READER, new FakeLog(1, 5, 1));
         try (SocketServer server = new SocketServer(log, SocketOptions.DEFAULTS)) {
             // When
-            NodeScript node = node("""
+            NodeScript node = node(
+                    """
                     import { subscribe } from './sluice.mjs';
                     try {
                       for await (const record of subscribe('%s', { topic: 'orders', from: 'earliest', policy: 'close' })) console.log(record);
                     } catch (error) {
                       console.log(error.code);
                     }
-                    """.formatted(server.uri()));
+                    """
+                            .formatted(server.uri()));
 
             // Then
             assertThat(node.output()).containsExactly("SLOW_READER");
@@ -500,14 +523,16 @@ class SluiceJsIT {
         // Given
         try (SocketServer server = new SocketServer(SluiceJsIT::shortened, SocketOptions.DEFAULTS)) {
             // When
-            NodeScript node = node("""
+            NodeScript node = node(
+                    """
                     import { subscribe } from './sluice.mjs';
                     const onGap = (gap) => console.log(JSON.stringify(gap));
                     const records = subscribe('%s', { topic: 'orders', from: { offsets: { orders: { 0: 3 } } }, onGap });
                     const { value: { offset } } = await records.next();
                     records.close();
                     console.log(offset, JSON.stringify(records.positions));
-                    """.formatted(server.uri()));
+                    """
+                            .formatted(server.uri()));
 
             // Then
             assertThat(node.output())
@@ -525,7 +550,8 @@ class SluiceJsIT {
         try (SocketServer silent = new SocketServer(log, SocketOptions.DEFAULTS);
                 SocketServer alive = new SocketServer(log, lively)) {
             // When
-            NodeScript node = node("""
+            NodeScript node = node(
+                    """
                     import { subscribe } from './sluice.mjs';
                     let sockets = 0;
                     class Watched extends WebSocket {
@@ -537,7 +563,8 @@ class SluiceJsIT {
                     const records = subscribe(['%s', '%s'], { topic: 'orders', silence: 10_000, WebSocket: Watched });
                     const timer = setTimeout(() => records.close(), 25_000);
                     for await (const record of records) console.log(record);
-                    """.formatted(silent.uri(), alive.uri()));
+                    """
+                            .formatted(silent.uri(), alive.uri()));
 
             // Then
             assertThat(node.output()).containsExactly("1 " + silent.port(), "2 " + alive.port());
@@ -549,13 +576,15 @@ class SluiceJsIT {
         // Given
         try (SocketServer server = new SocketServer(new FakeLog(1, 5, 1), SocketOptions.DEFAULTS)) {
             // When
-            NodeScript node = node("""
+            NodeScript node = node(
+                    """
                     import { subscribe } from './sluice.mjs';
                     const records = subscribe('%s', { topics: ['orders'], from: { offsets: { orders: { 0: 3 } } }, value: 'base64' });
                     const { value: record } = await records.next();
                     console.log(record.offset, record.key, record.value instanceof Uint8Array, new TextDecoder().decode(record.value));
                     records.close();
-                    """.formatted(server.uri()));
+                    """
+                            .formatted(server.uri()));
 
             // Then
             assertThat(node.output()).containsExactly("3 k3 true orders-0@3");

@@ -13,6 +13,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.actors.subscription.Subscriptions;
 import io.sluice.http.auth.OriginRule;
 import io.sluice.http.auth.Tickets;
+import io.sluice.http.query.QuerySource;
 import io.sluice.http.record.SchemaRecords;
 import io.sluice.http.route.Answers;
 import io.sluice.http.route.Caller;
@@ -39,6 +40,7 @@ final class SocketServer implements AutoCloseable {
     final Sockets sockets;
     final Tickets tickets = new Tickets(OpenSecurity.create(), 10, Duration.ofSeconds(30), InstantSource.system());
     volatile boolean needsTicket;
+    volatile QuerySource queries;
     volatile Caller client = new OpenCaller();
 
     /** The clock of the sessions. */
@@ -82,7 +84,13 @@ final class SocketServer implements AutoCloseable {
             answer = handshake.answer(
                     exchange.from(client),
                     (codec, caller) -> new SocketStage(
-                            subscriptions, null, new SchemaRecords(Optional::empty, null), sockets, codec, caller));
+                            subscriptions,
+                            null,
+                            queries,
+                            new SchemaRecords(Optional::empty, null),
+                            sockets,
+                            codec,
+                            caller));
         } catch (ProblemException e) {
             answer = CompletableFuture.failedFuture(e);
         }

@@ -1,12 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.socket.frame;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sluice.actors.subscription.Isolation;
 import io.sluice.actors.subscription.Positions;
 import io.sluice.actors.subscription.SlowReaderPolicy;
 import io.sluice.actors.subscription.TopicSelection;
 import io.sluice.cluster.share.queue.Ack;
 import java.util.List;
+import java.util.OptionalLong;
 
 /** What a client may say. Every frame names its subscription by an id that the client chose. */
 public sealed interface ClientFrame {
@@ -28,6 +30,13 @@ public sealed interface ClientFrame {
             Isolation isolation,
             Grant credit)
             implements ClientFrame {}
+
+    /**
+     * Begins a live query or a lookup.
+     *
+     * @param request as {@link io.sluice.http.query.QuerySource} takes it
+     */
+    record Query(String id, ObjectNode request, OptionalLong position, Grant credit) implements ClientFrame {}
 
     /** More may be sent. */
     record Credit(String id, Grant grant) implements ClientFrame {}

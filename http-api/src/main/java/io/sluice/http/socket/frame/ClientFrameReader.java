@@ -32,6 +32,8 @@ final class ClientFrameReader {
     private static final Map<String, Set<String>> FIELDS = Map.of(
             "subscribe",
             Set.of("topics", "from", "filter", "fields", "policy", "key", "value", "isolation", "credit"),
+            "query",
+            Set.of("sql", "parameters", "settings", "variables", "run", "position", "delivered", "credit"),
             "credit",
             Set.of("records", "bytes"),
             "commit",
@@ -61,6 +63,7 @@ final class ClientFrameReader {
     private final FrameTokens tokens;
     private final Set<String> seen = new LinkedHashSet<>();
 
+    private QueryReader query;
     private String type;
     private String id;
     private List<TopicSelection> topics;
@@ -126,6 +129,10 @@ final class ClientFrameReader {
             case "partition" -> partition = (int) tokens.number(name, Integer.MAX_VALUE);
             case "accept", "release", "reject", "renew" -> ranges(name);
             case "positions" -> positions = TopicsReader.positions(in, tokens, name);
+            case "sql", "parameters", "settings", "variables", "run", "position", "delivered" -> {
+                query = query == null ? new QueryReader(in, tokens) : query;
+                query.field(name);
+            }
             default -> throw tokens.wrong(name, "unknown field");
         }
     }
@@ -206,6 +213,14 @@ final class ClientFrameReader {
         }
         return switch (type) {
             case "subscribe" -> subscribe();
+            case "query" -> {
+                require("sql");
+                if (seen.contains("run") || seen.contains("position") || seen.contains("delivered")) {
+                    require("run");
+                    require("position");
+                }
+                yield query.frame(id, credit);
+            }
             case "credit" -> {
                 if (!seen.contains("records") && !seen.contains("bytes")) {
                     throw tokens.wrong("", "credit must grant records, bytes or both");

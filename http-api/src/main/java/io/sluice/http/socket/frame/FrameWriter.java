@@ -99,6 +99,8 @@ final class FrameWriter {
                 delivered(out, delivered);
             } else if (frame instanceof ServerFrame.Acked acked) {
                 acked(out, acked);
+            } else if (frame instanceof ServerFrame.OfQuery query) {
+                QueryWriter.write(out, format, query);
             } else if (frame instanceof ServerFrame.Expiring expiring) {
                 begin(out, "expiring", null, 2);
                 out.writeNumberField("in", expiring.inMs());
@@ -191,7 +193,7 @@ final class FrameWriter {
         out.writeNumberField("partition", partition.partition());
     }
 
-    private static void begin(JsonGenerator out, String type, String id, int fields) throws IOException {
+    static void begin(JsonGenerator out, String type, String id, int fields) throws IOException {
         out.writeStartObject(null, fields);
         out.writeStringField("type", type);
         if (id != null) {
@@ -199,7 +201,7 @@ final class FrameWriter {
         }
     }
 
-    private static void error(JsonGenerator out, String code, String message, boolean fatal) throws IOException {
+    static void error(JsonGenerator out, String code, String message, boolean fatal) throws IOException {
         out.writeStringField("code", code);
         out.writeStringField("message", message);
         out.writeBooleanField("fatal", fatal);

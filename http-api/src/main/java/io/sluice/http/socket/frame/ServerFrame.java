@@ -1,11 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.socket.frame;
 
+import akka.util.ByteString;
 import io.sluice.actors.subscription.Positions;
 import io.sluice.cluster.share.queue.Ack;
 import io.sluice.cluster.share.queue.Deliveries;
+import io.sluice.http.query.QueryEvent;
+import io.sluice.http.route.Problem;
 import io.sluice.log.batch.Record;
 import java.util.List;
+import java.util.OptionalLong;
 
 /** What the server says. */
 public sealed interface ServerFrame {
@@ -75,6 +79,26 @@ public sealed interface ServerFrame {
      * @param refusal the reason if it failed; otherwise null
      */
     record Acked(String id, Ack ack, String refusal) implements ServerFrame {}
+
+    /** A frame of a query. */
+    sealed interface OfQuery extends ServerFrame {}
+
+    /** The query runs. */
+    record Columns(String id, QueryEvent.Columns columns) implements OfQuery {}
+
+    /**
+     * Rows of a query.
+     *
+     * @param position after them; empty for a lookup
+     * @param bytes their cost in credit
+     */
+    record Rows(String id, List<ByteString> rows, OptionalLong position, long bytes) implements OfQuery {}
+
+    /** The query has no more rows. */
+    record End(String id) implements OfQuery {}
+
+    /** A fatal {@code error} that may name a place in the query's text. */
+    record QueryFailed(String id, Problem problem) implements OfQuery {}
 
     /** The session ends in so many milliseconds; 0 if it has ended. */
     record Expiring(long inMs) implements ServerFrame {}

@@ -50,7 +50,7 @@ class ClientFrameReaderTest {
         // When
         ClientFrame frame = read(
                 "{\"from\":{\"offsets\":{\"orders\":{\"3\":99}}},\"fields\":[\"value\"],\"value\":\"json\","
-                        + "\"topics\":[{\"partitions\":[3],\"topic\":\"orders\"}],\"id\":\"a\",\"type\":\"subscribe\"}");
+                    + "\"topics\":[{\"partitions\":[3],\"topic\":\"orders\"}],\"id\":\"a\",\"type\":\"subscribe\"}");
 
         // Then
         assertThat(frame)
@@ -81,7 +81,11 @@ class ClientFrameReaderTest {
     }
 
     @ParameterizedTest(name = "{index}: {0}")
-    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
             ``                                       | a frame is an object, not nothing
             []                                       | a frame is an object, not an array
             "hello"                                  | a frame is an object, not 'hello'
@@ -91,7 +95,7 @@ class ClientFrameReaderTest {
             {"type":"pause","id":""}                 | id: expected a non-empty string
             {"type":"pause","id":7}                  | id: expected a string, got 7
             {"type":null,"id":"a"}                   | type: expected a string, got null
-            {"type":"stop","id":"a"}                 | type: expected one of ack, commit, credit, pause, resume, seek, subscribe, unsubscribe, got 'stop'
+            {"type":"stop","id":"a"}                 | type: expected one of ack, commit, credit, pause, query, resume, seek, subscribe, unsubscribe, got 'stop'
             {"type":"pause","id":"a","why":1}        | why: unknown field
             {"type":"pause","id":"a","id":"b"}       | id: given twice
             {"type":"pause","id":"a","records":1}    | records: not a field of pause
@@ -145,7 +149,11 @@ class ClientFrameReaderTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
             {
             {"type"
             {"type":"pause","id":"a"

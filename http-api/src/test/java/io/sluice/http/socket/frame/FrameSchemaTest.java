@@ -77,6 +77,7 @@ class FrameSchemaTest {
                         "client credit",
                         "client pause",
                         "client produce",
+                        "client query",
                         "client resume",
                         "client seek",
                         "client subscribe",
@@ -84,13 +85,16 @@ class FrameSchemaTest {
                         "server acked",
                         "server authenticated",
                         "server bye",
+                        "server columns",
                         "server committed",
+                        "server end",
                         "server error",
                         "server expiring",
                         "server gap",
                         "server produced",
                         "server progress",
                         "server records",
+                        "server rows",
                         "server subscribed");
     }
 

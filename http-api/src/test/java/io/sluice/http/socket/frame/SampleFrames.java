@@ -1,13 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.socket.frame;
 
+import akka.util.ByteString;
 import io.sluice.actors.share.Acknowledgement;
 import io.sluice.actors.subscription.PartitionName;
 import io.sluice.actors.subscription.Positions;
 import io.sluice.cluster.share.queue.Ack;
 import io.sluice.cluster.share.queue.Deliveries;
+import io.sluice.http.route.Problem;
+import io.sluice.http.route.ProblemKind;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 
 /** One of each kind that the server sends. */
 final class SampleFrames {
@@ -40,6 +44,14 @@ final class SampleFrames {
                         List.of(
                                 new ServerFrame.Placed(0, 5, true, null),
                                 new ServerFrame.Placed(3, -1, false, "NO_LEADER"))),
+                new ServerFrame.Rows(
+                        "a",
+                        List.of(ByteString.fromString("{\"values\":[\"ż\",1],\"key\":\"k\",\"deleted\":true}")),
+                        OptionalLong.of(7),
+                        45),
+                new ServerFrame.End("a"),
+                new ServerFrame.QueryFailed(
+                        "a", new Problem(ProblemKind.BAD_BODY, "no", Map.of("line", 1, "column", 8))),
                 new ServerFrame.Expiring(30_000),
                 new ServerFrame.Authenticated(),
                 new ServerFrame.Delivered(
