@@ -4,12 +4,17 @@ package io.sluice.client;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
+import java.time.ZonedDateTime;
+import java.time.temporal.Temporal;
 import java.util.ArrayList;
+import java.util.Base64;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 
-/** Turns a value that a node has decoded from CBOR into JSON text, without rounding a number. */
+/** Reads and writes the values of JSON as CBOR, without rounding a number. */
 final class CborJson {
     /** Nodes send deeper values as text. */
     private static final int DEPTH_MAX = 500;
@@ -24,7 +29,55 @@ final class CborJson {
         return JsonText.of(value(in, 0)).getBytes(StandardCharsets.UTF_8);
     }
 
-    private static Object value(CborReader in, int depth) throws CborException {
+    /** A copy that {@link #write} takes. Times become ISO text, and bytes base64. */
+    static Object copy(Object value) {
+        if (value instanceof Map<?, ?> map) {
+            Map<String, Object> copy = new LinkedHashMap<>();
+            map.forEach((name, member) -> copy.put(name.toString(), copy(member)));
+            return copy;
+        } else if (value instanceof Collection<?> elements) {
+            return elements.stream().map(CborJson::copy).toList();
+        } else if (value instanceof byte[] bytes) {
+            return Base64.getEncoder().encodeToString(bytes);
+        } else if (value instanceof ZonedDateTime time) {
+            return time.toInstant().toString();
+        } else if (value instanceof Temporal || value instanceof CharSequence || value instanceof UUID) {
+            return value.toString();
+        } else if (value instanceof Long || value instanceof Integer || value instanceof Short) {
+            return ((Number) value).longValue();
+        } else if (value instanceof Number number && Double.isFinite(number.doubleValue())) {
+            return new BigDecimal(number.toString());
+        } else if (value == null || value instanceof Boolean) {
+            return value;
+        }
+        throw new IllegalArgumentException("a parameter can't be "
+                + (value instanceof Number ? value : "a " + value.getClass().getName()));
+    }
+
+    static void write(CborWriter out, Object value) {
+        if (value instanceof Map<?, ?> map) {
+            out.map(map.size());
+            map.forEach((name, member) -> write(out.text(name.toString()), member));
+        } else if (value instanceof List<?> elements) {
+            out.array(elements.size());
+            elements.forEach(element -> write(out, element));
+        } else if (value instanceof BigDecimal decimal) {
+            BigInteger digits = decimal.unscaledValue();
+            boolean negative = digits.signum() < 0;
+            out.tag(DECIMAL_FRACTION).array(2).number(-(long) decimal.scale());
+            out.tag(negative ? NEGATIVE_BIGNUM : BIGNUM).bytes((negative ? digits.not() : digits).toByteArray());
+        } else if (value instanceof Long number) {
+            out.number(number);
+        } else if (value instanceof Boolean flag) {
+            out.bool(flag);
+        } else if (value == null) {
+            out.nothing();
+        } else {
+            out.text((String) value);
+        }
+    }
+
+    static Object value(CborReader in, int depth) throws CborException {
         if (depth > DEPTH_MAX) {
             throw new CborException("more than " + DEPTH_MAX + " nested values");
         }

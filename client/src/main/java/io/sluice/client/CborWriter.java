@@ -12,6 +12,7 @@ final class CborWriter {
     private static final int TEXT = 3;
     private static final int ARRAY = 4;
     private static final int MAP = 5;
+    private static final int TAG = 6;
 
     private byte[] buffer;
     private int size;
@@ -27,6 +28,11 @@ final class CborWriter {
 
     CborWriter array(int elements) {
         head(ARRAY, elements);
+        return this;
+    }
+
+    CborWriter tag(int tag) {
+        head(TAG, tag);
         return this;
     }
 

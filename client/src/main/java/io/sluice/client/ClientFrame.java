@@ -2,6 +2,7 @@
 package io.sluice.client;
 
 import java.util.List;
+import java.util.Map;
 
 /** What a client says (docs/reference/websocket.md). */
 sealed interface ClientFrame {
@@ -12,6 +13,9 @@ sealed interface ClientFrame {
             this(id, what, from, creditRecords, creditBytes, false);
         }
     }
+
+    /** Begins or resumes a SQL query. */
+    record Query(String id, Map<String, Object> fields) implements ClientFrame {}
 
     /** Accepts, releases, rejects or renews one record of a queue. */
     record Ack(String id, String topic, int partition, long offset, String outcome) implements ClientFrame {}

@@ -35,6 +35,13 @@ final class ClientFrameWriter {
             produce(out, produce);
         } else if (frame instanceof ClientFrame.Begin begin) {
             begin(out, begin);
+        } else if (frame instanceof ClientFrame.Query query) {
+            out.map(2 + query.fields().size())
+                    .text("type")
+                    .text("query")
+                    .text("id")
+                    .text(query.id());
+            query.fields().forEach((name, value) -> CborJson.write(out.text(name), value));
         } else if (frame instanceof ClientFrame.Ack ack) {
             out.map(5).text("type").text("ack").text("id").text(ack.id());
             out.text("topic").text(ack.topic()).text("partition").number(ack.partition());

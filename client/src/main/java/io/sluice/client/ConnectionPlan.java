@@ -53,6 +53,10 @@ final class ConnectionPlan {
         return nodes.get(0);
     }
 
+    int size() {
+        return nodes.size();
+    }
+
     /** Whether there is another node to try. */
     boolean hasOthers() {
         return nodes.size() > 1;

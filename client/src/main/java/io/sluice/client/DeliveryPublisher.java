@@ -53,7 +53,7 @@ public final class DeliveryPublisher implements Flow.Publisher<Delivery>, org.re
     /** Replaces each record with its delivery. */
     private final class Adapter implements Downstream<Record> {
         private final Downstream<Delivery> subscriber;
-        private LiveSubscription subscription;
+        private LivePublication<?> subscription;
         private long delivered;
 
         Adapter(Downstream<Delivery> subscriber) {
@@ -61,7 +61,7 @@ public final class DeliveryPublisher implements Flow.Publisher<Delivery>, org.re
         }
 
         @Override
-        public void onSubscribe(LiveSubscription started) {
+        public void onSubscribe(LivePublication<?> started) {
             subscription = started;
             subscriber.onSubscribe(started);
         }
@@ -90,14 +90,14 @@ public final class DeliveryPublisher implements Flow.Publisher<Delivery>, org.re
     private static final class Worker implements Downstream<Delivery> {
         private final CompletableFuture<Void> done = new CompletableFuture<>();
         private final Consumer<Delivery> work;
-        private LiveSubscription subscription;
+        private LivePublication<?> subscription;
 
         Worker(Consumer<Delivery> work) {
             this.work = work;
         }
 
         @Override
-        public void onSubscribe(LiveSubscription started) {
+        public void onSubscribe(LivePublication<?> started) {
             subscription = started;
             CompletableFuture<?> unused = done.whenComplete((nothing, failure) -> started.cancel());
             started.request(1);

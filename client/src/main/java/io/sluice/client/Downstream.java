@@ -5,7 +5,7 @@ import java.util.concurrent.Flow;
 
 /** A subscriber of either kind: the JDK's and that of reactivestreams.org are the same but for their names. */
 interface Downstream<T> {
-    void onSubscribe(LiveSubscription subscription);
+    void onSubscribe(LivePublication<?> subscription);
 
     void onNext(T element);
 
@@ -16,7 +16,7 @@ interface Downstream<T> {
     static <T> Downstream<T> of(Flow.Subscriber<? super T> subscriber) {
         return new Downstream<>() {
             @Override
-            public void onSubscribe(LiveSubscription subscription) {
+            public void onSubscribe(LivePublication<?> subscription) {
                 subscriber.onSubscribe(subscription);
             }
 
@@ -40,7 +40,7 @@ interface Downstream<T> {
     static <T> Downstream<T> of(org.reactivestreams.Subscriber<? super T> subscriber) {
         return new Downstream<>() {
             @Override
-            public void onSubscribe(LiveSubscription subscription) {
+            public void onSubscribe(LivePublication<?> subscription) {
                 subscriber.onSubscribe(subscription);
             }
 

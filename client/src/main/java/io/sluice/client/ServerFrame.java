@@ -65,6 +65,22 @@ sealed interface ServerFrame {
     /** The oldest unanswered acknowledgement has taken effect. */
     record Acked(String id) implements ServerFrame {}
 
+    /**
+     * A query runs.
+     *
+     * @param run null for a lookup, whose positions mean nothing
+     */
+    record Columns(String id, List<Row.Column> columns, String run, long position) implements ServerFrame {}
+
+    /** A row as it is sent. Its key may be null. */
+    record RowValues(List<?> values, String key, boolean deleted) {}
+
+    /** Rows of a query, the position after them, and their cost in credit. */
+    record Rows(String id, List<RowValues> rows, long position, long bytes) implements ServerFrame {}
+
+    /** A query has no more rows. */
+    record End(String id) implements ServerFrame {}
+
     /** The session of the socket ends soon. */
     record Expiring() implements ServerFrame {
         @Override

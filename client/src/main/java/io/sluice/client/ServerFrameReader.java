@@ -35,6 +35,12 @@ final class ServerFrameReader {
     private List<String> addresses = List.of();
     private List<Entry> records;
     private Positions positions;
+    private List<Row.Column> columns;
+    private List<ServerFrame.RowValues> rows;
+    private String run;
+    private long position;
+    private Long line;
+    private long column;
     private final Map<String, String> topicIds = new HashMap<>();
 
     private ServerFrameReader(CborReader in) {
@@ -76,6 +82,12 @@ final class ServerFrameReader {
             case "reconnect" -> reconnect = in.bool();
             case "records" -> records();
             case "positions" -> positions();
+            case "columns" -> columns();
+            case "rows" -> rows();
+            case "run" -> run = in.text();
+            case "position" -> position = in.natural();
+            case "line" -> line = in.natural();
+            case "column" -> column = in.natural();
             case "ids" -> topicIds();
             // an offset in one frame, addresses in another
             case "to" -> to();
@@ -92,6 +104,32 @@ final class ServerFrameReader {
         addresses = new ArrayList<>();
         for (int left = in.beginArray(); in.hasNext(left); left--) {
             addresses.add(in.text());
+        }
+    }
+
+    private void columns() throws CborException {
+        List<Row.Column> read = new ArrayList<>();
+        for (int left = in.beginArray(); in.hasNext(left); left--) {
+            if (!(CborJson.value(in, 0) instanceof Map<?, ?> one
+                    && one.get("name") instanceof String name
+                    && one.get("type") instanceof String sqlType)) {
+                throw new CborException("a column has no name or no type");
+            }
+            read.add(new Row.Column(name, sqlType, Boolean.TRUE.equals(one.get("key"))));
+        }
+        columns = List.copyOf(read);
+    }
+
+    private void rows() throws CborException {
+        rows = new ArrayList<>();
+        for (int left = in.beginArray(); in.hasNext(left); left--) {
+            if (!(CborJson.value(in, 0) instanceof Map<?, ?> row && row.get("values") instanceof List<?> values)) {
+                throw new CborException("a row has no values");
+            }
+            rows.add(new ServerFrame.RowValues(
+                    values,
+                    row.get("key") instanceof String key ? key : null,
+                    Boolean.TRUE.equals(row.get("deleted"))));
         }
     }
 
@@ -237,6 +275,9 @@ final class ServerFrameReader {
         }
         return switch (type) {
             case "records" -> recordsFrame();
+            case "columns" -> new ServerFrame.Columns(need("id", id), need("columns", columns), run, position);
+            case "rows" -> new ServerFrame.Rows(need("id", id), need("rows", rows), position, need("bytes", bytes));
+            case "end" -> new ServerFrame.End(need("id", id));
             case "acked" -> new ServerFrame.Acked(need("id", id));
             case "expiring" -> new ServerFrame.Expiring();
             case "progress" -> new ServerFrame.Progress(need("id", id), need("positions", positions));
@@ -248,7 +289,8 @@ final class ServerFrameReader {
                 new ServerFrame.Error(
                         id,
                         need("code", code),
-                        message == null ? "" : message,
+                        (line == null ? "" : "line " + line + ", column " + column + ": ")
+                                + (message == null ? "" : message),
                         need("fatal", fatal),
                         records == null ? List.of() : results());
             case "bye" -> new ServerFrame.Bye(reason == null ? "" : reason, need("reconnect", reconnect), addresses);

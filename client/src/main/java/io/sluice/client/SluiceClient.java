@@ -43,7 +43,7 @@ public final class SluiceClient implements AutoCloseable {
     private final ClientSettings settings;
     private final ExecutorService executor;
     private final ScheduledThreadPoolExecutor timer;
-    private final Set<LiveSubscription> subscriptions = ConcurrentHashMap.newKeySet();
+    private final Set<LivePublication<?>> subscriptions = ConcurrentHashMap.newKeySet();
     private final Set<LiveProducer> producers = ConcurrentHashMap.newKeySet();
     private final Set<RestRequest> requests = ConcurrentHashMap.newKeySet();
     private final Set<AckChannel> lingering = ConcurrentHashMap.newKeySet();
@@ -111,7 +111,36 @@ public final class SluiceClient implements AutoCloseable {
     }
 
     private LiveSubscription open(Subscribe what, boolean queue, Downstream<Record> downstream) {
-        LiveSubscription subscription = new LiveSubscription(settings, what, queue, downstream, subscriptions::remove);
+        return register(new LiveSubscription(settings, what, queue, downstream, subscriptions::remove));
+    }
+
+    /** The rows of a live query or a lookup in SQL. Nothing happens until somebody subscribes. */
+    public RowPublisher query(String sql) {
+        return query(sql, Map.of());
+    }
+
+    /**
+     * Like {@link #query(String)}, with the value of each {@code :name} in the text. A value never becomes SQL.
+     *
+     * @param parameters null, strings, booleans, numbers, byte arrays, times, and lists and maps of these
+     * @throws IllegalArgumentException if a value has another type
+     */
+    public RowPublisher query(String sql, Map<String, ?> parameters) {
+        return query(sql, parameters, Map.of());
+    }
+
+    /** Like {@link #query(String, Map)}, with settings as for {@code SET}, such as {@code auto.offset.reset}. */
+    public RowPublisher query(String sql, Map<String, ?> parameters, Map<String, String> querySettings) {
+        Map<String, Object> request = Map.of(
+                "sql", Objects.requireNonNull(sql, "sql"),
+                "parameters", CborJson.copy(Objects.requireNonNull(parameters, "parameters")),
+                "settings", Map.copyOf(querySettings));
+        return new RowPublisher(
+                downstream -> register(new LiveQuery(settings, request, downstream, subscriptions::remove))
+                        .start());
+    }
+
+    private <P extends LivePublication<?>> P register(P subscription) {
         subscriptions.add(subscription);
         if (closed) {
             subscription.fail(SluiceException.CLOSED, "the client was closed");

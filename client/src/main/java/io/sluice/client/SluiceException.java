@@ -28,6 +28,9 @@ public final class SluiceException extends RuntimeException {
     /** A {@link Delivery} could not be settled or renewed, usually because its lock had expired. */
     public static final String ACK_REFUSED = "ACK_REFUSED";
 
+    /** A live query can't be continued without missing rows. Start it again. */
+    public static final String RUN_GONE = "RUN_GONE";
+
     private final String code;
     private final transient Positions positions;
 

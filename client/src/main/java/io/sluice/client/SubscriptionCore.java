@@ -30,7 +30,7 @@ import java.util.TreeMap;
  * <p><b>Positions</b> move with what was delivered, so that a new connection begins at exactly the next record; credit that was granted to the old one is
  * gone with it. Not thread-safe.
  */
-final class SubscriptionCore implements ConnectionEvents {
+final class SubscriptionCore implements PublisherCore {
     /** The only subscription of its socket. */
     static final String ID = "s";
 
@@ -105,8 +105,8 @@ final class SubscriptionCore implements ConnectionEvents {
         this.remaining = what.limit();
     }
 
-    /** The subscriber is there. */
-    void start() {
+    @Override
+    public void start() {
         if (remaining == 0) {
             complete();
         } else {
@@ -119,7 +119,8 @@ final class SubscriptionCore implements ConnectionEvents {
         out.connect(plan.current());
     }
 
-    boolean isOver() {
+    @Override
+    public boolean isOver() {
         return state == State.OVER;
     }
 
@@ -130,19 +131,14 @@ final class SubscriptionCore implements ConnectionEvents {
 
     // --- the subscriber
 
-    /** @param n at least 1 */
-    void onRequest(long n) {
+    @Override
+    public void onRequest(long n) {
         demand = demand + n < 0 ? Long.MAX_VALUE : demand + n;
         grant();
     }
 
-    /** Not by the rules: the subscription ends with it. */
-    void onBadRequest(long n) {
-        fail(new IllegalArgumentException(
-                "request(" + n + "): the number must be positive (Reactive Streams, rule 3.9)"));
-    }
-
-    void onCancel() {
+    @Override
+    public void onCancel() {
         if (state != State.OVER) {
             over();
         }
@@ -425,7 +421,8 @@ final class SubscriptionCore implements ConnectionEvents {
         fail(new SluiceException(code, message, positions()));
     }
 
-    void fail(Throwable error) {
+    @Override
+    public void fail(Throwable error) {
         if (state != State.OVER) {
             over();
             out.fail(error);

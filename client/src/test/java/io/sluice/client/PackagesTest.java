@@ -21,7 +21,8 @@ class PackagesTest {
     @ArchTest
     static final ArchRule THE_CORES_KNOW_NO_CLOCK_NO_THREAD_AND_NO_NETWORK = noClasses()
             .that()
-            .haveNameMatching(".*\\.(SubscriptionCore|ProducerCore|ProducerLine|ConnectionPlan|LinkProbe)(\\$.*)?")
+            .haveNameMatching(
+                    ".*\\.(SubscriptionCore|QueryCore|ProducerCore|ProducerLine|ConnectionPlan|LinkProbe)(\\$.*)?")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("java.net.http", "java.util.concurrent", "java.time");

@@ -21,6 +21,11 @@ import org.testng.TestNG;
  */
 class ReactiveStreamsTckIT {
     @TestFactory
+    List<DynamicTest> rowPublisher() {
+        return run(RowPublisherTck.class, 38);
+    }
+
+    @TestFactory
     List<DynamicTest> deliveryPublisher() {
         return run(DeliveryPublisherTck.class, 38);
     }

@@ -12,6 +12,8 @@ import org.reactivestreams.tck.TestEnvironment;
 final class TckNode implements AutoCloseable {
     private final FakeServer reading = new FakeServer(new FakeTopics(Map.of("orders", 1), 3, null));
     private final FakeServer writing = new FakeServer(new FakeProducing(2, null));
+    private final FakeServer sql = new FakeServer(new FakeQueries(true));
+    private final SluiceClient querier = client(sql);
     private final SluiceClient reader = client(reading);
     private final SluiceClient writer = client(writing);
 
@@ -72,6 +74,10 @@ final class TckNode implements AutoCloseable {
         return reader.queue("workers", Subscribe.to(topic).limit(elements));
     }
 
+    RowPublisher query(String text, long elements) {
+        return querier.query(text, Map.of("rows", elements));
+    }
+
     RecordPublisher failing() {
         return reader.subscribe(Subscribe.to("nothing"));
     }
@@ -86,6 +92,8 @@ final class TckNode implements AutoCloseable {
 
     @Override
     public void close() {
+        querier.close();
+        sql.close();
         reader.close();
         writer.close();
         reading.close();
