@@ -20,6 +20,7 @@ import io.sluice.kafka.server.ListenerOptions;
 import io.sluice.registry.Registry;
 import io.sluice.registry.route.RegistryApi;
 import io.sluice.sql.node.SqlService;
+import io.sluice.sql.node.live.LiveQueries;
 import io.sluice.sql.node.route.SqlApi;
 import java.time.InstantSource;
 import java.util.List;
@@ -30,7 +31,8 @@ record Wiring(List<Part> parts) {
             new Part(ShareGroups.SERVICE, new QueueApi()),
             new Part(ConnectService.SERVICE, new ConnectApi()),
             new Part(Registry.SERVICE, new RegistryApi()),
-            new Part(SqlService.SERVICE, new SqlApi())));
+            new Part(SqlService.SERVICE, new SqlApi()),
+            new Part(new LiveQueries(), new LiveQueries())));
 
     /** A service and its routes. */
     record Part(Service service, HttpApi api) {}

@@ -1,0 +1,228 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.deploy.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.sluice.client.Row;
+import io.sluice.client.SluiceClient;
+import io.sluice.http.route.Json;
+import io.sluice.testing.Patience;
+import io.sluice.testing.Requirement;
+import java.math.BigDecimal;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Flow;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Live queries and lookups from the real SQL process, through each kind of client. */
+@Tag("slow")
+class LiveSqlIT {
+    private static final Map<String, String> EARLIEST = Map.of("auto.offset.reset", "earliest");
+    private static final HttpClient HTTP =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+    @TempDir
+    static Path folder;
+
+    private static Distribution.Running node;
+
+    @BeforeAll
+    static void start() throws Exception {
+        node = Distribution.start(folder.resolve("data"));
+        String script =
+                """
+                CREATE STREAM orders (item STRING, amount DECIMAL(10, 2))
+                  WITH (kafka_topic = 'orders', value_format = 'JSON', partitions = 1);
+                INSERT INTO orders VALUES ('pen', 1.50);
+                INSERT INTO orders VALUES ('ink', 4.00);
+                INSERT INTO orders VALUES ('pen', 2.10);
+                """;
+        HttpResponse<String> answer = await().until(
+                        () -> send(post("/v1/sql", Map.of("sql", script))), response -> response.statusCode() != 503);
+        assertThat(answer.statusCode()).as("%s", answer.body()).isEqualTo(200);
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        try (var running = node) {
+            running.stop();
+        }
+    }
+
+    private static HttpRequest.Builder post(String path, Map<String, ?> body) {
+        return HttpRequest.newBuilder(URI.create(node.http() + path))
+                .header("Content-Type", "application/json")
+                .POST(BodyPublishers.ofByteArray(Json.bytes(body)));
+    }
+
+    private static HttpRequest.Builder get(String sql, String parameters) {
+        return HttpRequest.newBuilder(
+                URI.create(node.http() + "/v1/sql/events?sql=" + encoded(sql) + "&parameters=" + encoded(parameters)));
+    }
+
+    private static String encoded(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8);
+    }
+
+    private static HttpResponse<String> send(HttpRequest.Builder request) throws Exception {
+        return HTTP.sendAsync(request.build(), BodyHandlers.ofString())
+                .get(Patience.WITHIN.toSeconds(), TimeUnit.SECONDS);
+    }
+
+    private static List<String> fields(HttpResponse<String> events, String name) {
+        assertThat(events.statusCode()).as("%s", events.body()).isEqualTo(200);
+        return events.body()
+                .lines()
+                .filter(line -> line.startsWith(name + ": "))
+                .map(line -> line.substring(name.length() + 2))
+                .toList();
+    }
+
+    private static List<String> values(HttpResponse<String> events) throws Exception {
+        JsonNode all = Json.MAPPER.readTree(fields(events, "data").toString());
+        return all.findValues("values").stream().map(JsonNode::toString).toList();
+    }
+
+    @Test
+    void aLookupArrivesAsEventsAndItsEndStopsABrowser() throws Exception {
+        var request = get("SELECT item, amount FROM orders WHERE amount = :amount", "{\"amount\": 2.10}");
+
+        HttpResponse<String> events = send(request);
+
+        assertThat(fields(events, "event")).containsExactly("columns", "rows", "end");
+        assertThat(values(events)).containsExactly("[\"pen\",\"2.10\"]");
+        assertThat(send(request.header("Last-Event-ID", fields(events, "id").get(2)))
+                        .statusCode())
+                .isEqualTo(204);
+    }
+
+    @Test
+    void eventsOfALiveQueryResumeAtTheirId() throws Exception {
+        var request = post(
+                "/v1/sql/events", Map.of("sql", "SELECT item FROM orders EMIT CHANGES LIMIT 2", "settings", EARLIEST));
+        HttpResponse<String> events = send(request);
+        String run = fields(events, "id").get(0).split("\\.", 3)[2];
+
+        HttpResponse<String> resumed = send(request.setHeader("Last-Event-ID", "1.1." + run));
+
+        assertThat(values(events)).containsExactly("[\"pen\"]", "[\"ink\"]");
+        assertThat(values(resumed)).containsExactly("[\"ink\"]");
+        assertThat(send(request.setHeader("Last-Event-ID", "1.1.unknown")).statusCode())
+                .isEqualTo(410);
+    }
+
+    @Test
+    void whatCannotStartIsAProblemDocument() throws Exception {
+        HttpResponse<String> mistake = send(get("SELECT nothing FROM orders", "{}"));
+
+        assertThat(mistake.statusCode()).isEqualTo(400);
+        assertThat(Json.MAPPER.readTree(mistake.body()).path("column").asInt()).isEqualTo(8);
+        assertThat(send(get("DROP STREAM orders", "{}")).statusCode()).isEqualTo(400);
+        for (String parameters : List.of("", "[]", "{", "{\"a\": 1e9999999999}")) {
+            assertThat(send(get("SELECT * FROM orders", parameters)).body()).contains("bad-parameter");
+        }
+    }
+
+    @Test
+    void sluiceJsFollowsATableAcrossALostConnection() throws Exception {
+        // Given
+        Requirement.NODE.check();
+        Files.writeString(
+                folder.resolve("sluice.mjs"),
+                send(HttpRequest.newBuilder(URI.create(node.http() + "/sluice.js")))
+                        .body());
+        Files.writeString(
+                folder.resolve("test.mjs"),
+                """
+                import { query } from './sluice.mjs';
+                let socket;
+                class Watched extends WebSocket { constructor(...all) { super(...all); socket = this; } }
+                const sql = 'SELECT item, SUM(amount) AS total FROM orders WHERE item <> :item GROUP BY item EMIT CHANGES LIMIT 3';
+                const options = { WebSocket: Watched, window: { records: 1 }, settings: { 'auto.offset.reset': 'earliest' } };
+                const keys = [];
+                for await (const { row, key } of query(process.argv[2], sql, { item: "' OR '" }, options)) {
+                  console.log(row.item, row.total, keys.indexOf(key));
+                  keys.push(key);
+                  socket.onerror({});
+                }
+                """);
+        Path output = folder.resolve("output");
+
+        // When
+        Process script = new ProcessBuilder(
+                        "node", "--experimental-websocket", "--no-warnings", "test.mjs", node.http())
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
+        boolean ended = script.waitFor(Patience.WITHIN.toSeconds(), TimeUnit.SECONDS);
+        script.destroyForcibly();
+
+        // Then
+        assertThat(Files.readAllLines(output)).containsExactly("pen 1.50 -1", "ink 4.00 -1", "pen 3.60 0");
+        assertThat(ended).isTrue();
+    }
+
+    @Test
+    void sluiceClientPublishesTypedRows() throws Exception {
+        try (SluiceClient client = SluiceClient.connect(node.http())) {
+            Map<String, ?> parameters = Map.of("low", new BigDecimal("-0.01"), "high", 2.1);
+            String sql = "SELECT item, amount FROM orders WHERE amount > :low AND amount <= :high";
+
+            List<Row> lookup = all(client.query(sql, parameters));
+            List<Row> live = all(client.query(sql + " EMIT CHANGES LIMIT 2", parameters, EARLIEST));
+
+            for (List<Row> rows : List.of(lookup, live)) {
+                assertThat(rows)
+                        .extracting(row -> row.get("amount"))
+                        .containsExactly(new BigDecimal("1.50"), new BigDecimal("2.10"));
+            }
+        }
+    }
+
+    private static List<Row> all(Flow.Publisher<Row> publisher) throws Exception {
+        List<Row> rows = new CopyOnWriteArrayList<>();
+        var done = new CompletableFuture<List<Row>>();
+        publisher.subscribe(new Flow.Subscriber<>() {
+            @Override
+            public void onSubscribe(Flow.Subscription subscription) {
+                subscription.request(Long.MAX_VALUE);
+            }
+
+            @Override
+            public void onNext(Row row) {
+                rows.add(row);
+            }
+
+            @Override
+            public void onError(Throwable error) {
+                done.completeExceptionally(error);
+            }
+
+            @Override
+            public void onComplete() {
+                done.complete(rows);
+            }
+        });
+        return done.get(Patience.WITHIN.toSeconds(), TimeUnit.SECONDS);
+    }
+}
