@@ -113,6 +113,10 @@ final class EventRoutes implements Routes {
         }
         for (String name : List.of("settings", "variables")) {
             Map<String, String> texts = members(given).texts(name);
+            if (texts.containsValue(null)) {
+                throw Problem.of(kind, "The " + name + " have a value that is null.")
+                        .asException();
+            }
             texts.forEach(given.putObject(name)::put);
         }
         return given;

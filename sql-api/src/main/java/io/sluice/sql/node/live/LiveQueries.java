@@ -32,8 +32,11 @@ public final class LiveQueries implements Service, HttpApi {
                 .scheduleOnce(RENEWAL, task, system.executionContext()));
         var topics = new RunTopics(
                 node::subscriptions, name -> node.metadata().topic(name).isPresent(), RENEWAL.multipliedBy(2));
-        return new Running(List.of(
-                new QueryStreams((caller, request) -> process.stream("/query", caller, request), topics, runs)));
+        return new Running(List.of(new QueryStreams(
+                (caller, request) -> process.stream("/query", caller, request),
+                topics,
+                runs,
+                (caller, reason) -> node.security().audit().refused(caller.session(), QueryStreams.ACTION, reason))));
     }
 
     @Override

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 
 /**
@@ -38,7 +39,7 @@ import java.util.function.BiFunction;
  * Thread-safe.
  */
 public final class QueryStreams implements QuerySource {
-    private static final String ACTION = "SQL query";
+    static final String ACTION = "SQL query";
     private static final ByteString LINE_END = ByteString.fromString("\n");
     private static final ByteString ROW_START = ByteString.fromString("{\"values\"");
 
@@ -51,14 +52,18 @@ public final class QueryStreams implements QuerySource {
     private final BiFunction<Access, ObjectNode, CompletionStage<Source<ByteString, ?>>> process;
     private final RunTopics topics;
     private final RunRenewal runs;
+    private final BiConsumer<Access, String> refused;
 
+    /** @param refused writes to the audit log why the process has refused a caller */
     QueryStreams(
             BiFunction<Access, ObjectNode, CompletionStage<Source<ByteString, ?>>> process,
             RunTopics topics,
-            RunRenewal runs) {
+            RunRenewal runs,
+            BiConsumer<Access, String> refused) {
         this.process = process;
         this.topics = topics;
         this.runs = runs;
+        this.refused = refused;
     }
 
     @Override
@@ -96,6 +101,9 @@ public final class QueryStreams implements QuerySource {
         if (request.has("run") && error.path("kind").asText().equals("invalid")) {
             return instead(Source.failed(RunTopics.gone(error.path("detail").asText())));
         } else if (!error.isMissingNode()) {
+            if (error.path("kind").asText().equals("forbidden")) {
+                refused.accept(caller, error.path("detail").asText());
+            }
             return instead(Source.failed(SqlProcess.problem(error).asException()));
         } else if (request.has("run") && !request.get("run").asText().equals(run)) {
             return instead(Source.failed(RunTopics.gone("This query is not the one that was to be resumed.")));
