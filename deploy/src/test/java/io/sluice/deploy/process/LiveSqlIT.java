@@ -48,8 +48,7 @@ class LiveSqlIT {
     @BeforeAll
     static void start() throws Exception {
         node = Distribution.start(folder.resolve("data"));
-        String script =
-                """
+        String script = """
                 CREATE STREAM orders (item STRING, amount DECIMAL(10, 2))
                   WITH (kafka_topic = 'orders', value_format = 'JSON', partitions = 1);
                 INSERT INTO orders VALUES ('pen', 1.50);
@@ -150,9 +149,7 @@ class LiveSqlIT {
                 folder.resolve("sluice.mjs"),
                 send(HttpRequest.newBuilder(URI.create(node.http() + "/sluice.js")))
                         .body());
-        Files.writeString(
-                folder.resolve("test.mjs"),
-                """
+        Files.writeString(folder.resolve("test.mjs"), """
                 import { query } from './sluice.mjs';
                 let socket;
                 class Watched extends WebSocket { constructor(...all) { super(...all); socket = this; } }

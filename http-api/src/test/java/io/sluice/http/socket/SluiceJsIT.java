@@ -57,8 +57,7 @@ class SluiceJsIT {
 
     /** @param nodes their addresses, separated by commas */
     private NodeScript reader(String nodes) throws Exception {
-        return node(
-                """
+        return node("""
                 import { subscribe } from './sluice.mjs';
                 const next = {};
                 let count = 0;
@@ -73,8 +72,7 @@ class SluiceJsIT {
                   if (count === %d) break;
                 }
                 console.log(count, JSON.stringify(records.positions));
-                """
-                        .formatted(nodes, PARTITIONS * RECORDS));
+                """.formatted(nodes, PARTITIONS * RECORDS));
     }
 
     private static final String ALL =
@@ -149,8 +147,7 @@ class SluiceJsIT {
         // Given
         try (SocketServer server = new SocketServer(new FakeLog(1, RECORDS, 1), SocketOptions.DEFAULTS)) {
             // When
-            NodeScript node = node(
-                    """
+            NodeScript node = node("""
                     import { subscribe } from './sluice.mjs';
                     let asked;
                     class Counting extends WebSocket {
@@ -167,8 +164,7 @@ class SluiceJsIT {
                       for await (const record of records) count += record.partition + 1;
                       console.log(count, asked, JSON.stringify(records.positions));
                     }
-                    """
-                            .formatted(server.uri()));
+                    """.formatted(server.uri()));
 
             // Then
             assertThat(node.output()).hasSize(3).containsOnly("10 10 {\"orders\":{\"0\":10}}");
@@ -187,8 +183,7 @@ class SluiceJsIT {
         FakeLog log = new FakeLog(PARTITIONS, RECORDS, 10);
         try (SocketServer first = serverForTicketsOnly(firstHalf);
                 SocketServer second = serverForTicketsOnly(log)) {
-            NodeScript node = node(
-                    """
+            NodeScript node = node("""
                     import { subscribe } from './sluice.mjs';
                     const tickets = ['wrong', '%s', '%s'];
                     const asked = [];
@@ -203,12 +198,11 @@ class SluiceJsIT {
                       if (count === %d) break;
                     }
                     console.log(count, asked.join(), tickets.length);
-                    """
-                            .formatted(
-                                    first.tickets.issue(Identity.ANONYMOUS),
-                                    second.tickets.issue(Identity.ANONYMOUS),
-                                    first.uri(),
-                                    PARTITIONS * RECORDS));
+                    """.formatted(
+                            first.tickets.issue(Identity.ANONYMOUS),
+                            second.tickets.issue(Identity.ANONYMOUS),
+                            first.uri(),
+                            PARTITIONS * RECORDS));
 
             // When
             org.awaitility.Awaitility.await().until(() -> firstHalf.pulled.get() > 1_000);
@@ -229,8 +223,7 @@ class SluiceJsIT {
         // Given
         try (SocketServer server = serverForTicketsOnly(new FakeLog(1, 5, 1))) {
             // When
-            NodeScript node = node(
-                    """
+            NodeScript node = node("""
                     import { subscribe } from './sluice.mjs';
                     let asked = 0;
                     const ticket = () => {
@@ -244,8 +237,7 @@ class SluiceJsIT {
                         console.log(error.name, error.code, asked);
                       }
                     }
-                    """
-                            .formatted(server.uri()));
+                    """.formatted(server.uri()));
 
             // Then
             assertThat(node.output()).containsExactly("SluiceError CONNECTION_LOST 0", "SluiceError NO_TICKET 3");
@@ -288,16 +280,14 @@ class SluiceJsIT {
         // Given
         try (SocketServer server = new SocketServer(new FakeLog(1, 5, 1), SocketOptions.DEFAULTS)) {
             // When
-            NodeScript node = node(
-                    """
+            NodeScript node = node("""
                     import { subscribe } from './sluice.mjs';
                     try {
                       for await (const record of subscribe('%s', { topic: 'nothing' })) console.log(record);
                     } catch (error) {
                       console.log(error.name, error.code, error.message);
                     }
-                    """
-                            .formatted(server.uri()));
+                    """.formatted(server.uri()));
 
             // Then
             assertThat(node.output()).containsExactly("SluiceError UNKNOWN_TOPIC topic 'nothing' does not exist");
@@ -309,16 +299,14 @@ class SluiceJsIT {
         // Given
         try (SocketServer server = new SocketServer(new FakeLog(1, 5, 1), SocketOptions.DEFAULTS)) {
             // When: to the server that is a frame, and no subscription
-            NodeScript node = node(
-                    """
+            NodeScript node = node("""
                     import { subscribe } from './sluice.mjs';
                     try {
                       for await (const record of subscribe('%s', { topic: 'orders', policy: 'hurry' })) console.log(record);
                     } catch (error) {
                       console.log(error.code);
                     }
-                    """
-                            .formatted(server.uri()));
+                    """.formatted(server.uri()));
 
             // Then
             assertThat(node.output()).containsExactly("MALFORMED_FRAME");
@@ -335,8 +323,7 @@ class SluiceJsIT {
     @Test
     void aNodeOfAnEarlierVersionIsToldNoIds() throws Exception {
         // Given: the first connection is to a node that tells ids, the second to one that refuses them
-        NodeScript node = node(
-                """
+        NodeScript node = node("""
                 import { subscribe } from './sluice.mjs';
                 let connections = 0;
                 class Fake {
@@ -374,8 +361,7 @@ class SluiceJsIT {
         Subscriptions log = failing(3, SubscriptionException.Code.LEADER_NOT_AVAILABLE, new FakeLog(1, 5, 1));
         try (SocketServer server = new SocketServer(log, SocketOptions.DEFAULTS)) {
             // When
-            NodeScript node = node(
-                    """
+            NodeScript node = node("""
                     import { subscribe } from './sluice.mjs';
                     const onError = (error) => console.log(error.code);
                     const offsets = [];
@@ -384,8 +370,7 @@ class SluiceJsIT {
                       if (offset === 4) break;
                     }
                     console.log(offsets.join());
-                    """
-                            .formatted(server.uri()));
+                    """.formatted(server.uri()));
 
             // Then
             assertThat(node.output())
@@ -401,15 +386,13 @@ class SluiceJsIT {
         gone.close();
 
         // When: the first attempt that fails is not worth a word
-        NodeScript node = node(
-                """
+        NodeScript node = node("""
                 import { subscribe } from './sluice.mjs';
                 const told = [];
                 const records = subscribe('%s', { topic: 'orders', onError: (error) => { if (told.push(error) === 2) records.close(); } });
                 for await (const record of records) console.log(record);
                 for (const { code, message } of told) console.log(code, message);
-                """
-                        .formatted(gone.uri()));
+                """.formatted(gone.uri()));
 
         // Then
         String line = "CONNECTION_LOST no connection to ws://127.0.0.1:" + gone.port() + "/v1/subscribe";
@@ -421,8 +404,7 @@ class SluiceJsIT {
         // Given: a vector that is larger than a frame may be
         try (SocketServer server = new SocketServer(new FakeLog(1, 5, 1), SocketOptions.DEFAULTS)) {
             // When
-            NodeScript node = node(
-                    """
+            NodeScript node = node("""
                     import { subscribe } from './sluice.mjs';
                     const orders = Object.fromEntries(Array.from({ length: 6000 }, (_, partition) => [partition, 1234567]));
                     try {
@@ -430,8 +412,7 @@ class SluiceJsIT {
                     } catch (error) {
                       console.log(error.name, error.code, error.message);
                     }
-                    """
-                            .formatted(server.uri()));
+                    """.formatted(server.uri()));
 
             // Then
             assertThat(node.output())
@@ -442,8 +423,7 @@ class SluiceJsIT {
     @Test
     void whatCanNeverWorkIsToldAtOnce() throws Exception {
         // When
-        NodeScript node = node(
-                """
+        NodeScript node = node("""
                 import { subscribe } from './sluice.mjs';
                 const url = 'http://127.0.0.1:1';
                 for (const options of [undefined, {}, { topics: [] }, { topic: 'orders', window: { records: 0 } }, { topic: 'orders', window: { bytes: -1 } }]) {
@@ -464,8 +444,7 @@ class SluiceJsIT {
     @Test
     void aTicketThatCanNotBeHadIsToldAndAskedForAgain() throws Exception {
         // When
-        NodeScript node = node(
-                """
+        NodeScript node = node("""
                 import { subscribe } from './sluice.mjs';
                 const onError = ({ code, message }) => console.log(code, message);
                 const ticket = () => { throw new Error('not signed in'); };
@@ -486,16 +465,14 @@ class SluiceJsIT {
         Subscriptions log = failing(1, SubscriptionException.Code.SLOW_READER, new FakeLog(1, 5, 1));
         try (SocketServer server = new SocketServer(log, SocketOptions.DEFAULTS)) {
             // When
-            NodeScript node = node(
-                    """
+            NodeScript node = node("""
                     import { subscribe } from './sluice.mjs';
                     try {
                       for await (const record of subscribe('%s', { topic: 'orders', from: 'earliest', policy: 'close' })) console.log(record);
                     } catch (error) {
                       console.log(error.code);
                     }
-                    """
-                            .formatted(server.uri()));
+                    """.formatted(server.uri()));
 
             // Then
             assertThat(node.output()).containsExactly("SLOW_READER");
@@ -523,16 +500,14 @@ class SluiceJsIT {
         // Given
         try (SocketServer server = new SocketServer(SluiceJsIT::shortened, SocketOptions.DEFAULTS)) {
             // When
-            NodeScript node = node(
-                    """
+            NodeScript node = node("""
                     import { subscribe } from './sluice.mjs';
                     const onGap = (gap) => console.log(JSON.stringify(gap));
                     const records = subscribe('%s', { topic: 'orders', from: { offsets: { orders: { 0: 3 } } }, onGap });
                     const { value: { offset } } = await records.next();
                     records.close();
                     console.log(offset, JSON.stringify(records.positions));
-                    """
-                            .formatted(server.uri()));
+                    """.formatted(server.uri()));
 
             // Then
             assertThat(node.output())
@@ -550,8 +525,7 @@ class SluiceJsIT {
         try (SocketServer silent = new SocketServer(log, SocketOptions.DEFAULTS);
                 SocketServer alive = new SocketServer(log, lively)) {
             // When
-            NodeScript node = node(
-                    """
+            NodeScript node = node("""
                     import { subscribe } from './sluice.mjs';
                     let sockets = 0;
                     class Watched extends WebSocket {
@@ -563,8 +537,7 @@ class SluiceJsIT {
                     const records = subscribe(['%s', '%s'], { topic: 'orders', silence: 10_000, WebSocket: Watched });
                     const timer = setTimeout(() => records.close(), 25_000);
                     for await (const record of records) console.log(record);
-                    """
-                            .formatted(silent.uri(), alive.uri()));
+                    """.formatted(silent.uri(), alive.uri()));
 
             // Then
             assertThat(node.output()).containsExactly("1 " + silent.port(), "2 " + alive.port());
@@ -576,15 +549,13 @@ class SluiceJsIT {
         // Given
         try (SocketServer server = new SocketServer(new FakeLog(1, 5, 1), SocketOptions.DEFAULTS)) {
             // When
-            NodeScript node = node(
-                    """
+            NodeScript node = node("""
                     import { subscribe } from './sluice.mjs';
                     const records = subscribe('%s', { topics: ['orders'], from: { offsets: { orders: { 0: 3 } } }, value: 'base64' });
                     const { value: record } = await records.next();
                     console.log(record.offset, record.key, record.value instanceof Uint8Array, new TextDecoder().decode(record.value));
                     records.close();
-                    """
-                            .formatted(server.uri()));
+                    """.formatted(server.uri()));
 
             // Then
             assertThat(node.output()).containsExactly("3 k3 true orders-0@3");

@@ -179,9 +179,8 @@ class SocketQueriesIT {
         };
 
         // When
-        List<String> lines = NodeScript.start(
-                        folder,
-                        """
+        List<String> lines =
+                NodeScript.start(folder, """
                 import { query } from './sluice.mjs';
                 let socket;
                 class Watched extends WebSocket { constructor(...all) { super(...all); socket = this; } }
@@ -198,9 +197,7 @@ class SocketQueriesIT {
                   }
                   console.log(seen.join(' ').trim());
                 }
-                """
-                                .formatted(server.uri()))
-                .output();
+                """.formatted(server.uri())).output();
 
         // Then
         assertThat(lines)

@@ -50,7 +50,7 @@ class ClientFrameReaderTest {
         // When
         ClientFrame frame = read(
                 "{\"from\":{\"offsets\":{\"orders\":{\"3\":99}}},\"fields\":[\"value\"],\"value\":\"json\","
-                    + "\"topics\":[{\"partitions\":[3],\"topic\":\"orders\"}],\"id\":\"a\",\"type\":\"subscribe\"}");
+                        + "\"topics\":[{\"partitions\":[3],\"topic\":\"orders\"}],\"id\":\"a\",\"type\":\"subscribe\"}");
 
         // Then
         assertThat(frame)
@@ -81,11 +81,7 @@ class ClientFrameReaderTest {
     }
 
     @ParameterizedTest(name = "{index}: {0}")
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             ``                                       | a frame is an object, not nothing
             []                                       | a frame is an object, not an array
             "hello"                                  | a frame is an object, not 'hello'
@@ -149,11 +145,7 @@ class ClientFrameReaderTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             {
             {"type"
             {"type":"pause","id":"a"
