@@ -71,5 +71,11 @@
       <scope>runtime</scope>
       <outputFileNameMapping>${artifact.artifactId}-${artifact.version}${dashClassifier?}.${artifact.extension}</outputFileNameMapping>
     </dependencySet>
+    <dependencySet>
+      <outputDirectory>lib/sql</outputDirectory>
+      <useProjectArtifact>false</useProjectArtifact>
+      <scope>provided</scope>
+      <includes><include>org.jline:*</include></includes>
+    </dependencySet>
   </dependencySets>
 </assembly>

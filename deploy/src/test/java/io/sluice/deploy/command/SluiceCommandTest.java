@@ -28,34 +28,48 @@ class SluiceCommandTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "topcs list | Unmatched arguments from index 0: 'topcs', 'list' (did you mean topics?); see sluice --help",
+                "topcs list | Unmatched arguments from index 0: 'topcs', 'list' (did you mean topics?); see sluice"
+                        + " --help",
                 "topics lits | Unmatched argument at index 1: 'lits' (did you mean list?); see sluice topics --help",
                 "topics list --jsn | Unknown option: '--jsn' (did you mean --json?); see sluice topics list --help",
                 "topics create | Missing required parameter: 'TOPIC'; see sluice topics create --help",
-                "topics create t -p many | Invalid value for option '--partitions': 'many' is not an int; see sluice topics create --help",
-                "topics create t -c retention.ms | --config retention.ms: must be KEY=VALUE; see sluice topics create --help",
+                "topics create t -p many | Invalid value for option '--partitions': 'many' is not an int; see sluice"
+                        + " topics create --help",
+                "topics create t -c retention.ms | --config retention.ms: must be KEY=VALUE; see sluice topics create"
+                        + " --help",
                 "start -D num.partitions | -D num.partitions: must be KEY=VALUE; see sluice start --help",
                 "start -p 9092 | Unknown options: '-p', '9092' (did you mean --kafka?); see sluice start --help",
                 "start -x | Unknown option: '-x'; see sluice start --help",
-                "topics list --bootstrap-server h:1 | Unknown options: '--bootstrap-server', 'h:1' (did you mean --bootstrap?); see sluice topics list --help",
+                "topics list --bootstrap-server h:1 | Unknown options: '--bootstrap-server', 'h:1' (did you mean"
+                        + " --bootstrap?); see sluice topics list --help",
                 "consume t --bootstrap nowhere | --bootstrap: \"nowhere\" is not HOST:PORT",
-                "consume t --format {x} | --format: {x} is unknown: a record has topic, partition, offset, timestamp, time, key, value and headers",
-                "consume t --group g --from latest | --group decides what is read: leave out --from (sluice groups reset moves a group)",
+                "consume t --format {x} | --format: {x} is unknown: a record has topic, partition, offset, timestamp,"
+                        + " time, key, value and headers",
+                "consume t --group g --from latest | --group decides what is read: leave out --from (sluice groups"
+                        + " reset moves a group)",
                 "produce t -z brotli | --compression: \"brotli\" is not none, gzip, snappy, lz4 or zstd",
                 "mirror create old | say where the records are: --from HOST:PORT",
                 "mirror create old --from nowhere | the source: --from: \"nowhere\" is not HOST:PORT",
-                "mirror create a.b | \"a.b\" cannot name a mirror: use up to 64 letters, digits, - and _, and begin with a letter or digit",
-                "mirror create old --topics *x | --topics: \"*x\" is neither a name nor a regular expression such as 'shop\\..*'",
+                "mirror create a.b | \"a.b\" cannot name a mirror: use up to 64 letters, digits, - and _, and begin"
+                        + " with a letter or digit",
+                "mirror create old --topics *x | --topics: \"*x\" is neither a name nor a regular expression such as"
+                        + " 'shop\\..*'",
                 "mirror create old topics=a | topics: the mirror sets this itself; see sluice mirror create --help",
                 "mirror finish old --force --verify | --force does not read the source, so it cannot --verify",
-                "quotas set --user a producer_byte_rate=1MB | producer_byte_rate=1MB: must be a number without a unit, such as 1000000",
+                "quotas set --user a producer_byte_rate=1MB | producer_byte_rate=1MB: must be a number without a unit,"
+                        + " such as 1000000",
                 "quotas list --user a --default-user | --user and --default-user can't be combined",
-                "quotas remove | say whose quota it is: --user, --client-id, --ip, or one of --default-user, --default-client-id and --default-ip",
-                "consume t --value avro | --value: \"avro\" is not schema; without this option, the bytes stay as they are",
+                "quotas remove | say whose quota it is: --user, --client-id, --ip, or one of --default-user,"
+                        + " --default-client-id and --default-ip",
+                "consume t --value avro | --value: \"avro\" is not schema; without this option, the bytes stay as they"
+                        + " are",
                 "schemas show s --id 1 | give either SUBJECT [--version N] or --id N",
                 "schemas configure --mode readonly | give either SUBJECT or --global",
                 "schemas delete .. | \"..\" cannot name a subject",
                 "schemas register s missing.avsc | can't read missing.avsc: no such file",
+                "sql -e a -f b | give either -e TEXT or -f FILE",
+                "sql -f missing.sql | can't read missing.sql: no such file",
+                "sql -e a --param b | --param b: must be KEY=VALUE; see sluice sql --help",
                 "connect create c | give one of --from URL, --to URL and --file FILE",
                 "connect create c --to mysql://db/shop | --to needs --topics, or the setting topics.regex",
                 "connect create c --from mysql://a@db/shop --tables a,,b | --tables: a name is empty",

@@ -5,13 +5,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.deploy.command.Cli;
+import io.sluice.deploy.command.sql.MockSqlNode;
 import io.sluice.deploy.process.Distribution.Running;
 import io.sluice.testing.Requirement;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
@@ -29,6 +32,9 @@ class TerminalIT {
 
     @TempDir
     private static Path data;
+
+    @TempDir
+    private static Path home;
 
     private static Running broker;
 
@@ -58,7 +64,9 @@ class TerminalIT {
                             "--return",
                             "--flush",
                             "--command",
-                            "'" + Distribution.launcher() + "' " + command + " -b " + broker.bootstrap(),
+                            // A build that runs in the background passes on that it ignores Ctrl-C.
+                            "exec env --default-signal=INT HOME='" + home + "' TERM=xterm '" + Distribution.launcher()
+                                    + "' " + command + " -b " + broker.bootstrap(),
                             "/dev/null")
                     .redirectErrorStream(true)
                     .start();
@@ -135,6 +143,32 @@ class TerminalIT {
             }
         }
         assertThat(cli.out("consume", "purged")).isEmpty();
+    }
+
+    @Test
+    void theSqlPromptOutlivesALiveQueryAndRemembersStatements() throws Exception {
+        try (MockSqlNode node = new MockSqlNode();
+                Terminal terminal = new Terminal("sql --http " + node.url())) {
+            node.events(MockSqlNode.LIVE, false);
+            node.done("created");
+
+            // When a query of two lines is ended with Ctrl-C, and another statement follows
+            terminal.await("sql> ");
+            terminal.type("SELECT '!a;\\'\r");
+            terminal.await("...> ");
+            terminal.type("FROM t EMIT CHANGES;\r");
+            terminal.await("pen");
+            terminal.type("\u0003");
+            Awaitility.await().untilAsserted(() -> assertThat(terminal.shown).containsSubsequence("(1 row)", "sql> "));
+            terminal.type("CREATE SINK CONNECTOR c WITH (key = 'hush');\rexit\r");
+
+            // Then
+            assertThat(terminal.exitCode()).isZero();
+            assertThat(node.requests()).hasSize(2).first().asString().contains("SELECT '!a;\\\\'\\nFROM t");
+            Path history = home.resolve(".sluice_sql_history");
+            assertThat(history).content().contains("EMIT CHANGES").doesNotContain("hush");
+            assertThat(Files.getPosixFilePermissions(history)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
+        }
     }
 
     @Test

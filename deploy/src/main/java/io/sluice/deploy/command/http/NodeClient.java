@@ -16,6 +16,7 @@ import java.net.URLEncoder;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandler;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.Optional;
@@ -26,6 +27,7 @@ import javax.net.ssl.SSLException;
 /** JSON calls to a node, for which every failure is a {@link CommandFailure} of one line. */
 public class NodeClient {
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final BodyHandler<String> TEXT = HttpResponse.BodyHandlers.ofString(UTF_8);
     private static final Duration PAUSE = Duration.ofMillis(100);
 
     private final Endpoint node;
@@ -91,7 +93,7 @@ public class NodeClient {
 
     /** Through a tunnel or a mapped port, the address that a node names may belong to another cluster on this machine. */
     void requireCluster(String id) {
-        HttpResponse<String> response = send("GET", "/v1/cluster", null);
+        HttpResponse<String> response = send(request("GET", "/v1/cluster", null), TEXT);
         if (response.statusCode() != 403
                 && !id.equals(result(response).path("id").asText())) {
             throw CommandFailure.failed(node + " belongs to another cluster; --http URL names the right address");
@@ -99,12 +101,17 @@ public class NodeClient {
     }
 
     private HttpResponse<String> settled(String method, String path, Object body) {
-        HttpResponse<String> response = send(method, path, body);
+        return settled(request(method, path, body), TEXT);
+    }
+
+    /** The answer that is no reason to ask again. */
+    protected final HttpResponse<String> settled(HttpRequest.Builder request, BodyHandler<String> handler) {
+        HttpResponse<String> response = send(request, handler);
         // From here, because the node may have held the first request for the whole time.
         long deadline = System.nanoTime() + timeout().toNanos();
         while (isRetriable(response) && System.nanoTime() - deadline < 0) {
             LockSupport.parkNanos(PAUSE.toNanos());
-            response = send(method, path, body);
+            response = send(request, handler);
         }
         return response;
     }
@@ -115,7 +122,7 @@ public class NodeClient {
                 && response.headers().firstValue("Retry-After").isPresent();
     }
 
-    private HttpResponse<String> send(String method, String path, Object body) {
+    protected final HttpRequest.Builder request(String method, String path, Object body) {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(node.address() + path))
                 .timeout(timeout().plus(held))
                 .header("Accept", "application/json")
@@ -127,8 +134,12 @@ public class NodeClient {
                                 : HttpRequest.BodyPublishers.ofString(
                                         JSON.valueToTree(body).toString()));
         node.authorization().ifPresent(value -> request.header("Authorization", value));
+        return request;
+    }
+
+    private HttpResponse<String> send(HttpRequest.Builder request, BodyHandler<String> handler) {
         try {
-            return node.http().send(request.build(), HttpResponse.BodyHandlers.ofString(UTF_8));
+            return node.http().send(request.build(), handler);
         } catch (ConnectException | HttpConnectTimeoutException e) {
             throw CommandFailure.failed("cannot reach " + node + "; --http URL names another address", e);
         } catch (HttpTimeoutException e) {
@@ -146,7 +157,8 @@ public class NodeClient {
         }
     }
 
-    private JsonNode result(HttpResponse<String> response) {
+    /** The body of a success. */
+    protected JsonNode result(HttpResponse<String> response) {
         JsonNode body = parse(response.body());
         if (response.statusCode() / 100 == 2 && (response.body().isBlank() || !body.isMissingNode())) {
             return body;
@@ -160,7 +172,8 @@ public class NodeClient {
                 response.statusCode() == 401 ? "not logged in (see --client-config): " + reason : reason);
     }
 
-    private static JsonNode parse(String text) {
+    /** A missing node if the text is not JSON. */
+    protected static JsonNode parse(String text) {
         try {
             return JSON.readTree(text);
         } catch (JsonProcessingException e) {

@@ -2,23 +2,101 @@
 package io.sluice.deploy.command.sql;
 
 import io.sluice.deploy.command.BundledProgram;
+import io.sluice.deploy.command.CommandFailure;
+import io.sluice.deploy.command.Connection;
+import io.sluice.deploy.command.Output;
+import io.sluice.deploy.command.ProgressLine;
+import io.sluice.deploy.command.TextFile;
+import io.sluice.deploy.command.http.HttpAddress;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code sluice sql ...}. */
-@Command(name = "sql", description = "Test streaming SQL in the dialect of ksqlDB.")
-public final class SqlCommand {
+@Command(
+        name = "sql",
+        description = "Run streaming SQL, at a prompt or from a file.",
+        footer = {"", "Without -e and -f, a terminal gets a prompt, and other input is run as a script."})
+public final class SqlCommand implements Callable<Integer> {
     private static final BundledProgram TESTS =
             new BundledProgram("sql", "sluice-sql.jar", "io.sluice.sql.cases.TestMain");
 
     @Spec
     private CommandSpec command;
+
+    @Mixin
+    private Connection connection;
+
+    @Mixin
+    private HttpAddress http;
+
+    @Mixin
+    private Output output;
+
+    @Option(
+            names = {"-e", "--execute"},
+            paramLabel = "TEXT",
+            description = "Run these statements. May be repeated.")
+    private List<String> texts = new ArrayList<>();
+
+    @Option(
+            names = {"-f", "--file"},
+            paramLabel = "FILE",
+            description = "Run this script; - is standard input. May be repeated.")
+    private List<Path> scriptFiles = new ArrayList<>();
+
+    @Option(
+            names = "--param",
+            paramLabel = "NAME=VALUE",
+            description =
+                    "The value of :NAME. It is text, unless it is a number, true, false, null, or JSON in quotes or"
+                            + " brackets.")
+    private Map<String, String> parameters = new LinkedHashMap<>();
+
+    @Override
+    public Integer call() throws Exception {
+        List<TextFile> scripts = scripts();
+        parameters.values().forEach(value -> requireDecoded("--param", value));
+        SqlClient client = new SqlClient(http.find(connection, "SQL", "sluice.sql.enable"), parameters);
+        Session session = new Session(client, output, command.commandLine().getErr());
+        if (scripts.isEmpty()) {
+            Prompt.run(session, output);
+        }
+        return scripts.stream().allMatch(session::run) ? 0 : CommandFailure.FAILED;
+    }
+
+    /** All are read before the first runs. There are none if a person is typing. */
+    private List<TextFile> scripts() {
+        if (!texts.isEmpty() && !scriptFiles.isEmpty()) {
+            throw CommandFailure.usage("give either -e TEXT or -f FILE");
+        }
+        List<TextFile> scripts = new ArrayList<>();
+        texts.forEach(text -> scripts.add(new TextFile("", requireDecoded("-e", text))));
+        scriptFiles.forEach(file -> scripts.add(TextFile.read(file.toString(), output::warn)));
+        if (scripts.isEmpty() && !ProgressLine.isTerminal("in")) {
+            scripts.add(TextFile.read("-", output::warn));
+        }
+        return scripts;
+    }
+
+    /** Java replaces the bytes of an argument that the locale does not know, and INSERT would store the damage. */
+    private static String requireDecoded(String option, String text) {
+        if (text.contains("\uFFFD")) {
+            throw CommandFailure.usage(
+                    option + ": the locale cannot read some of these characters; set LC_ALL=C.UTF-8");
+        }
+        return text;
+    }
 
     @Command(
             description = "Run statements without a broker, and compare their results with the expected ones.",

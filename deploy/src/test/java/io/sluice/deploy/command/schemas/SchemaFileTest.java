@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sluice.deploy.command.TextFile;
 import io.sluice.schemas.lookup.SchemaType;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -61,7 +62,7 @@ class SchemaFileTest {
 
     @Test
     void theSizeIsLimited() throws IOException {
-        String largest = "x".repeat(SchemaFile.MAX_BYTES);
+        String largest = "x".repeat(TextFile.MAX_BYTES);
 
         assertThat(read("a.avsc", largest, UTF_8).text()).hasSameSizeAs(largest);
         assertThatThrownBy(() -> read("a.avsc", largest + "x", UTF_8)).hasMessageContaining("larger than 16 MiB");
