@@ -89,6 +89,14 @@ public final class ConsoleRoutes implements Routes {
             "schemas.css",
             "session.js",
             "settings.js",
+            "sql-editor.js",
+            "sql-queries.js",
+            "sql-result.js",
+            "sql-run.js",
+            "sql-stream.js",
+            "sql-text.js",
+            "sql.css",
+            "sql.js",
             "subject-forms.js",
             "subject.js",
             "subjects.js",
@@ -103,8 +111,8 @@ public final class ConsoleRoutes implements Routes {
      * got into the page as markup, it could run nothing and send nothing. A browser counts the WebSocket of the same host and port as {@code 'self'}.
      */
     static final String POLICY =
-            "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; base-uri 'none'; "
-                    + "form-action 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'";
+            "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; base-uri"
+                    + " 'none'; form-action 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'";
 
     private static final int OK = 200;
     private static final int NOT_MODIFIED = 304;

@@ -91,6 +91,7 @@ class ConsoleFilesTest {
     void noPictureIsLeftThatNoPageShows() throws Exception {
         List<String> shown = new ArrayList<>(found(PICTURE, Files.readString(Path.of("..", "README.md"))));
         shown.addAll(found(PICTURE, Files.readString(DOCS.resolve("guides/console.md"))));
+        shown.addAll(found(PICTURE, Files.readString(DOCS.resolve("reference/console.md"))));
 
         try (Stream<Path> pictures = Files.list(DOCS.resolve("images"))) {
             assertThat(pictures.map(file -> file.getFileName().toString()))

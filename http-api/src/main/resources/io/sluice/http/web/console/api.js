@@ -12,6 +12,10 @@ export class Refused extends Error {
     this.methods = problem?.methods;
     /** The first offset of the log, with status 416. @type {number | undefined} */
     this.start = problem?.start;
+    /** The place of a mistake in SQL. @type {number | undefined} */
+    this.line = problem?.line;
+    /** @type {number | undefined} */
+    this.column = problem?.column;
   }
 }
 

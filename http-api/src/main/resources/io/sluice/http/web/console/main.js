@@ -14,16 +14,18 @@ import { topic } from './topic.js';
 import { topics } from './topics.js';
 
 const KEYS = [
-  ['c', 'Cluster'], ['t', 'Topics'], ['g', 'Groups'], ['s', 'Schemas'], ['o', 'Connectors'], ['/', 'search or filter'], ['n', 'new topic, subject or connector (in their lists)'],
+  ['c', 'Cluster'], ['t', 'Topics'], ['g', 'Groups'], ['s', 'Schemas'], ['o', 'Connectors'], ['q', 'SQL'], ['/', 'search or filter'], ['n', 'new topic, subject or connector (in their lists)'],
   ['p', 'pause or resume (in Records)'], ['↑ ↓', 'previous or next record'], ['Enter', 'open the record'], ['Esc', 'close it'], ['← →', 'read the values of a plot'], ['?', 'this list'],
 ];
-const HOMES = { c: '#/', t: '#/topics', g: '#/groups', s: '#/schemas', o: '#/connectors' };
+const HOMES = { c: '#/', t: '#/topics', g: '#/groups', s: '#/schemas', o: '#/connectors', q: '#/sql' };
 const main = document.getElementById('room');
 const state = document.getElementById('state');
 const trouble = document.getElementById('trouble');
 let room;
-/** Many clusters have no connectors, so these pages are loaded when one is opened. @type {typeof import('./connectors.js') | undefined} */
-let connectors;
+/** Many clusters use neither connectors nor SQL, so these pages are loaded when one is opened. */
+const LOADERS = { Connectors: () => import('./connectors.js'), SQL: () => import('./sql.js') };
+/** By title. @type {Record<string, { page: (section: string, ...rest: string[]) => any }>} */
+const loaded = {};
 
 function made() {
   const [, section, name, ...rest] = location.hash.slice(1).split('/').map(unescaped);
@@ -33,14 +35,16 @@ function made() {
   if (section === 'schemas') return name ? subject(name, ...rest) : subjects();
   if (section === 'schema-ids') return schemaById(name, rest[0]);
   if (section === 'new-subject') return newSubject();
-  if (['connectors', 'mirrors', 'new-connector'].includes(section)) return connectors?.page(section, name, ...rest) ?? loading();
+  if (['connectors', 'mirrors', 'new-connector'].includes(section)) return loaded.Connectors?.page(section, name, ...rest) ?? loading('Connectors');
+  if (section === 'sql') return loaded.SQL?.page(section, name) ?? loading('SQL');
   return cluster();
 }
 
-function loading() {
-  const waiting = { title: 'Connectors', element: h('div'), update() {}, close() {} };
-  import('./connectors.js').then((loaded) => {
-    connectors = loaded;
+/** @param {keyof typeof LOADERS} title */
+function loading(title) {
+  const waiting = { title, element: h('div'), update() {}, close() {} };
+  LOADERS[title]().then((/** @type {any} */ pages) => {
+    loaded[title] = pages;
     if (room === waiting) enter(true);
   }, () => waiting.element.append(h('p', { class: 'problem', role: 'alert' }, 'This page could not be loaded. Reload it when the node answers.')));
   return waiting;

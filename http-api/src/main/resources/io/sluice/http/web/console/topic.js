@@ -30,13 +30,14 @@ export function topic(name, tab = 'partitions', ...rest) {
   const base = `#/topics/${encodeURIComponent(name)}`;
   const gone = h('p', { class: 'info', hidden: true });
   const failure = failureLine();
+  const sql = h('a', { href: `#/sql/${encodeURIComponent(name)}`, hidden: true }, 'Query with SQL');
   const tabs = TABS.map(([id, text]) => h('a', { href: `${base}/${id}`, 'aria-current': id === chosen && 'page' }, text));
   return {
     title: name,
     section: 'topics',
     element: h('div', null,
       h('p', { class: 'crumbs' }, h('a', { href: '#/topics' }, 'Topics'), ' /'),
-      h('div', { class: 'line' }, h('h1', { class: 'mono' }, name), facts), schemas,
+      h('div', { class: 'line' }, h('h1', { class: 'mono' }, name), h('div', { class: 'line' }, facts, sql)), schemas,
       h('nav', { class: 'tabs', 'aria-label': 'Topic' }, tabs),
       failure.element, gone, inside.element),
     update() {
@@ -48,6 +49,7 @@ export function topic(name, tab = 'partitions', ...rest) {
       gone.hidden = entry ? allowed(needs) : entry === undefined;
       say(gone, entry ? `You need the right ${needs[0]} on this topic.` : notFound('topic', name));
       mark(inside.element, 'hidden', !gone.hidden);
+      sql.hidden = !entry || !may('READ', entry);
       say(facts, entry ? told(entry) : '');
       renew(links, entry ? subjectsOf(name) : [], (subject) => h('a', { href: subjectPage(subject) }, subject));
       schemas.hidden = !links.children.length;
