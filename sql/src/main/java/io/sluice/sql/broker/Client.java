@@ -104,13 +104,13 @@ public final class Client {
         return (short) topic.partitions().get(0).replicas().size();
     }
 
-    /** The latest offset is that of the first open transaction. */
-    public Map<TopicPartition, Long> offsets(Collection<TopicPartition> partitions, OffsetSpec which) {
+    public Map<TopicPartition, Long> offsets(
+            Collection<TopicPartition> partitions, OffsetSpec which, IsolationLevel isolation) {
         Map<TopicPartition, Long> offsets = new HashMap<>();
         await(admin.listOffsets(
                                 partitions.stream()
                                         .collect(Collectors.toMap(partition -> partition, partition -> which)),
-                                new ListOffsetsOptions(IsolationLevel.READ_COMMITTED))
+                                new ListOffsetsOptions(isolation))
                         .all())
                 .forEach((partition, found) -> offsets.put(partition, found.offset()));
         return offsets;

@@ -19,7 +19,7 @@ public final class NodeRegistry implements Registry {
     private final Supplier<RegistryClient> connect;
     private RegistryClient client;
 
-    NodeRegistry(Supplier<RegistryClient> connect) {
+    public NodeRegistry(Supplier<RegistryClient> connect) {
         this.connect = connect;
     }
 

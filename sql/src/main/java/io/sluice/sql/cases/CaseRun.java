@@ -3,7 +3,6 @@ package io.sluice.sql.cases;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import io.sluice.schemas.Json;
 import io.sluice.schemas.SchemaException;
 import io.sluice.sql.Limits;
 import io.sluice.sql.Name;
@@ -15,7 +14,6 @@ import io.sluice.sql.syntax.ColumnDefinition;
 import io.sluice.sql.syntax.Script;
 import io.sluice.sql.syntax.Statement;
 import io.sluice.sql.type.Field;
-import io.sluice.sql.type.JsonTrees;
 import io.sluice.sql.type.RowException;
 import java.io.IOException;
 import java.util.List;
@@ -30,21 +28,27 @@ public final class CaseRun {
     private static final Pattern PRIMARY_KEY = Pattern.compile("(?i)\\bPRIMARY\\s+KEY\\b");
 
     private final Case given;
+    private final Broker broker;
     private final Session session;
     private final Messages messages;
 
-    private CaseRun(Case given, MemoryBroker broker) {
+    private CaseRun(Case given, Broker broker) {
         this.given = given;
-        MemoryRegistry registry = new MemoryRegistry(given.topics());
-        Formats formats = new Formats(registry, Limits.DEFAULT);
-        given.topics().forEach(topic -> broker.create(topic.name(), topic.partitions()));
-        session = new Session(broker, registry, formats);
-        messages = new Messages(broker, session, new Payloads(formats, registry));
+        this.broker = broker;
+        broker.prepare(given.topics());
+        Formats formats = new Formats(broker.registry(), Limits.DEFAULT);
+        session = new Session(broker, formats);
+        messages = new Messages(broker, session, new Payloads(formats, broker.registry()));
     }
 
-    /** @return the reason, if the case fails */
+    /** @return the reason, if the case fails without a node */
     public static Optional<String> failure(Case given) throws IOException {
-        try (MemoryBroker broker = new MemoryBroker()) {
+        return failure(given, new MemoryBroker());
+    }
+
+    /** Closes the broker. */
+    static Optional<String> failure(Case given, Broker broker) throws IOException {
+        try (broker) {
             new CaseRun(given, broker).run();
             return Optional.empty();
         } catch (CaseFailure failure) {
@@ -65,7 +69,7 @@ public final class CaseRun {
             each(given.queries(), "Query", this::compare);
         } catch (CaseFailure different) {
             throw new CaseFailure(different.getMessage()
-                    + session.firstError()
+                    + broker.firstError()
                             .map(error -> ". The first error of a row: " + error)
                             .orElse(""));
         }
@@ -141,7 +145,7 @@ public final class CaseRun {
         if (pieces.size() != 1 || !(session.parse(pieces.get(0)) instanceof Statement.Select select)) {
             throw new SqlException("A query must be one SELECT");
         }
-        Session.Result result = session.select(select.query());
+        Session.Result result = session.select(select.query(), expected.sql());
         if (expected.columns() != null) {
             requireColumns(
                     columns(expected.columns()).stream()
@@ -153,23 +157,15 @@ public final class CaseRun {
         if (expected.count() == null) {
             compareRows(expected.rows(), result, false, "row of " + RowException.quote(expected.sql()));
             compareRows(expected.deleted(), result, true, "deleted row of " + RowException.quote(expected.sql()));
-        } else if (expected.count() != result.rows().size()) {
+        } else if (expected.count() != result.rows().present().size()) {
             throw new CaseFailure("Expected " + expected.count() + " rows of " + RowException.quote(expected.sql())
-                    + ", but there are " + result.rows().size());
+                    + ", but there are " + result.rows().present().size());
         }
     }
 
     private static void compareRows(List<JsonNode> expected, Session.Result result, boolean deleted, String what) {
         List<Field> columns = result.columns();
-        List<ArrayNode> rows = result.rows().stream()
-                .filter(row -> row.deleted() == deleted)
-                .map(row -> Json.MAPPER
-                        .createArrayNode()
-                        .addAll(IntStream.range(0, columns.size())
-                                .mapToObj(i -> JsonTrees.forPeople(
-                                        row.values()[i], columns.get(i).type()))
-                                .toList()))
-                .toList();
+        List<ArrayNode> rows = deleted ? result.rows().deleted() : result.rows().present();
         BiPredicate<JsonNode, ArrayNode> equal = (wanted, row) -> wanted.isArray()
                 && wanted.size() == row.size()
                 && IntStream.range(0, row.size())

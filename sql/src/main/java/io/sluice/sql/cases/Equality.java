@@ -61,7 +61,7 @@ final class Equality {
                         : expected.decimalValue().compareTo(actual.decimalValue()) == 0);
     }
 
-    private static SqlType inside(SqlType type, String member) {
+    static SqlType inside(SqlType type, String member) {
         if (type == null || !type.kind().isNested()) {
             return null;
         }

@@ -1,170 +1,194 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.sql.cases;
 
-import io.sluice.sql.Settings;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import io.sluice.schemas.Json;
+import io.sluice.sql.Limits;
+import io.sluice.sql.catalog.EntryFormat;
+import io.sluice.sql.definition.Catalog;
+import io.sluice.sql.definition.Change;
+import io.sluice.sql.definition.PersistentQuery;
+import io.sluice.sql.evaluation.Problems;
+import io.sluice.sql.format.Registry;
+import io.sluice.sql.format.all.Formats;
+import io.sluice.sql.lookup.Lookup;
 import io.sluice.sql.plan.Plan;
-import io.sluice.sql.plan.Topics;
 import io.sluice.sql.source.Source;
+import io.sluice.sql.syntax.Query;
+import io.sluice.sql.syntax.Statement;
+import io.sluice.sql.topology.Environment;
+import io.sluice.sql.topology.LiveRow;
+import io.sluice.sql.topology.Topologies;
+import io.sluice.sql.type.Field;
+import io.sluice.sql.type.JsonTrees;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Instant;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Properties;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.Headers;
-import org.apache.kafka.common.record.TimestampType;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
-import org.apache.kafka.common.serialization.ByteArraySerializer;
-import org.apache.kafka.common.utils.Utils;
-import org.apache.kafka.streams.StreamsConfig;
-import org.apache.kafka.streams.Topology;
-import org.apache.kafka.streams.TopologyTestDriver;
-import org.apache.kafka.streams.state.BuiltInDslStoreSuppliers;
-import org.apache.kafka.streams.test.TestRecord;
+import org.apache.kafka.common.header.internals.RecordHeaders;
 
-/** The topics of one case, and the queries between them. All records are in one log, so queries see them in one order. */
-final class MemoryBroker implements Topics, AutoCloseable {
-    private final Map<String, Integer> partitions = new HashMap<>();
-    private final Map<String, Long> nextOffsets = new HashMap<>();
-    private final List<ConsumerRecord<byte[], byte[]>> log = new ArrayList<>();
+/** Runs a case without a node. */
+final class MemoryBroker implements Broker, Problems {
+    /** No user can name this topic or query. */
+    private static final String LIVE = "live query";
 
-    /** The position in the log at which each topic was created. Records before that belong to a deleted one. */
-    private final Map<String, Integer> created = new HashMap<>();
+    private final MemoryTopics topics = new MemoryTopics();
+    private MemoryRegistry registry;
+    private Environment environment;
+    private String firstError;
 
-    private final Map<String, Run> runs = new LinkedHashMap<>();
-    private final Path folder;
-    private int started;
+    MemoryBroker() throws IOException {}
 
-    MemoryBroker() throws IOException {
-        folder = Files.createTempDirectory("sluice-sql-");
+    @Override
+    public void prepare(List<Case.Topic> given) {
+        registry = new MemoryRegistry(given);
+        environment = new Environment(new Formats(registry, Limits.DEFAULT), Limits.DEFAULT, this, false, true);
+        given.forEach(topic -> topics.create(topic.name(), topic.partitions()));
     }
 
-    /** One running query. */
-    private static final class Run {
-        TopologyTestDriver driver;
-        Set<String> sources;
-        String sink;
-        int position;
-        boolean paused;
-        boolean hasRead;
+    @Override
+    public Registry registry() {
+        return registry;
+    }
+
+    @Override
+    public String withSchemaIds(String script) {
+        return script;
     }
 
     @Override
     public OptionalInt partitions(String topic) {
-        return partitions.containsKey(topic) ? OptionalInt.of(partitions.get(topic)) : OptionalInt.empty();
+        return topics.partitions(topic);
     }
 
-    void create(String topic, int count) {
-        partitions.put(topic, count);
-        created.put(topic, log.size());
-        nextOffsets.remove(topic);
+    @Override
+    public void apply(Sent sent, Statement.Definition definition, Catalog before, Change change) {
+        change.registerSchemas(environment.formats());
+        change.createTopic().ifPresent(topic -> topics.create(topic.name(), topic.numPartitions()));
+        change.deleteTopic().ifPresent(source -> {
+            topics.delete(source.topic());
+            registry.delete(source.keyLayout().subject());
+            registry.delete(source.valueLayout().subject());
+        });
+        before.queries().keySet().stream()
+                .filter(id -> !change.catalog().queries().containsKey(id))
+                .forEach(topics::stop);
+        change.started()
+                .map(MemoryBroker::stored)
+                .ifPresent(query -> topics.start(
+                        query.id(),
+                        query.plan(),
+                        Topologies.persistent(query.plan(), query.sink(), environment),
+                        query.sink().topic()));
+        change.catalog().queries().forEach((id, query) -> topics.pause(id, query.paused()));
+        topics.catchUp();
     }
 
-    void delete(String topic) {
-        partitions.remove(topic);
+    /** A node runs what it reads from its catalog, so a case does too. */
+    private static PersistentQuery stored(PersistentQuery query) {
+        try {
+            return EntryFormat.read(EntryFormat.write(query), PersistentQuery.class);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
-    List<ConsumerRecord<byte[], byte[]>> records(String topic) {
-        return IntStream.range(0, log.size())
-                .filter(this::exists)
-                .mapToObj(log::get)
-                .filter(record -> record.topic().equals(topic))
+    @Override
+    public void insert(Sent sent, List<ProducerRecord<byte[], byte[]>> records) {
+        for (ProducerRecord<byte[], byte[]> record : records) {
+            topics.write(
+                    record.topic(),
+                    record.key(),
+                    record.value(),
+                    Objects.requireNonNullElse(record.timestamp(), 0L),
+                    new RecordHeaders());
+        }
+    }
+
+    @Override
+    public void write(Source target, byte[] key, byte[] value, long timestamp, Headers headers) {
+        topics.write(target.topic(), key, value, timestamp, headers);
+    }
+
+    @Override
+    public List<ConsumerRecord<byte[], byte[]>> records(String topic) {
+        return topics.records(topic);
+    }
+
+    @Override
+    public boolean isOrdered(String topic) {
+        return true;
+    }
+
+    @Override
+    public Rows select(Sent sent, Query query, Plan plan) {
+        List<Field> columns = plan.columns();
+        Rows rows = new Rows(new ArrayList<>(), new ArrayList<>());
+        for (LiveRow row : query.emit() == Query.Emit.NOTHING ? lookup(plan) : live(plan)) {
+            if (rows.present().size() + rows.deleted().size() < query.limit().orElse(Long.MAX_VALUE)) {
+                ArrayNode values = Json.MAPPER.createArrayNode();
+                IntStream.range(0, columns.size())
+                        .forEach(i -> values.add(JsonTrees.forPeople(
+                                row.values()[i], columns.get(i).type())));
+                (row.deleted() ? rows.deleted() : rows.present()).add(values);
+            }
+        }
+        return rows;
+    }
+
+    private List<LiveRow> live(Plan plan) {
+        List<LiveRow> rows = new ArrayList<>();
+        Function<LiveRow, byte[]> collect = row -> {
+            rows.add(row);
+            return null;
+        };
+        topics.start(LIVE, plan, Topologies.live(plan, LIVE, collect, environment), LIVE);
+        topics.catchUp();
+        topics.stop(LIVE);
+        return rows;
+    }
+
+    private List<LiveRow> lookup(Plan plan) {
+        Source source = plan.sources().get(0);
+        Lookup lookup = new Lookup(plan, environment.formats(), Limits.DEFAULT, this);
+        Map<Object, Optional<Object[]>> rows = new LinkedHashMap<>();
+        for (ConsumerRecord<byte[], byte[]> record : topics.records(source.topic())) {
+            lookup.read(record)
+                    .ifPresent(entry -> rows.put(source.isTable() ? entry.key() : record.offset(), entry.row()));
+        }
+        return rows.values().stream()
+                .flatMap(row -> row.flatMap(lookup::select).stream())
+                .map(row -> new LiveRow(null, row, false))
                 .toList();
     }
 
-    private boolean exists(int position) {
-        String topic = log.get(position).topic();
-        return partitions.containsKey(topic) && position >= created.get(topic);
+    @Override
+    public Optional<String> firstError() {
+        return Optional.ofNullable(firstError);
     }
 
-    /** Returns when the record has passed through all queries. */
-    void write(String topic, byte[] key, byte[] value, long timestamp, Headers headers) {
-        append(topic, key, value, timestamp, headers);
-        catchUp();
+    @Override
+    public void error(String place, String reason) {
+        firstError = firstError == null ? place + ": " + reason : firstError;
     }
 
-    private void append(String topic, byte[] key, byte[] value, long timestamp, Headers headers) {
-        long offset = nextOffsets.merge(topic, 1L, Long::sum) - 1;
-        log.add(new ConsumerRecord<>(
-                topic, 0, offset, timestamp, TimestampType.CREATE_TIME, -1, -1, key, value, headers, Optional.empty()));
-    }
-
-    /** The query begins at the earliest offset when {@link #catchUp} is next called. */
-    void start(String id, Plan plan, Topology topology, String sink) {
-        if (runs.containsKey(id) && runs.get(id).hasRead) {
-            throw new CaseFailure("A case cannot replace the query " + id + " after it has read records");
-        }
-        stop(id);
-        Properties settings = new Properties();
-        settings.put(StreamsConfig.APPLICATION_ID_CONFIG, "query-" + started++);
-        settings.put(StreamsConfig.STATE_DIR_CONFIG, folder.toString());
-        settings.put(
-                StreamsConfig.STATESTORE_CACHE_MAX_BYTES_CONFIG,
-                plan.settings().get(Settings.Setting.CACHE_BYTES).orElse("0"));
-        settings.put(
-                StreamsConfig.DSL_STORE_SUPPLIERS_CLASS_CONFIG,
-                BuiltInDslStoreSuppliers.InMemoryDslStoreSuppliers.class);
-        // an outer join otherwise looks for unmatched rows by the clock, which stands still here
-        settings.put(StreamsConfig.InternalConfig.EMIT_INTERVAL_MS_KSTREAMS_OUTER_JOIN_SPURIOUS_RESULTS_FIX, 0);
-        Run run = new Run();
-        run.driver = new TopologyTestDriver(topology, settings, Instant.EPOCH);
-        run.sources = plan.sources().stream().map(Source::topic).collect(Collectors.toSet());
-        run.sink = sink;
-        runs.put(id, run);
-    }
-
-    void pause(String id, boolean paused) {
-        runs.get(id).paused = paused;
-    }
-
-    void stop(String id) {
-        Optional.ofNullable(runs.remove(id)).ifPresent(run -> run.driver.close());
-    }
-
-    void catchUp() {
-        for (Optional<Run> next = furthestBehind(); next.isPresent(); next = furthestBehind()) {
-            Run run = next.get();
-            int position = run.position++;
-            if (Thread.currentThread().isInterrupted()) {
-                throw new CaseFailure("It was interrupted");
-            } else if (run.sources.contains(log.get(position).topic()) && exists(position)) {
-                pass(log.get(position), run);
-            }
-        }
-    }
-
-    private Optional<Run> furthestBehind() {
-        return runs.values().stream()
-                .filter(run -> !run.paused && run.position < log.size())
-                .min(Comparator.comparingInt(run -> run.position));
-    }
-
-    private void pass(ConsumerRecord<byte[], byte[]> record, Run run) {
-        run.hasRead = true;
-        run.driver
-                .createInputTopic(record.topic(), new ByteArraySerializer(), new ByteArraySerializer())
-                .pipeInput(new TestRecord<>(record));
-        run.driver
-                .createOutputTopic(run.sink, new ByteArrayDeserializer(), new ByteArrayDeserializer())
-                .readRecordsToList()
-                .forEach(written ->
-                        append(run.sink, written.key(), written.value(), written.timestamp(), written.headers()));
+    @Override
+    public void overflow() {
+        // the wrapped value is in the output
     }
 
     @Override
     public void close() throws IOException {
-        List.copyOf(runs.keySet()).forEach(this::stop);
-        Utils.delete(folder.toFile());
+        topics.close();
     }
 }

@@ -16,12 +16,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 
 /** Writes the inputs of a case, and compares its outputs. */
-record Messages(MemoryBroker broker, Session session, Payloads payloads) {
+record Messages(Broker broker, Session session, Payloads payloads) {
     /** A record, and the types of its key and value. Its text is that of a case. */
     private record Shown(Case.Message message, SqlType keyType, SqlType valueType) {
         @Override
@@ -58,26 +59,53 @@ record Messages(MemoryBroker broker, Session session, Payloads payloads) {
         if (timestamp < 0) {
             throw new RowException("Its timestamp is negative");
         }
-        broker.write(input.topic(), key, payloads.encode(input.value(), source.valueLayout()), timestamp, headers);
+        broker.write(source, key, payloads.encode(input.value(), source.valueLayout()), timestamp, headers);
     }
 
     void compare(List<Case.Message> outputs, boolean anyOrder) {
         for (String topic : outputs.stream().map(Case.Message::topic).distinct().toList()) {
             Source source = session.sourceOf(topic);
-            Equality.require(
-                    outputs.stream()
-                            .filter(output -> output.topic().equals(topic))
-                            // one without a timestamp could take the record that another one needs
-                            .sorted(Comparator.comparing(output -> anyOrder && output.timestamp() == null))
-                            .map(output -> new Shown(output, null, null))
-                            .toList(),
-                    broker.records(topic).stream()
-                            .map(record -> read(record, source))
-                            .toList(),
-                    anyOrder,
-                    (expected, actual) -> matches(expected.message(), actual),
-                    "record of " + topic);
+            boolean isOrdered = !anyOrder && broker.isOrdered(topic);
+            List<Case.Message> expected = outputs.stream()
+                    .filter(output -> output.topic().equals(topic))
+                    .toList();
+            List<Shown> actual = broker.records(topic).stream()
+                    .map(record -> read(record, source))
+                    .toList();
+            require(expected, actual, !isOrdered, "record of " + topic);
+            if (!isOrdered && !anyOrder) {
+                requireOrderOfEachKey(expected, actual, topic);
+            }
         }
+    }
+
+    private static void requireOrderOfEachKey(List<Case.Message> expected, List<Shown> actual, String topic) {
+        actual.stream()
+                .filter(shown -> !shown.message().key().isNull())
+                .collect(Collectors.groupingBy(shown -> shown.message().key().toString()))
+                .forEach((key, records) -> require(
+                        expected.stream()
+                                .filter(output -> Equality.holds(
+                                        output.key(),
+                                        records.get(0).message().key(),
+                                        records.get(0).keyType()))
+                                .toList(),
+                        records,
+                        false,
+                        "record of the key " + key + " in " + topic));
+    }
+
+    private static void require(List<Case.Message> expected, List<Shown> actual, boolean anyOrder, String what) {
+        Equality.require(
+                expected.stream()
+                        // one without a timestamp could take the record that another one needs
+                        .sorted(Comparator.comparing(output -> anyOrder && output.timestamp() == null))
+                        .map(output -> new Shown(output, null, null))
+                        .toList(),
+                actual,
+                anyOrder,
+                (wanted, shown) -> matches(wanted.message(), shown),
+                what);
     }
 
     private Shown read(ConsumerRecord<byte[], byte[]> record, Source source) {

@@ -5,17 +5,13 @@ import io.sluice.sql.Limits;
 import io.sluice.sql.Settings;
 import io.sluice.sql.Spelling;
 import io.sluice.sql.SqlException;
-import io.sluice.sql.catalog.EntryFormat;
 import io.sluice.sql.definition.Catalog;
 import io.sluice.sql.definition.Change;
 import io.sluice.sql.definition.Context;
 import io.sluice.sql.definition.Definitions;
 import io.sluice.sql.definition.Inserts;
 import io.sluice.sql.definition.Origin;
-import io.sluice.sql.definition.PersistentQuery;
-import io.sluice.sql.evaluation.Problems;
 import io.sluice.sql.format.all.Formats;
-import io.sluice.sql.lookup.Lookup;
 import io.sluice.sql.plan.Plan;
 import io.sluice.sql.source.Source;
 import io.sluice.sql.syntax.Bindings;
@@ -23,50 +19,29 @@ import io.sluice.sql.syntax.Query;
 import io.sluice.sql.syntax.Script;
 import io.sluice.sql.syntax.Statement;
 import io.sluice.sql.syntax.Syntax;
-import io.sluice.sql.topology.Environment;
-import io.sluice.sql.topology.LiveRow;
-import io.sluice.sql.topology.Topologies;
 import io.sluice.sql.type.Field;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Function;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.header.internals.RecordHeaders;
 
 /** Carries out the statements of one case. */
-final class Session implements Problems {
+final class Session {
     private static final Origin ORIGIN = new Origin("", "", "");
 
-    /** No user can name this topic or query. */
-    private static final String LIVE = "live query";
-
-    private final MemoryBroker broker;
-    private final MemoryRegistry registry;
+    private final Broker broker;
     private final Formats formats;
-    private final Environment environment;
     private final Map<String, String> variables = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final Map<String, Source> firstOnTopic = new HashMap<>();
     private Catalog catalog = Catalog.EMPTY;
     private Settings settings = Settings.DEFAULT;
-    private String firstError;
 
-    /** The rows of a query that is no part of a definition. */
-    record Result(List<Field> columns, List<LiveRow> rows) {}
+    /** The result of a query that is no part of a definition. */
+    record Result(List<Field> columns, Broker.Rows rows) {}
 
-    Session(MemoryBroker broker, MemoryRegistry registry, Formats formats) {
+    Session(Broker broker, Formats formats) {
         this.broker = broker;
-        this.registry = registry;
         this.formats = formats;
-        this.environment = new Environment(formats, Limits.DEFAULT, this, false, true);
     }
 
     Catalog catalog() {
@@ -80,21 +55,6 @@ final class Session implements Problems {
                     + Spelling.hint(topic, firstOnTopic.keySet()).replace("`", ""));
         }
         return firstOnTopic.get(topic);
-    }
-
-    /** The first error that cost a value or a row. It often explains a wrong output. */
-    Optional<String> firstError() {
-        return Optional.ofNullable(firstError);
-    }
-
-    @Override
-    public void error(String place, String reason) {
-        firstError = firstError == null ? place + ": " + reason : firstError;
-    }
-
-    @Override
-    public void overflow() {
-        // the wrapped value is in the output
     }
 
     void set(String name, String value) {
@@ -111,29 +71,23 @@ final class Session implements Problems {
 
     /** @throws SqlException if a statement is refused */
     void run(String script) {
-        for (Script.Piece piece : Script.split(script)) {
+        for (Script.Piece piece : Script.split(broker.withSchemaIds(script))) {
             try {
-                run(parse(piece));
+                run(parse(piece), piece.text());
             } catch (SqlException mistake) {
                 throw mistake.at(piece.start());
             }
         }
     }
 
-    private void run(Statement statement) {
+    private void run(Statement statement, String text) {
         if (statement instanceof Statement.Definition definition) {
-            apply(Definitions.apply(definition, context(), ORIGIN));
+            apply(definition, text);
         } else if (statement instanceof Statement.InsertValues insert) {
-            for (ProducerRecord<byte[], byte[]> record : new Inserts(insert.target(), context()).records(insert)) {
-                broker.write(
-                        record.topic(),
-                        record.key(),
-                        record.value(),
-                        Objects.requireNonNullElse(record.timestamp(), 0L),
-                        new RecordHeaders());
-            }
+            broker.insert(sent(text), new Inserts(insert.target(), context()).records(insert));
         } else if (statement instanceof Statement.Select select) {
-            select(select.query());
+            // Its rows are not compared, and on a node a live query would wait for them.
+            context().plan(select.query());
         } else if (statement instanceof Statement.SetSetting set) {
             settings = set.value()
                     .map(value -> settings.with(set.name(), value))
@@ -146,73 +100,22 @@ final class Session implements Problems {
         }
     }
 
-    private void apply(Change change) {
-        change.registerSchemas(formats);
-        change.createTopic().ifPresent(topic -> broker.create(topic.name(), topic.numPartitions()));
-        change.deleteTopic().ifPresent(source -> {
-            broker.delete(source.topic());
-            firstOnTopic.remove(source.topic());
-            registry.delete(source.keyLayout().subject());
-            registry.delete(source.valueLayout().subject());
-        });
+    private void apply(Statement.Definition definition, String text) {
+        Change change = Definitions.apply(definition, context(), ORIGIN);
+        broker.apply(sent(text), definition, catalog, change);
+        change.deleteTopic().ifPresent(source -> firstOnTopic.remove(source.topic()));
         change.defined()
                 .ifPresent(source -> firstOnTopic.merge(
                         source.topic(), source, (first, next) -> first.name().equals(next.name()) ? next : first));
-        catalog.queries().keySet().stream()
-                .filter(id -> !change.catalog().queries().containsKey(id))
-                .forEach(broker::stop);
-        change.started()
-                .map(Session::stored)
-                .ifPresent(query -> broker.start(
-                        query.id(),
-                        query.plan(),
-                        Topologies.persistent(query.plan(), query.sink(), environment),
-                        query.sink().topic()));
         catalog = change.catalog();
-        catalog.queries().forEach((id, query) -> broker.pause(id, query.paused()));
-        broker.catchUp();
     }
 
-    /** A node runs what it reads from its catalog, so a case does too. */
-    private static PersistentQuery stored(PersistentQuery query) {
-        try {
-            return EntryFormat.read(EntryFormat.write(query), PersistentQuery.class);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    Result select(Query query) {
+    Result select(Query query, String text) {
         Plan plan = context().plan(query);
-        List<LiveRow> rows = query.emit() == Query.Emit.NOTHING ? lookup(plan) : live(plan);
-        return new Result(
-                plan.columns(),
-                rows.stream().limit(query.limit().orElse(Long.MAX_VALUE)).toList());
+        return new Result(plan.columns(), broker.select(sent(text), query, plan));
     }
 
-    private List<LiveRow> live(Plan plan) {
-        List<LiveRow> rows = new ArrayList<>();
-        Function<LiveRow, byte[]> collect = row -> {
-            rows.add(row);
-            return null;
-        };
-        broker.start(LIVE, plan, Topologies.live(plan, LIVE, collect, environment), LIVE);
-        broker.catchUp();
-        broker.stop(LIVE);
-        return rows;
-    }
-
-    private List<LiveRow> lookup(Plan plan) {
-        Source source = plan.sources().get(0);
-        Lookup lookup = new Lookup(plan, formats, Limits.DEFAULT, this);
-        Map<Object, Optional<Object[]>> rows = new LinkedHashMap<>();
-        for (ConsumerRecord<byte[], byte[]> record : broker.records(source.topic())) {
-            lookup.read(record)
-                    .ifPresent(entry -> rows.put(source.isTable() ? entry.key() : record.offset(), entry.row()));
-        }
-        return rows.values().stream()
-                .flatMap(row -> row.flatMap(lookup::select).stream())
-                .map(row -> new LiveRow(null, row, false))
-                .toList();
+    private Broker.Sent sent(String text) {
+        return new Broker.Sent(text, settings, variables);
     }
 }

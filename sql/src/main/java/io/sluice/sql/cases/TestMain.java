@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -28,9 +29,10 @@ public final class TestMain {
 
     /**
      * @param match what the name of a case must contain
+     * @param cluster null to run without one; otherwise the parts of a {@link Node}, by their names
      * @return 0 if all cases passed, 1 if not, and 2 if none could run
      */
-    public static int run(List<Path> files, String match, PrintWriter out, PrintWriter err)
+    public static int run(List<Path> files, String match, Map<String, Object> cluster, PrintWriter out, PrintWriter err)
             throws InterruptedException {
         ((Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME)).setLevel(Level.OFF);
         List<Case> cases = new ArrayList<>();
@@ -46,9 +48,11 @@ public final class TestMain {
             err.println("sluice: no case has " + oneLine(RowException.quote(match)) + " in its name");
             return 2;
         }
+        Node node = cluster == null ? null : Node.of(cluster);
         int failed = 0;
         for (Case next : cases) {
-            Optional<String> failure = contained(() -> CaseRun.failure(next), TIMEOUT);
+            Optional<String> failure = contained(
+                    () -> CaseRun.failure(next, node == null ? new MemoryBroker() : new NodeBroker(node)), TIMEOUT);
             out.println(oneLine(
                     failure.map(reason -> "FAIL " + next.name() + ": " + reason).orElse("PASS " + next.name())));
             failed += failure.isPresent() ? 1 : 0;
@@ -69,6 +73,9 @@ public final class TestMain {
             task.cancel(true);
             return Optional.of("It has not ended after " + timeout.toSeconds() + " seconds");
         } catch (ExecutionException crashed) {
+            if (crashed.getCause() instanceof CaseFailure failure) {
+                return Optional.of(failure.getMessage());
+            }
             Throwable cause = crashed;
             while (cause.getCause() != null) {
                 cause = cause.getCause();

@@ -29,10 +29,10 @@ import org.apache.kafka.common.utils.Utils;
  * </pre>
  */
 public final class Entries {
+    public static final String SOURCE = "source/";
+    public static final String TYPE = "type/";
+    public static final String QUERY = "query/";
     static final String NEXT = "next";
-    private static final String SOURCE = "source/";
-    private static final String TYPE = "type/";
-    private static final String QUERY = "query/";
 
     private final Map<Name, Catalog.Entry<Source>> sources = new HashMap<>();
     private final Map<Name, Catalog.Entry<SqlType>> types = new HashMap<>();
@@ -50,10 +50,6 @@ public final class Entries {
         public SortedMap<String, String> unreadableQueries() {
             return new TreeMap<>(Utils.entriesWithPrefix(unreadable, QUERY));
         }
-    }
-
-    public static String keyOfQuery(String id) {
-        return QUERY + id;
     }
 
     /** The entries that differ, by their keys. That of a removed one is null. */

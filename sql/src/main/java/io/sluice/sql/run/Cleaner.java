@@ -49,8 +49,8 @@ public final class Cleaner {
                 .flatMap(name -> Names.job(name).stream())
                 .collect(Collectors.toSet()));
         // A process that still runs the query would create its topics again.
-        ended.removeIf(job -> queries.runs(job)
-                || !Members.clientIds(Names.application(job), engine).isEmpty());
+        ended.removeIf(job ->
+                queries.runs(job) || !Members.of(Names.application(job), engine).isEmpty());
         Predicate<String> isLeft =
                 name -> Names.job(name).filter(ended::contains).isPresent();
         folders.stream()

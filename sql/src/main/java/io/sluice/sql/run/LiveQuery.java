@@ -18,14 +18,13 @@ import org.apache.kafka.streams.Topology;
  *
  * @param identity equal for two queries of one user if they give the same rows
  * @param earliest for each topic that it reads, whether it begins at the start
- * @param topology gets the topic for the rows, where errors go, and what must be told about each row that is not a deletion
  */
 public record LiveQuery(
         Object identity, Map<String, Boolean> earliest, boolean hasState, OptionalLong limit, Builder topology) {
     /** Each run needs a new topology. */
     @FunctionalInterface
     public interface Builder {
-        /** @param counted is run for each row that is no deletion */
+        /** @param counted is run for each row; as in ksqlDB, a deleted one counts too */
         Topology build(String topic, Environment environment, Runnable counted);
     }
 
@@ -41,9 +40,7 @@ public record LiveQuery(
                         topic,
                         row -> {
                             byte[] encoded = encoder.apply(row);
-                            if (!row.deleted()) {
-                                counted.run();
-                            }
+                            counted.run();
                             return encoded;
                         },
                         environment));

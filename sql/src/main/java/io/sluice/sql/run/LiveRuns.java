@@ -24,6 +24,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.streams.Topology;
@@ -158,7 +159,7 @@ public final class LiveRuns {
         return resources
                         .clients()
                         .engine()
-                        .offsets(List.of(rows), OffsetSpec.earliest())
+                        .offsets(List.of(rows), OffsetSpec.earliest(), IsolationLevel.READ_UNCOMMITTED)
                         .get(rows)
                 == 0;
     }

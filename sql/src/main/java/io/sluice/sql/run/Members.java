@@ -38,21 +38,18 @@ final class Members {
             join();
         }
         consumer.poll(Duration.ZERO);
-        Set<String> members = new HashSet<>(clientIds(Names.ENGINE, clients.engine()));
-        members.add(self);
+        Set<String> members = new HashSet<>(Set.of(self));
+        of(Names.ENGINE, clients.engine()).forEach(member -> members.add(member.clientId()));
         return members;
     }
 
-    static List<String> clientIds(String group, Client client) {
+    static Collection<MemberDescription> of(String group, Client client) {
         try {
             return Client.await(client.admin()
                             .describeConsumerGroups(List.of(group))
                             .all())
                     .get(group)
-                    .members()
-                    .stream()
-                    .map(MemberDescription::clientId)
-                    .toList();
+                    .members();
         } catch (GroupIdNotFoundException none) {
             return List.of();
         }

@@ -8,6 +8,7 @@ import io.sluice.sql.catalog.CatalogTopic;
 import io.sluice.sql.definition.Catalog;
 import io.sluice.sql.definition.PersistentQuery;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,7 +16,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.clients.admin.OffsetSpec;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 
@@ -99,7 +100,7 @@ public final class PersistentQueries {
     public boolean awaitStopped(PersistentQuery query, boolean everywhere, Deadline deadline) {
         return deadline.await(() -> run(query).isEmpty()
                 && (!everywhere
-                        || Members.clientIds(
+                        || Members.of(
                                         Names.application(query.job()),
                                         resources.clients().engine())
                                 .isEmpty()));
@@ -108,18 +109,24 @@ public final class PersistentQueries {
     /** The records that the query has not committed yet, on all nodes. Empty if that can't be found out. */
     public OptionalLong lag(PersistentQuery query) {
         try {
-            return resources.clients().as(query.origin().login(), query.job(), client -> {
-                Map<TopicPartition, OffsetAndMetadata> committed = Client.await(client.admin()
-                        .listConsumerGroupOffsets(Names.application(query.job()))
-                        .partitionsToOffsetAndMetadata());
-                return OptionalLong.of(client.offsets(committed.keySet(), OffsetSpec.latest()).entrySet().stream()
-                        .mapToLong(end -> Math.max(
-                                0, end.getValue() - committed.get(end.getKey()).offset()))
-                        .sum());
-            });
+            return OptionalLong.of(resources
+                    .clients()
+                    .as(query.origin().login(), query.job(), client -> lag(Names.application(query.job()), client)));
         } catch (KafkaException unknown) {
             return OptionalLong.empty();
         }
+    }
+
+    /** A partition of an internal topic has no offset until its first commit. */
+    private static long lag(String group, Client client) {
+        Map<TopicPartition, Long> done = new HashMap<>();
+        Members.of(group, client)
+                .forEach(member -> member.assignment().topicPartitions().forEach(partition -> done.put(partition, 0L)));
+        Client.await(client.admin().listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata())
+                .forEach((partition, committed) -> done.put(partition, committed.offset()));
+        return client.offsets(done.keySet(), OffsetSpec.latest(), IsolationLevel.READ_UNCOMMITTED).entrySet().stream()
+                .mapToLong(end -> Math.max(0, end.getValue() - done.get(end.getKey())))
+                .sum();
     }
 
     /** Any thread. */

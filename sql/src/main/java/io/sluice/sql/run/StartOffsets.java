@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 
 /** Fixes where a new query begins before its statement is answered, so that it misses no later record. */
@@ -32,7 +33,8 @@ public final class StartOffsets {
         clients.as(login, job, client -> {
             earliest.forEach((topic, fromStart) -> client.offsets(
                             Client.partitions(client.existing(topic)),
-                            fromStart ? OffsetSpec.earliest() : OffsetSpec.latest())
+                            fromStart ? OffsetSpec.earliest() : OffsetSpec.latest(),
+                            IsolationLevel.READ_COMMITTED)
                     .forEach((partition, offset) -> offsets.put(partition, new OffsetAndMetadata(offset))));
             return Client.await(client.admin()
                     .alterConsumerGroupOffsets(Names.application(job), offsets)

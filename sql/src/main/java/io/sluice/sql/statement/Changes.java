@@ -107,7 +107,7 @@ final class Changes {
                         .isPresent()) {
             String id = control.query().orElseThrow();
             caller.requireOwner("", "the query " + id);
-            services.catalog().remove(Entries.keyOfQuery(id));
+            services.catalog().remove(Entries.QUERY + id);
             return Change.of(before, "Terminated the query " + id);
         }
         Change change = plan(statement, text, before);

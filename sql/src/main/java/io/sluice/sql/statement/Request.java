@@ -27,4 +27,8 @@ public record Request(
         settings = Objects.requireNonNullElse(settings, Map.of());
         variables = Objects.requireNonNullElse(variables, Map.of());
     }
+
+    boolean isKsqlDb() {
+        return "ksqldb".equals(dialect);
+    }
 }

@@ -79,10 +79,12 @@ public final class ScriptRun implements AutoCloseable {
         return answer;
     }
 
-    private static boolean isLive(Statement statement) {
+    /** ksqlDB's route for statements takes no lookups either. */
+    private boolean isLive(Statement statement) {
         return statement instanceof Statement.Print
                 || (statement instanceof Statement.Select select
-                        && select.query().emit() != Query.Emit.NOTHING);
+                        && (select.query().emit() != Query.Emit.NOTHING
+                                || session.request().isKsqlDb()));
     }
 
     /** Each statement keeps its line and column, so that a later error names its place in the whole script. */

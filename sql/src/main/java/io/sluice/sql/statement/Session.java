@@ -91,7 +91,7 @@ public final class Session {
     }
 
     Dialect dialect() {
-        return Dialect.of("ksqldb".equals(request.dialect()), settings);
+        return Dialect.of(request.isKsqlDb(), settings);
     }
 
     void set(String name, Optional<String> value) {

@@ -21,7 +21,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The runner notices each kind of difference, and reads files as people save them. */
 class TestMainTest {
-    private static final String CASE = """
+    private static final String CASE =
+            """
             {"name": "käse",
              "statements": ["CREATE STREAM s (k INT KEY, d DECIMAL(4, 2), x DOUBLE) WITH (kafka_topic = 's', partitions = 1, format = 'JSON')",
                             "CREATE STREAM o AS SELECT * FROM s"],
@@ -41,7 +42,7 @@ class TestMainTest {
 
     private int run(byte[] content, String match) throws Exception {
         Path file = Files.write(folder.resolve("cases.jsonl"), content);
-        return TestMain.run(List.of(file), match, new PrintWriter(printed), new PrintWriter(printed));
+        return TestMain.run(List.of(file), match, null, new PrintWriter(printed), new PrintWriter(printed));
     }
 
     @ParameterizedTest
