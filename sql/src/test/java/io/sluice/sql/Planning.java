@@ -58,6 +58,10 @@ final class Planning {
         return count == null ? OptionalInt.empty() : OptionalInt.of(count);
     }
 
+    Catalog catalog() {
+        return catalog;
+    }
+
     int partitionsOf(String topic) {
         return partitions(topic).orElseThrow();
     }

@@ -365,6 +365,11 @@ public final class TestNode {
         return Counters.of(data()) + (isRunning() ? Counters.of(current().pid()) : "");
     }
 
+    /** Its engines. */
+    public Stream<ProcessHandle> children() {
+        return ProcessHandle.of(current().pid()).stream().flatMap(ProcessHandle::children);
+    }
+
     /** The process that runs, or ran last. */
     synchronized SluiceProcess current() {
         return processes.get(processes.size() - 1);
