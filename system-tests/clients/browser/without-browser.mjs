@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Runs the script of the README's page without a browser: node --experimental-websocket without-browser.mjs URL
-// It connects as a page of that origin, and every item that it adds to its list is printed.
+// It connects as a page of that origin, and every text that it shows is printed.
 const url = new URL(process.argv[2]);
 
 /** @param {string | URL} address */
@@ -21,7 +21,10 @@ globalThis.WebSocket = class extends WebSocket {
 };
 Object.assign(globalThis, {
   document: {
-    querySelector: () => ({ append: (/** @type {{ textContent: string }} */ item) => console.log(item.textContent) }),
+    querySelector: () => ({
+      append: (/** @type {{ textContent: string }} */ item) => console.log(item.textContent),
+      set textContent(/** @type {string} */ text) { console.log(text); },
+    }),
     createElement: () => ({}),
   },
 });

@@ -51,7 +51,7 @@ class GuidesIT {
 
     @Test
     void sqlIsTestedWithoutABroker() throws Exception {
-        follow(steps("sql.md"));
+        follow(Step.of(Files.readString(Path.of("..", "docs", "reference", "sql-tests.md"))));
     }
 
     @Test

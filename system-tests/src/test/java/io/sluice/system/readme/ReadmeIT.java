@@ -67,6 +67,9 @@ class ReadmeIT {
                 .awaitOutput(Pattern.compile("\\Ainvoice 3\n"));
         assertShown("Invoices.java", "public class");
         assertShown("invoices.html", "<ol");
+        user.type(browser + " " + page().replace("greetings", "count"))
+                .awaitOutput(Pattern.compile("4 greetings, the longest has 15 characters\n"));
+        assertShown("count.html", "<p");
         secure(steps.subList(secured, steps.size()));
     }
 
