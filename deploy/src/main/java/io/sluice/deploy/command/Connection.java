@@ -123,7 +123,7 @@ public final class Connection {
         return configured;
     }
 
-    private Map<String, Object> settings() {
+    public Map<String, Object> settings() {
         requireTimeout();
         Map<String, Object> settings = new HashMap<>(configured());
         reach();

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** docs/guides/sql.md from top to bottom. {@link ReadmeIT} has a shorter example. */
+/** docs/guides/sql.md from top to bottom, and then a case on the same node. {@link ReadmeIT} has a shorter example. */
 @Tag("soak")
 @Tag("sql")
 class SqlGuideIT {
@@ -25,6 +25,18 @@ class SqlGuideIT {
             for (Step step : steps) {
                 user.follow(step);
             }
+
+            user.follow(Step.of(Files.readString(Path.of("..", "docs", "reference", "sql-tests.md")))
+                    .get(0));
+            String test = "./sluice sql test sales.json --bootstrap 127.0.0.1:9092";
+            user.follow(new Step(
+                    test + "\n./sluice topics create orders",
+                    false,
+                    "PASS ...\n1 passed, 0 failed\ncreated orders...\n"));
+            user.follow(new Step(
+                    test + " || true",
+                    false,
+                    "FAIL ...: The topic orders exists already on this cluster\n0 passed, 1 failed\n"));
         } finally {
             user.close();
         }

@@ -7,6 +7,7 @@ import io.sluice.deploy.command.Connection;
 import io.sluice.deploy.command.Output;
 import io.sluice.deploy.command.ProgressLine;
 import io.sluice.deploy.command.TextFile;
+import io.sluice.deploy.command.http.Endpoint;
 import io.sluice.deploy.command.http.HttpAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -99,9 +100,15 @@ public final class SqlCommand implements Callable<Integer> {
     }
 
     @Command(
-            description = "Run statements without a broker, and compare their results with the expected ones.",
-            footer = {"", "The exit code is 0 if all cases pass, 1 if one fails, and 2 if a file cannot be read."})
+            description = "Run statements on example records, and compare their results with the expected ones.",
+            footer = {
+                "",
+                "The cases run in memory, unless --bootstrap is given.",
+                "The exit code is 0 if all cases pass, 1 if one fails, and 2 if a file cannot be read."
+            })
     int test(
+            @Mixin Connection broker,
+            @Mixin HttpAddress address,
             @Option(
                             names = "--match",
                             paramLabel = "TEXT",
@@ -115,6 +122,20 @@ public final class SqlCommand implements Callable<Integer> {
                     List<Path> files)
             throws Exception {
         CommandLine line = command.commandLine();
-        return TESTS.run(files, match, line.getOut(), line.getErr());
+        Map<String, Object> cluster = null;
+        // Not $SLUICE_BOOTSTRAP, which must not send a test to the cluster of one's daily work.
+        if (line.getParseResult().subcommand().hasMatchedOption("--bootstrap")) {
+            Endpoint node = address.find(broker, "SQL", "sluice.sql.enable");
+            cluster = Map.of(
+                    "kafka",
+                    broker.settings(),
+                    "http",
+                    node.http(),
+                    "address",
+                    node.address(),
+                    "authorization",
+                    node.authorization());
+        }
+        return TESTS.run(files, match, cluster, line.getOut(), line.getErr());
     }
 }
