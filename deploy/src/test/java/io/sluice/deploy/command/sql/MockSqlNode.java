@@ -16,8 +16,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /** Gives prepared answers in place of a node's SQL routes, so that tests of the command need no SQL process. */
 public final class MockSqlNode implements AutoCloseable {
     /** The events that begin a live query with one row. */
-    public static final String LIVE =
-            """
+    public static final String LIVE = """
             event: columns
             data: {"columns":[{"name":"item","type":"STRING"},{"name":"n","type":"BIGINT"}],"run":"r"}
 
