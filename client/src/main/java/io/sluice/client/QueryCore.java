@@ -169,7 +169,7 @@ final class QueryCore implements PublisherCore {
             if (!out.next(new Row(columns, row.values(), row.key(), row.deleted()))) {
                 return;
             }
-            delivered += row.deleted() ? 0 : 1;
+            delivered++;
             demand -= demand == Long.MAX_VALUE ? 0 : 1;
         }
         grant();

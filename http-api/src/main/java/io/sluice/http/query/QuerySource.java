@@ -15,7 +15,7 @@ public interface QuerySource {
      * protocol.
      *
      * @param request has {@code sql}, and perhaps {@code parameters}, {@code settings} and {@code variables}. To
-     *     resume, it also has {@code run}, and in {@code delivered} the number of rows so far that were not deletions
+     *     resume, it also has {@code run}, and in {@code delivered} the number of rows so far
      * @param position where to resume the run
      */
     Source<QueryEvent, ?> open(Access caller, ObjectNode request, OptionalLong position);

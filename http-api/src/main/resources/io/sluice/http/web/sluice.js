@@ -488,7 +488,7 @@ class Query {
     }));
     if (!this.#resume) return;
     this.#resume.position = position;
-    this.#resume.delivered += rows.filter(({ deleted }) => !deleted).length;
+    this.#resume.delivered += rows.length;
   }
 
   #end(error) {

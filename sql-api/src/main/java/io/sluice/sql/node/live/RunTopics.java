@@ -90,7 +90,7 @@ record RunTopics(Supplier<Subscriptions> subscriptions, Predicate<String> exists
         };
     }
 
-    /** Readers share a run, so each counts the rows of a LIMIT for itself. */
+    /** Readers share a run, so each counts the rows of a LIMIT for itself. As in ksqlDB, deletions count. */
     private static final class Limit {
         static final long NONE = Long.MAX_VALUE;
 
@@ -117,10 +117,9 @@ record RunTopics(Supplier<Subscriptions> subscriptions, Predicate<String> exists
             List<ByteString> rows = new ArrayList<>();
             long next = 0;
             for (Record record : records.records()) {
-                ByteString row = ByteString.fromByteBuffer(record.value().duplicate());
-                rows.add(row);
+                rows.add(ByteString.fromByteBuffer(record.value().duplicate()));
                 next = record.offset() + 1;
-                if (max != NONE && !QueryStreams.parse(row).path("deleted").asBoolean() && ++delivered >= max) {
+                if (max != NONE && ++delivered >= max) {
                     break;
                 }
             }

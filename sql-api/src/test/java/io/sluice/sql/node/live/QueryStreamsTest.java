@@ -170,13 +170,13 @@ class QueryStreamsTest {
     }
 
     @Test
-    void aLimitSkipsDeletionsAndCountsTheRowsBeforeAResume() {
+    void aLimitCountsDeletionsAndTheRowsBeforeAResume() {
         topic = Source.single(records(7, "{}", "{'deleted':true}", "{}", "{}")).concat(Source.never());
 
         var end = open(LIVE.formatted("'start':'latest','limit':3"), "{'run':'r','delivered':1}", OptionalLong.of(7));
 
         assertThat(end.join()).isEqualTo("end");
-        assertThat(events).containsExactly("columns at 7", "3 rows to 10, 3 counted");
+        assertThat(events).containsExactly("columns at 7", "2 rows to 9, 3 counted");
     }
 
     @Test
