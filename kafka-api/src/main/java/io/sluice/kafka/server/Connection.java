@@ -37,8 +37,8 @@ import javax.net.ssl.SSLException;
  *
  * Reasons to stop: no memory for the next request ({@link #MEMORY}), too many unanswered requests ({@link #IN_FLIGHT}), a client that
  * does not take its responses ({@link #OUTBOUND}), a login that is being checked ({@link #AUTHENTICATING}), an exceeded quota
- * ({@link #THROTTLED}), a request at a worker ({@link #OFFLOADED}). While stopped the socket is not read, so TCP slows the client: that
- * is the whole of the backpressure. All methods run on the connection's event loop unless they say otherwise.
+ * ({@link #THROTTLED}), a request at a worker ({@link #OFFLOADED}), a ListOffsets behind a Fetch ({@link #BEHIND_FETCH}). While stopped the
+ * socket is not read, so TCP slows the client: that is the whole of the backpressure. All methods run on the connection's event loop unless they say otherwise.
  */
 final class Connection extends ChannelInboundHandlerAdapter
         implements ResponseOutput,
@@ -52,6 +52,7 @@ final class Connection extends ChannelInboundHandlerAdapter
     static final int AUTHENTICATING = 8;
     static final int THROTTLED = 16;
     static final int OFFLOADED = 32;
+    static final int BEHIND_FETCH = 64;
 
     /** File regions that wait in the socket's queue, at most; each may hold a file open. */
     private static final int UNSENT_REGIONS_MAX = 256;
@@ -207,6 +208,11 @@ final class Connection extends ChannelInboundHandlerAdapter
             }
         }
         reserved(charge);
+        // A consumer keeps the end offset that it hears last, so that must not be older than the one in its Fetch.
+        if (apiKey == ResponseSlot.LIST_OFFSETS && inFlight.stream().anyMatch(ResponseSlot::isFetch)) {
+            stop(BEHIND_FETCH);
+            return false;
+        }
         return true;
     }
 
@@ -248,21 +254,21 @@ final class Connection extends ChannelInboundHandlerAdapter
             return;
         }
         reserved(bytes);
+        admitAfter(MEMORY);
+    }
+
+    private void admitAfter(int reason) {
         try {
             assembler.admitted();
         } catch (OutOfDirectMemoryError e) {
             close("no direct memory for a request: " + e.getMessage());
         }
-        goOn(MEMORY);
+        goOn(reason);
     }
 
     @Override
     public void parked(int bytes) {
-        if (bytes > 0) {
-            listener.memory().reserveAllowance(bytes);
-        } else {
-            listener.memory().release(-bytes);
-        }
+        listener.memory().parked(bytes);
     }
 
     @Override
@@ -334,6 +340,8 @@ final class Connection extends ChannelInboundHandlerAdapter
         }
         if (waitingCharge > 0) {
             retryOwnMemory();
+        } else if ((stopReasons & BEHIND_FETCH) != 0 && inFlight.isEmpty() && !closed) {
+            admitAfter(BEHIND_FETCH);
         }
     }
 
@@ -471,11 +479,10 @@ final class Connection extends ChannelInboundHandlerAdapter
 
     /** The client has gone while its request waited: its own business. */
     private void closeGone() {
-        if (closed) {
-            return;
+        if (!closed) {
+            listener.metrics().memoryWaitsGone.increment();
+            closeQuietly();
         }
-        listener.metrics().memoryWaitsGone.increment();
-        closeQuietly();
     }
 
     /** Closes for cause: one line in the log. */
@@ -554,10 +561,7 @@ final class Connection extends ChannelInboundHandlerAdapter
     /** An answer that nobody waits for any more. */
     void discardLate(ResponseSlot slot) {
         releaseMemory(slot);
-        Response response = slot.takeResponse();
-        if (response != null) {
-            response.discard();
-        }
+        slot.discardResponse();
     }
 
     /** Gives back what is reserved for this request, if that was not done before. */

@@ -151,4 +151,13 @@ final class RequestMemory {
     synchronized boolean scarce() {
         return waiting() > 0 || used() >= capacity;
     }
+
+    /** So many bytes more (or fewer, if negative) were read from a socket before their turn. They can't be refused. */
+    void parked(int bytes) {
+        if (bytes > 0) {
+            reserveAllowance(bytes);
+        } else {
+            release(-bytes);
+        }
+    }
 }

@@ -6,6 +6,8 @@ import io.sluice.kafka.api.Response;
 
 /** The place of one request's response in its connection's order. */
 final class ResponseSlot implements Reply {
+    static final short LIST_OFFSETS = 2;
+    private static final short FETCH = 1;
     private static final short UNTIMED = -1;
 
     private final Connection connection;
@@ -43,6 +45,10 @@ final class ResponseSlot implements Reply {
         apiKey = api;
     }
 
+    boolean isFetch() {
+        return apiKey == FETCH;
+    }
+
     /** On the event loop, once. */
     void answeredAt(long nowNanos) {
         answeredNanos = nowNanos;
@@ -67,6 +73,13 @@ final class ResponseSlot implements Reply {
         Response taken = response;
         response = null;
         return taken;
+    }
+
+    void discardResponse() {
+        Response taken = takeResponse();
+        if (taken != null) {
+            taken.discard();
+        }
     }
 
     /** Null unless the connection is to be closed instead of an answer. */

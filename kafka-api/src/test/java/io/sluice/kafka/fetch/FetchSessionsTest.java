@@ -6,12 +6,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sluice.kafka.testing.Batches;
 import io.sluice.kafka.testing.RawClient;
 import io.sluice.log.ErrorCode;
+import java.nio.ByteBuffer;
 import java.util.List;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchRequestData.ForgottenTopic;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
+import org.apache.kafka.common.message.ListOffsetsRequestData;
+import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsPartition;
+import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsTopic;
+import org.apache.kafka.common.message.ListOffsetsResponseData;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +38,32 @@ class FetchSessionsTest extends FetchRig {
                 all(client.receive(new FetchResponseData(), BY_NAME, id)).get(0);
         assertThat(values(answer)).containsExactly("late");
         assertThat(broker.metric("sluice.kafka.fetch.waiting")).isZero();
+    }
+
+    @Test
+    void aListOffsetsBehindAWaitingFetchSeesWhatTheFetchHasGot() throws Exception {
+        // Given both in one packet, and a request behind them
+        short version = 2;
+        ListOffsetsRequestData latest = new ListOffsetsRequestData()
+                .setTopics(List.of(new ListOffsetsTopic()
+                        .setName("orders")
+                        .setPartitions(List.of(new ListOffsetsPartition().setTimestamp(-1)))));
+        ByteBuffer frames = ByteBuffer.allocate(1000)
+                .put(RawClient.frame(request(BY_NAME, 0, -1, new long[] {0, 0}).setMaxWaitMs(90_000), BY_NAME, 1, "c"))
+                .put(RawClient.frame(latest, version, 2, "c"))
+                .put(RawClient.frame(latest, version, 3, "c"));
+        client.sendBytes(frames.flip());
+        Awaitility.await().until(() -> broker.metric("sluice.kafka.fetch.waiting") == 1);
+
+        // When
+        append(partitions.get(0), Batches.of("late"));
+
+        // Then
+        client.receive(new FetchResponseData(), BY_NAME, 1);
+        for (int id = 2; id <= 3; id++) {
+            ListOffsetsResponseData end = client.receive(new ListOffsetsResponseData(), version, id);
+            assertThat(end.topics().get(0).partitions().get(0).offset()).isEqualTo(1);
+        }
     }
 
     @Test
