@@ -7,6 +7,7 @@ import io.sluice.cluster.metadata.MetadataImage.BrokerInfo;
 import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.cluster.metadata.TopicNames;
+import io.sluice.cluster.security.Job;
 import io.sluice.cluster.security.acl.Access;
 import io.sluice.cluster.security.acl.Operation;
 import io.sluice.cluster.security.acl.Resource;
@@ -94,7 +95,7 @@ final class MetadataHandler implements ApiHandler<MetadataRequestData, MetadataR
 
     /** The topics that this request makes. */
     private Set<String> missing(RequestContext context, MetadataRequestData request) {
-        if (wantsAll(context, request) || !createsTopics(request)) {
+        if (wantsAll(context, request) || !createsTopics(context, request)) {
             return Set.of();
         }
         Set<String> missing = new LinkedHashSet<>();
@@ -113,8 +114,11 @@ final class MetadataHandler implements ApiHandler<MetadataRequestData, MetadataR
         return missing;
     }
 
-    private boolean createsTopics(MetadataRequestData request) {
-        return request.allowAutoTopicCreation() && node.settings().autoCreateTopics();
+    /** A producer always asks for it, so one of SQL would bring back the topic of a dropped stream. */
+    private boolean createsTopics(RequestContext context, MetadataRequestData request) {
+        return request.allowAutoTopicCreation()
+                && node.settings().autoCreateTopics()
+                && !(context.access().session().identity().job().orElse(null) instanceof Job.Query);
     }
 
     private static boolean isVisible(RequestContext context, String topic) {
@@ -210,7 +214,7 @@ final class MetadataHandler implements ApiHandler<MetadataRequestData, MetadataR
                     response.topics().add(byId(context, image, topic));
                 }
             } else if (topic.name() == null || names.add(topic.name())) {
-                response.topics().add(byName(context, image, topic.name(), createsTopics(request)));
+                response.topics().add(byName(context, image, topic.name(), createsTopics(context, request)));
             }
         }
     }

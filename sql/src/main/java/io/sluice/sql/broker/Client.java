@@ -139,7 +139,7 @@ public final class Client {
         return producer;
     }
 
-    synchronized void close() {
+    public synchronized void close() {
         admin.close(Duration.ZERO);
         if (producer != null) {
             producer.close(Duration.ZERO);

@@ -58,6 +58,10 @@ final class NodeBroker implements Broker {
     private static final Duration TIMEOUT = Duration.ofSeconds(45);
 
     private final Node node;
+
+    /** Closed before the topics are deleted, because a producer that knows a topic creates it again. */
+    private final Client writer;
+
     private final RegistryClient schemas;
     private final NodeRegistry registry;
     private final Set<String> foreignTopics;
@@ -73,6 +77,7 @@ final class NodeBroker implements Broker {
 
     NodeBroker(Node node) {
         this.node = node;
+        this.writer = new Client(node.kafka());
         this.schemas = node.registry();
         this.registry = new NodeRegistry(() -> schemas);
         this.foreignTopics = node.client().topics();
@@ -199,7 +204,7 @@ final class NodeBroker implements Broker {
                         key,
                         target.window().filter(window -> key.length >= window.suffixBytes()),
                         partitions(target.topic()).orElseThrow());
-        node.client().write(List.of(new ProducerRecord<>(target.topic(), partition, timestamp, key, value, headers)));
+        writer.write(List.of(new ProducerRecord<>(target.topic(), partition, timestamp, key, value, headers)));
         catchUp();
     }
 
@@ -271,6 +276,7 @@ final class NodeBroker implements Broker {
     public void close() {
         // A case that has timed out must still clean up.
         boolean unused = Thread.interrupted();
+        writer.close();
         node.run(Stream.of(
                         catalog.queries().keySet().stream()
                                 .map(id -> "TERMINATE "

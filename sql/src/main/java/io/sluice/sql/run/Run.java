@@ -58,7 +58,7 @@ public final class Run {
 
     private void start() {
         short replicas = resources.clients().as(query.origin().login(), query.job(), client -> {
-            // Streams would wait minutes for a missing source, and its producer would create a missing sink.
+            // Streams would wait minutes for a missing topic.
             query.plan().sources().forEach(source -> client.existing(source.topic()));
             return Client.replicas(client.existing(query.sink().topic()));
         });

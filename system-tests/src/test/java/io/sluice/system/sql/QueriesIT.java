@@ -123,6 +123,24 @@ class QueriesIT {
     }
 
     @Test
+    void aDeletedTopicStaysDeletedWhenTheProducerRenewsItsMetadata() throws Exception {
+        // Given
+        String once =
+                """
+                CREATE STREAM %1$s (n INT) WITH (kafka_topic = '%1$s', partitions = 1, value_format = 'JSON');
+                INSERT INTO %1$s VALUES (1);
+                DROP STREAM %1$s DELETE TOPIC;
+                """;
+        sql.run(once.formatted("gone") + once.formatted("again"));
+
+        // When it finds another topic under a known name
+        sql.run(once.formatted("again"));
+
+        // Then
+        assertThat(sql.rows("SHOW TOPICS")).noneMatch(row -> row.contains("gone"));
+    }
+
+    @Test
     void aScriptStopsAtItsFirstMistakeAndTellsWhatHasRun() throws Exception {
         JsonNode problem = sql.send(
                 """
