@@ -27,7 +27,6 @@ import io.sluice.sql.statement.Services;
 import io.sluice.sql.statement.Session;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URLDecoder;
@@ -62,6 +61,12 @@ final class NodeRoutes {
     private final Services services;
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1);
 
+    private static final class ReaderGoneException extends RuntimeException {
+        ReaderGoneException(IOException cause) {
+            super(cause);
+        }
+    }
+
     NodeRoutes(Child child, Services services) {
         this.child = child;
         this.services = services;
@@ -94,14 +99,13 @@ final class NodeRoutes {
                     out.write(line);
                     out.write('\n');
                 } catch (IOException e) {
-                    throw new UncheckedIOException(e);
+                    throw new ReaderGoneException(e);
                 }
             };
             try {
                 answer(exchange, body, lines);
-            } catch (UncheckedIOException e) {
-                // The reader has left. If the cause is another, this write succeeds.
-                out.write(Dialect.bytes(object().set("error", Failures.json(e))));
+            } catch (ReaderGoneException gone) {
+                // that is how a client ends a lookup early
             } catch (JsonProcessingException | RuntimeException | StackOverflowError | LinkageError failure) {
                 lines.accept(Dialect.bytes(object().set("error", Failures.json(failure))));
             }
