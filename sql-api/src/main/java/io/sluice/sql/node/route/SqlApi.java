@@ -5,6 +5,8 @@ import io.sluice.http.route.Endpoint;
 import io.sluice.http.route.Routes;
 import io.sluice.http.service.HttpApi;
 import io.sluice.http.service.HttpServices;
+import io.sluice.sql.node.ksql.KsqlRoutes;
+import io.sluice.sql.node.process.SqlCalls;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -15,6 +17,7 @@ public final class SqlApi implements HttpApi {
         List<Endpoint> all = new ArrayList<>();
         SqlCalls calls = new SqlCalls(http.node());
         all.addAll(new StatementRoutes(calls, http.bodies()).endpoints());
+        all.addAll(new KsqlRoutes(http, calls).endpoints());
         return () -> all;
     }
 }

@@ -17,6 +17,7 @@ import io.sluice.http.route.Problem;
 import io.sluice.http.route.Right;
 import io.sluice.http.route.Routes;
 import io.sluice.http.route.TextDecoder;
+import io.sluice.sql.node.process.SqlCalls;
 import io.sluice.sql.node.process.SqlProcess;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.sql.node.route;
+package io.sluice.sql.node.process;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadFeature;
@@ -11,7 +11,6 @@ import io.sluice.cluster.security.EngineResources;
 import io.sluice.http.route.Caller;
 import io.sluice.http.route.Json;
 import io.sluice.http.route.JsonBody;
-import io.sluice.sql.node.process.SqlProcess;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

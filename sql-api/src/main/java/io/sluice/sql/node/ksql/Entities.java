@@ -1,0 +1,216 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.sql.node.ksql;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.sluice.sql.node.process.SqlProcess;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Turns the results of the process into the objects that {@code /ksql} answers with.
+ *
+ * @param queries those that the user may see, if a result {@linkplain #needsQueries needs} them
+ */
+record Entities(JsonNode queries) {
+    private static final Set<String> SILENT = Set.of("insert", "setting");
+    private static final Pattern COMMAND = Pattern.compile(
+            "(\\w+)\\s+(?:OR\\s+REPLACE\\s+)?(?:SOURCE\\s+)?(?:(STREAM|TABLE|TYPE)\\s+|INTO\\s+)?"
+                    + "(?:IF\\s+(?:NOT\\s+)?EXISTS\\s+)?(?:[`\"]([^`\"/]{1,249})[`\"]|([\\w@-]{1,249}))",
+            Pattern.CASE_INSENSITIVE);
+
+    static boolean needsQueries(JsonNode results) {
+        return results.valueStream()
+                .anyMatch(result -> result.has("source") || kind(result).equals("queries"));
+    }
+
+    /** {@code INSERT ... VALUES} and {@code SET} have no object. */
+    ArrayNode of(JsonNode results) {
+        ArrayNode all = SqlProcess.JSON.createArrayNode();
+        for (JsonNode result : results) {
+            if (!SILENT.contains(kind(result))) {
+                ObjectNode entity = all.addObject();
+                // Readers that choose a class by the type want it first.
+                entity.put("@type", "").set("statementText", result.get("statement"));
+                entity.put("@type", fill(entity, result));
+                ArrayNode warnings = entity.putArray("warnings");
+                result.path("warnings").forEach(warning -> warnings.addObject().set("message", warning));
+            }
+        }
+        return all;
+    }
+
+    /** Adds the members for one kind of result, and returns their type. */
+    private String fill(ObjectNode entity, JsonNode result) {
+        String kind = kind(result);
+        ArrayNode rows = rows(result);
+        switch (kind) {
+            case "definition" -> {
+                entity.put("commandId", commandId(result.path("statement").asText()))
+                        .put("commandSequenceNumber", 0);
+                entity.putObject("commandStatus")
+                        .put("status", "SUCCESS")
+                        .put("message", result.path("message").asText())
+                        .put("queryId", result.at("/query/id").textValue());
+                return "currentStatus";
+            }
+            case "streams", "tables" -> {
+                for (JsonNode row : rows) {
+                    ObjectNode source = ((ObjectNode) row).put("type", kind.equals("streams") ? "STREAM" : "TABLE");
+                    source.set("isWindowed", source.remove("windowed"));
+                }
+                entity.set(kind, rows);
+                return kind;
+            }
+            case "topics" -> {
+                ArrayNode topics = entity.putArray("topics");
+                for (JsonNode row : rows) {
+                    ArrayNode replicas = topics.addObject()
+                            .put("name", row.path("name").asText())
+                            .putArray("replicaInfo");
+                    for (int i = 0; i < row.path("partitions").asInt(); i++) {
+                        replicas.add(row.path("replicas"));
+                    }
+                }
+                return "kafka_topics";
+            }
+            case "queries" -> {
+                entity.set(kind, queries(query -> true));
+                return kind;
+            }
+            case "source" -> {
+                entity.set("sourceDescription", source(result.path("source")));
+                return "sourceDescription";
+            }
+            case "plan" -> {
+                ObjectNode query = query(result.path("query"));
+                query.set(
+                        "statementText", result.has("query") ? result.at("/query/statement") : result.get("statement"));
+                query.put("executionPlan", String.join("\n", rows.findValuesAsText("step")));
+                entity.set("queryDescription", query);
+                return "queryDescription";
+            }
+            default -> {
+                return fillPlain(entity, result, rows);
+            }
+        }
+    }
+
+    private static String fillPlain(ObjectNode entity, JsonNode result, ArrayNode rows) {
+        switch (kind(result)) {
+            case "functions" -> {
+                ArrayNode functions = entity.putArray("functions");
+                rows.forEach(row -> functions
+                        .addObject()
+                        .put("name", row.path("name").asText())
+                        .put("type", upper(row.path("kind"))));
+                return "function_names";
+            }
+            case "function" -> {
+                entity.set("functions", rows);
+                return "describe_function";
+            }
+            case "types" -> {
+                ObjectNode types = entity.putObject("types");
+                rows.forEach(row -> types.set(
+                        row.path("name").asText(),
+                        ColumnType.of(row.path("type").asText()).schema()));
+                return "type_list";
+            }
+            case "properties", "variables" -> entity.set(kind(result), rows);
+            default -> entity.put("message", result.path("message").textValue()).set("rows", rows);
+        }
+        return kind(result);
+    }
+
+    private ObjectNode source(JsonNode source) {
+        String name = source.path("name").asText();
+        ObjectNode shown = SqlProcess.JSON.createObjectNode();
+        List.of("name", "topic", "keyFormat", "valueFormat", "statement")
+                .forEach(same -> shown.set(same, source.get(same)));
+        shown.put("type", upper(source.path("kind")))
+                .put("windowType", upper(source.path("window")))
+                .put("timestamp", "");
+        ArrayNode fields = shown.putArray("fields");
+        for (JsonNode column : source.path("columns")) {
+            ObjectNode field =
+                    fields.addObject().put("name", column.path("name").asText());
+            field.set("schema", ColumnType.of(column.path("type").asText()).schema());
+            if (column.path("key").asBoolean()) {
+                field.put("type", "KEY");
+            }
+        }
+        ArrayNode readers = queries(query ->
+                query.path("sources").valueStream().anyMatch(one -> one.asText().equals(name)));
+        shown.set("readQueries", readers);
+        shown.set("writeQueries", queries(query -> query.path("sink").asText().equals(name)));
+        ArrayNode dependants = shown.putArray("sourceConstraints");
+        readers.forEach(reader -> dependants.add(reader.at("/sinks/0")));
+        return shown;
+    }
+
+    private ArrayNode queries(Predicate<JsonNode> which) {
+        return SqlProcess.JSON
+                .createArrayNode()
+                .addAll(queries.valueStream().filter(which).map(Entities::query).toList());
+    }
+
+    /** @param query is missing if a statement is only explained */
+    private static ObjectNode query(JsonNode query) {
+        ObjectNode shown = SqlProcess.JSON.createObjectNode();
+        if (!query.isMissingNode()) {
+            String state =
+                    switch (query.path("state").asText()) {
+                        case "running", "starting" -> "RUNNING";
+                        case "paused" -> "PAUSED";
+                        default -> "ERROR";
+                    };
+            shown.put("id", query.path("id").asText())
+                    .put("queryType", "PERSISTENT")
+                    .put("state", state)
+                    .put("queryString", query.path("statement").asText());
+            shown.set("sources", query.get("sources"));
+            shown.putArray("sinks").add(query.get("sink"));
+            shown.putArray("sinkKafkaTopics").add(query.get("sinkTopic"));
+        }
+        return shown;
+    }
+
+    /** As in {@code stream/ORDERS/create}. */
+    static String commandId(String statement) {
+        Matcher words = COMMAND.matcher(statement.strip());
+        if (!words.lookingAt()) {
+            return "statement/UNKNOWN/execute";
+        }
+        String verb = words.group(1).toLowerCase(Locale.ROOT);
+        String name = words.group(3) != null ? words.group(3) : words.group(4).toUpperCase(Locale.ROOT);
+        return words.group(2) == null
+                ? verb + "/" + name + "/execute"
+                : words.group(2).toLowerCase(Locale.ROOT) + "/" + name + "/" + verb;
+    }
+
+    /** The rows of a result as objects. */
+    private static ArrayNode rows(JsonNode result) {
+        ArrayNode rows = SqlProcess.JSON.createArrayNode();
+        for (JsonNode values : result.path("rows")) {
+            ObjectNode row = rows.addObject();
+            for (int i = 0; i < values.size(); i++) {
+                row.set(result.path("columns").path(i).path("name").asText(), values.get(i));
+            }
+        }
+        return rows;
+    }
+
+    private static String kind(JsonNode result) {
+        return result.path("kind").asText();
+    }
+
+    private static String upper(JsonNode text) {
+        return text.isTextual() ? text.asText().toUpperCase(Locale.ROOT) : null;
+    }
+}

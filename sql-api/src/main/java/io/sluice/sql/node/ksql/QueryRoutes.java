@@ -1,0 +1,114 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.sql.node.ksql;
+
+import akka.http.javadsl.model.ContentTypes;
+import akka.http.javadsl.model.HttpEntities;
+import akka.http.javadsl.model.HttpResponse;
+import akka.http.javadsl.model.headers.RawHeader;
+import akka.japi.pf.PFBuilder;
+import akka.stream.KillSwitches;
+import akka.stream.SharedKillSwitch;
+import akka.stream.javadsl.Sink;
+import akka.stream.javadsl.Source;
+import akka.util.ByteString;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.sluice.cluster.quota.QuotaType;
+import io.sluice.cluster.security.Principal;
+import io.sluice.cluster.security.acl.Operation;
+import io.sluice.http.query.QueryEvent;
+import io.sluice.http.route.Answers;
+import io.sluice.http.route.Caller;
+import io.sluice.http.route.Exchange;
+import io.sluice.http.route.Problem;
+import io.sluice.http.route.ProblemException;
+import io.sluice.http.route.ProblemKind;
+import io.sluice.http.route.StreamGuard;
+import io.sluice.http.service.HttpServices;
+import io.sluice.sql.node.live.QueryStreams;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** {@code /query}, {@code /query-stream} and {@code /close-query}. */
+final class QueryRoutes {
+    private record Key(Principal user, String id) {}
+
+    private final HttpServices http;
+    private final AtomicLong count = new AtomicLong();
+
+    /** At most one for each connection. */
+    private final Map<Key, SharedKillSwitch> open = new ConcurrentHashMap<>();
+
+    QueryRoutes(HttpServices http) {
+        this.http = http;
+    }
+
+    CompletionStage<HttpResponse> query(Exchange exchange, ObjectNode body) {
+        return stream(exchange.caller(), Wire.request(body, "ksql"), RowWriter.OBJECTS);
+    }
+
+    CompletionStage<HttpResponse> queryStream(Exchange exchange, ObjectNode body) {
+        boolean isJson = exchange.header("Accept")
+                .filter(types -> types.startsWith("application/json"))
+                .isPresent();
+        return stream(exchange.caller(), Wire.request(body, "sql"), isJson ? RowWriter.ARRAYS : RowWriter.LINES);
+    }
+
+    CompletionStage<HttpResponse> close(Exchange exchange, ObjectNode body) {
+        String id = Wire.text(body, "queryId");
+        SharedKillSwitch query = open.get(new Key(exchange.caller().identity().principal(), id));
+        if (query == null) {
+            throw Problem.of(ProblemKind.BAD_BODY, "You have no open query " + Problem.quoted(id) + " on this node.")
+                    .asException();
+        }
+        query.shutdown();
+        return CompletableFuture.completedFuture(Answers.nothing(200));
+    }
+
+    /** The status waits for the columns, so that a query that can't start gets an error status. */
+    private CompletionStage<HttpResponse> stream(Caller caller, ObjectNode request, RowWriter writer) {
+        return http.node()
+                .service(QueryStreams.class)
+                .open(caller.access(), request, OptionalLong.empty())
+                .prefixAndTail(1)
+                .runWith(Sink.head(), http.system())
+                .thenApply(started -> HttpResponse.create()
+                        .addHeader(RawHeader.create("X-Accel-Buffering", "no"))
+                        .withEntity(HttpEntities.createChunked(
+                                writer == RowWriter.LINES ? Wire.DELIMITED : ContentTypes.APPLICATION_JSON,
+                                body(
+                                        caller,
+                                        writer,
+                                        (QueryEvent.Columns) started.first().get(0),
+                                        started.second()))));
+    }
+
+    private Source<ByteString, ?> body(
+            Caller caller, RowWriter writer, QueryEvent.Columns columns, Source<QueryEvent, ?> rows) {
+        Key key = new Key(
+                caller.identity().principal(),
+                "query_" + http.node().id() + "_" + http.clock().millis() + "_" + count.incrementAndGet());
+        SharedKillSwitch closed = KillSwitches.shared(key.id());
+        return rows.via(closed.<QueryEvent>flow())
+                .via(StreamGuard.<QueryEvent>requiring(caller, Operation.READ, List.of()))
+                .map(event -> writer.rows(((QueryEvent.Rows) event).rows()))
+                .concatLazy(Source.lazySingle(writer::end))
+                .recover(new PFBuilder<Throwable, ByteString>()
+                        .match(ProblemException.class, e -> writer.error(e.problem()))
+                        .build())
+                .prependLazy(
+                        Source.single(writer.header(key.id(), columns.header().path("columns"))))
+                .filter(ByteString::nonEmpty)
+                .via(StreamGuard.throttled(caller, QuotaType.FETCH))
+                .keepAlive(http.heartbeat(), () -> Wire.HEARTBEAT)
+                .via(http.streams().<ByteString>flow())
+                .watchTermination((unused, ended) -> {
+                    open.put(key, closed);
+                    return ended.whenComplete((done, failure) -> open.remove(key));
+                });
+    }
+}

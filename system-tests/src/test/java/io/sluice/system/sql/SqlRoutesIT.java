@@ -1,0 +1,224 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.system.sql;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.sluice.system.connect.ConnectNode;
+import io.sluice.system.connect.ConnectNode.Response;
+import java.math.BigDecimal;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Path;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code /v1/sql} and the routes of ksqlDB, on one node with its real process. JSON in this class has ' for ". */
+@Tag("slow")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class SqlRoutesIT {
+    private static final String WITH = " WITH (kafka_topic = '%s', partitions = 1, value_format = 'JSON');";
+
+    @TempDir
+    static Path data;
+
+    private static ConnectNode node;
+
+    @BeforeAll
+    static void start() throws Exception {
+        node = ConnectNode.start(
+                data, Map.of("sluice.sql.java.options", ConnectNode.QUICK_JVM, "sluice.sql.nesting.max", "20"));
+    }
+
+    @AfterAll
+    static void stop() {
+        node.close();
+    }
+
+    @Test
+    @Order(1)
+    void lookingAndBadRequestsStartNoProcess() {
+        assertThat(text(node.get("/v1/sql/sources").ok())).isEqualTo("{'sources':[]}");
+        assertThat(text(node.get("/v1/sql/queries").ok())).isEqualTo("{'queries':[]}");
+        assertThat(node.get("/info").ok().at("/KsqlServerInfo/serverStatus").asText())
+                .isEqualTo("RUNNING");
+        assertThat(node.get("/healthcheck").ok().get("isHealthy").asBoolean()).isTrue();
+        for (String body : List.of(
+                "",
+                "[]",
+                "{'sql': 1}",
+                "{'sql': '', 'run': 'x'}",
+                "{'sql': '', 'parameters': []}",
+                "{'sql': '', 'settings': {'a': {}}}",
+                "{'sql': '', 'parameters': {'a': 1e99999999999}}")) {
+            assertThat(post("/v1/sql", body).body()).as(body).contains("bad-body");
+        }
+        for (String path : List.of("/ksql", "/query", "/query-stream", "/close-query", "/inserts-stream")) {
+            assertThat(post(path, "{}").json().path("error_code").asInt())
+                    .as(path)
+                    .isEqualTo(40_000);
+            assertThat(node.send("POST", path, "{}", "Origin", node.http(), "Content-Type", "text/plain")
+                            .status())
+                    .isEqualTo(415);
+        }
+
+        assertThat(node.metric("sluice_engine_starts_total")).isZero();
+        assertThat(data.resolve("sql")).doesNotExist();
+        assertThat(data.resolve("logs/sql.log")).doesNotExist();
+    }
+
+    @Test
+    void aScriptKeepsDigitsAndStopsAtItsFirstError() {
+        String script = "CREATE STREAM prices (p DECIMAL(30, 22))" + WITH.formatted("prices")
+                + "DEFINE a = 'b'; INSERT INTO prices VALUES (:p); SELECT p FROM prices;\nSELECT q FROM prices; DROP STREAM prices;";
+        String digits = "1.0000000000000000000010";
+
+        Response response =
+                node.send("POST", "/v1/sql", Map.of("sql", script, "parameters", Map.of("p", new BigDecimal(digits))));
+
+        JsonNode problem = response.json();
+        assertThat(response.status()).isEqualTo(400);
+        assertThat(text(problem))
+                .contains("bad-sql", "'line':2,'column':8", "'rows':[['" + digits + "']]")
+                .containsIgnoringCase("'variables':{'a':'b'}");
+        assertThat(problem.get("results")).hasSize(4);
+        assertThat(node.get("/v1/sql/sources").body()).contains("PRICES");
+    }
+
+    @Test
+    void aLimitThatIsReachedIsCounted() {
+        Response response = ksql("CREATE STREAM deep AS SELECT " + "(".repeat(30) + "1" + ")".repeat(30) + " FROM s;");
+
+        assertThat(text(response.json())).contains("'error_code':40001", "sluice.sql.nesting.max");
+        await().until(() -> node.metric("sluice_sql_limit_reached_total{limit=\"sluice.sql.nesting.max\"") == 1);
+    }
+
+    @Test
+    void ksqlAnswersWithTypedObjects() {
+        JsonNode created = ksql("CREATE STREAM clicks (k STRING KEY, tags ARRAY<STRUCT<`a, b` DECIMAL(4, 2)>>)"
+                        + WITH.formatted("clicks") + "CREATE STREAM copied AS SELECT * FROM clicks;")
+                .ok();
+
+        assertThat(created.findValuesAsText("commandId"))
+                .containsExactly("stream/CLICKS/create", "stream/COPIED/create");
+        assertThat(node.get("/status/stream/COPIED/create").ok().get("status").asText())
+                .isEqualTo("SUCCESS");
+        String id = created.at("/1/commandStatus/queryId").asText();
+        JsonNode shown = ksql("SHOW STREAMS; DESCRIBE clicks; SHOW QUERIES; SHOW TOPICS; EXPLAIN " + id
+                        + "; SHOW FUNCTIONS; SHOW PROPERTIES; SHOW TABLES;")
+                .ok();
+        assertThat(shown.findValuesAsText("@type"))
+                .containsExactly(
+                        "streams",
+                        "sourceDescription",
+                        "queries",
+                        "kafka_topics",
+                        "queryDescription",
+                        "function_names",
+                        "properties",
+                        "tables");
+        assertThat(text(shown.get(0)))
+                .contains(
+                        "{'name':'CLICKS','topic':'clicks','keyFormat':'KAFKA','valueFormat':'JSON','type':'STREAM','isWindowed':false}");
+        assertThat(text(shown.at("/1/sourceDescription/fields/1/schema/memberSchema/fields/0")))
+                .contains("'name':'a, b'", "'precision':4");
+        assertThat(shown.at("/1/sourceDescription/readQueries/0/id").asText()).isEqualTo(id);
+        assertThat(text(shown.get(3))).contains("{'name':'clicks','replicaInfo':[1]}");
+        await().until(() -> node.metric("sluice_sql_queries{") == 1);
+        JsonNode refused =
+                ksql("TERMINATE " + id + "; SELECT * FROM clicks EMIT CHANGES;").json();
+        assertThat(refused.get("error_code").asInt()).isEqualTo(40_002);
+        assertThat(refused.get("entities")).hasSize(1);
+    }
+
+    @Test
+    void insertedRowsComeBackInEachForm() {
+        ksql("CREATE STREAM mixed (k STRING KEY, d DECIMAL(4, 2), a ARRAY<INT>, m MAP<STRING, DOUBLE>, s STRUCT<x BYTES, y DATE>)"
+                        + WITH.formatted("mixed"))
+                .ok();
+        String first = "['a',1.50,[1,null],{'x':2.5},{'X':'AQI=','Y':'2020-01-02'}]";
+        String second = "['b',null,[],{},{'X':null,'Y':null}]";
+
+        List<String> acks = post(
+                        "/inserts-stream",
+                        """
+                {'target': 'mixed'}
+                {'k': 'a', 'd': 1.50, 'a': [1, null], 'm': {'x': 2.5}, 's': {'x': 'AQI=', 'y': '2020-01-02'}}
+                {'K': 'b', 'd': null, 'a': [], 'm': {}, 's': {}}
+                {'k': 'c', 'a': 'no array'}
+                {'k': 'd'}
+                """)
+                .body()
+                .replace('"', '\'')
+                .lines()
+                .toList();
+
+        assertThat(acks).hasSize(3).startsWith("{'status':'ok','seq':0}", "{'status':'ok','seq':1}");
+        assertThat(acks.get(2)).contains("'error_code':40001", "'status':'error','seq':2");
+        String select = "{'sql': 'SELECT * FROM mixed;', 'ksql': 'SELECT * FROM mixed;'}";
+        assertThat(post("/query-stream", select)
+                        .body()
+                        .replace('"', '\'')
+                        .lines()
+                        .skip(1))
+                .containsExactly(first, second);
+        assertThat(post("/query-stream", select, "Accept", "application/json").ok())
+                .hasSize(3);
+        JsonNode objects = post("/query", select).ok();
+        assertThat(objects.at("/0/header/schema").asText())
+                .startsWith("`K` STRING")
+                .contains(", `D` DECIMAL(4, 2), ");
+        assertThat(text(objects.get(2))).isEqualTo("{'row':{'columns':" + second + "}}");
+        assertThat(objects.get(3).has("finalMessage")).isTrue();
+    }
+
+    @Test
+    void aLiveQueryRunsUntilItIsClosed() throws Exception {
+        ksql("CREATE STREAM ticks (n INT)" + WITH.formatted("ticks")).ok();
+        HttpRequest request = HttpRequest.newBuilder(URI.create(node.http() + "/query-stream"))
+                .version(HttpClient.Version.HTTP_1_1)
+                .POST(BodyPublishers.ofString("{\"sql\": \"SELECT n FROM ticks EMIT CHANGES;\"}"))
+                .build();
+
+        try (Stream<String> body =
+                HttpClient.newHttpClient().send(request, BodyHandlers.ofLines()).body()) {
+            Iterator<String> lines =
+                    body.map(String::strip).filter(line -> !line.isEmpty()).iterator();
+            JsonNode header = ConnectNode.JSON.readTree(lines.next());
+            ksql("INSERT INTO ticks VALUES (7);").ok();
+
+            assertThat(text(header)).endsWith("'columnNames':['N'],'columnTypes':['INTEGER']}");
+            assertThat(lines.next()).isEqualTo("[7]");
+            assertThat(node.send("POST", "/close-query", Map.of("queryId", header.get("queryId")))
+                            .status())
+                    .isEqualTo(200);
+            assertThat(lines).isExhausted();
+        }
+    }
+
+    private static Response ksql(String script) {
+        return node.send("POST", "/ksql", Map.of("ksql", script), "Content-Type", "application/vnd.ksql.v1+json");
+    }
+
+    private static Response post(String path, String json, String... headers) {
+        return node.send("POST", path, json.replace('\'', '"'), headers);
+    }
+
+    private static String text(JsonNode json) {
+        return json.toString().replace('"', '\'');
+    }
+}
