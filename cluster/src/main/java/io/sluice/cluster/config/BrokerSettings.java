@@ -31,6 +31,7 @@ public final class BrokerSettings {
     private final SecuritySettings security;
     private final Optional<ClusterSettings.HostPort> http;
     private final Optional<ClusterSettings.HostPort> httpAdvertised;
+    private final Optional<ClusterSettings.HostPort> sqlListen;
 
     private BrokerSettings(WrittenSettings written) {
         Findings findings = written.findings();
@@ -46,7 +47,8 @@ public final class BrokerSettings {
 
         this.cluster = findings.attempt(() -> ClusterSettings.of(this), null);
         this.http = findings.attempt(this::httpAddress, Optional.empty());
-        this.httpAdvertised = findings.attempt(this::httpAdvertisedAddress, Optional.empty());
+        this.httpAdvertised = findings.attempt(() -> optionalAddress(HTTP_ADVERTISED), Optional.empty());
+        this.sqlListen = findings.attempt(() -> optionalAddress("sluice.sql.listen"), Optional.empty());
         this.security = new SecuritySettings(this, string(HTTP_LISTEN).startsWith(HTTPS), findings);
         checkTogether(findings);
     }
@@ -57,10 +59,10 @@ public final class BrokerSettings {
                 .intValue();
     }
 
-    private Optional<ClusterSettings.HostPort> httpAdvertisedAddress() {
-        return Optional.of(string(HTTP_ADVERTISED))
+    private Optional<ClusterSettings.HostPort> optionalAddress(String key) {
+        return Optional.of(string(key))
                 .filter(address -> !address.isEmpty())
-                .map(address -> ClusterSettings.address(HTTP_ADVERTISED, address));
+                .map(address -> ClusterSettings.address(key, address));
     }
 
     private Optional<ClusterSettings.HostPort> httpAddress() {
@@ -216,6 +218,11 @@ public final class BrokerSettings {
     /** {@code sluice.http.advertised}; empty if it is where HTTP listens. */
     public Optional<ClusterSettings.HostPort> httpAdvertised() {
         return httpAdvertised;
+    }
+
+    /** {@code sluice.sql.listen}; empty if it is not set, or if there is no HTTP. */
+    public Optional<ClusterSettings.HostPort> sqlListen() {
+        return http.flatMap(served -> sqlListen);
     }
 
     /** TLS, authentication and authorization. */

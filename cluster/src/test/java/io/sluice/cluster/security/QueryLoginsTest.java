@@ -159,6 +159,8 @@ class QueryLoginsTest {
                 new Acl(anywhere.pattern(), ANN, denied.getHostAddress(), Operation.READ, Permission.DENY)));
 
         assertThat(query(denied, "a").allows(Operation.READ, orders)).isFalse();
+        assertThat(query(InetAddress.getByName("0.0.0.0"), "a").allows(Operation.READ, orders))
+                .isFalse();
         assertThat(query(null, "a").allows(Operation.READ, orders)).isFalse();
         assertThat(query(PEER.address(), "a").allows(Operation.READ, orders)).isTrue();
     }

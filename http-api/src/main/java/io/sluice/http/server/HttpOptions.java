@@ -3,6 +3,7 @@ package io.sluice.http.server;
 
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.sluice.cluster.config.BrokerSettings;
+import io.sluice.http.route.Endpoint;
 import io.sluice.http.service.HttpApi;
 import io.sluice.http.socket.SocketOptions;
 import java.time.InstantSource;
@@ -37,6 +38,12 @@ public record HttpOptions(
                 InstantSource.system(),
                 meters,
                 List.of());
+    }
+
+    List<Endpoint> http2Routes(List<Endpoint> all) {
+        return all.stream()
+                .filter(route -> apis.stream().anyMatch(api -> api.needsHttp2(route)))
+                .toList();
     }
 
     public HttpOptions withClock(InstantSource other) {

@@ -38,6 +38,15 @@ public record HttpProtocol(List<HttpApi> apis, PrometheusMeterRegistry meters, I
         } catch (IOException e) {
             throw inUse(e);
         }
+        try {
+            if (settings.sqlListen().isPresent()) {
+                HttpServer.probe(
+                        settings.sqlListen().get().host(),
+                        settings.sqlListen().get().port());
+            }
+        } catch (IOException e) {
+            throw new StartupException(e.getMessage() + ": choose another address for sluice.sql.listen", e);
+        }
     }
 
     @Override

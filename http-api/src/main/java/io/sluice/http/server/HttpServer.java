@@ -2,6 +2,9 @@
 package io.sluice.http.server;
 
 import akka.actor.typed.ActorSystem;
+import akka.http.javadsl.ServerBinding;
+import akka.http.javadsl.model.HttpRequest;
+import akka.http.javadsl.model.HttpResponse;
 import akka.stream.KillSwitches;
 import akka.stream.Materializer;
 import akka.stream.SharedKillSwitch;
@@ -13,6 +16,7 @@ import io.sluice.actors.dispatch.ThreadPools;
 import io.sluice.cluster.Health;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.SluiceNode;
+import io.sluice.cluster.config.ClusterSettings.HostPort;
 import io.sluice.cluster.metadata.MetadataImage.BrokerInfo;
 import io.sluice.cluster.service.Protocol;
 import io.sluice.http.auth.Logins;
@@ -23,7 +27,9 @@ import io.sluice.http.forward.OtherNodes;
 import io.sluice.http.record.OlderLeaders;
 import io.sluice.http.record.Waits;
 import io.sluice.http.route.Bodies;
+import io.sluice.http.route.Endpoint;
 import io.sluice.http.route.MemoryBudget;
+import io.sluice.http.route.Peer;
 import io.sluice.http.service.HttpServices;
 import io.sluice.http.socket.Sockets;
 import java.io.IOException;
@@ -35,12 +41,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -76,6 +85,7 @@ public final class HttpServer implements Protocol.Server {
     private final Sockets sockets;
     private final Supplier<List<String>> others;
     private final HttpListener listener;
+    private volatile Optional<ServerBinding> http2 = Optional.empty();
 
     private HttpServer(
             ActorSystem<?> system,
@@ -161,8 +171,11 @@ public final class HttpServer implements Protocol.Server {
                     blocking,
                     options.clock(),
                     options.meters());
-            Router router = new Router(
-                    AllRoutes.of(services, options.apis()), metrics, hosts(node), pages, logins, bodies::discard);
+            List<Endpoint> all = AllRoutes.of(services, options.apis());
+            Function<List<Endpoint>, BiFunction<Peer, HttpRequest, CompletionStage<HttpResponse>>> serve = routes -> {
+                Router router = new Router(routes, metrics, hosts(node), pages, logins, bodies::discard);
+                return (peer, request) -> router.handle(peer, proxies.resolve(request));
+            };
             Admission admission = new Admission(limits, metrics, proxies::contains, node.quotas()::admitConnection);
             CompletableFuture<HttpListener> listener = HttpListener.bind(
                             system,
@@ -170,27 +183,41 @@ public final class HttpServer implements Protocol.Server {
                             options.port(),
                             ServerConfig.of(
                                     limits, options.sockets(), system.settings().config()),
-                            new ConnectionStage(
-                                    admission, pages, (peer, request) -> router.handle(peer, proxies.resolve(request))),
+                            new ConnectionStage(admission, pages, serve.apply(all)),
                             limits.idleTimeout(),
                             https(node, options))
                     .toCompletableFuture();
-            return new HttpServer(
-                    system,
-                    blocking,
-                    waits,
-                    streams,
-                    sockets,
-                    () -> others(node),
-                    awaitBound(listener, system, options));
+            HttpListener bound = awaitBound(listener, system, new HostPort(options.host(), options.port()));
+            return new HttpServer(system, blocking, waits, streams, sockets, () -> others(node), bound)
+                    .withHttp2(node, options, serve.apply(options.http2Routes(all)));
         } catch (IOException | RuntimeException e) {
             ThreadPools.stop(blocking, FINISH_MAX);
             throw e;
         }
     }
 
-    private static HttpListener awaitBound(
-            CompletableFuture<HttpListener> listener, ActorSystem<?> system, HttpOptions options) throws IOException {
+    /** Also binds {@code sluice.sql.listen}, if that is set. */
+    private HttpServer withHttp2(
+            Node node, HttpOptions options, BiFunction<Peer, HttpRequest, CompletionStage<HttpResponse>> handler)
+            throws IOException {
+        Optional<HostPort> address = node.settings().sqlListen();
+        try {
+            if (address.isPresent()) {
+                http2 = Optional.of(awaitBound(
+                        Http2Listener.bind(node, system, address.get(), options, handler)
+                                .toCompletableFuture(),
+                        system,
+                        address.get()));
+            }
+            return this;
+        } catch (IOException | RuntimeException e) {
+            close();
+            throw e;
+        }
+    }
+
+    private static <T> T awaitBound(CompletableFuture<T> listener, ActorSystem<?> system, HostPort address)
+            throws IOException {
         try {
             CompletableFuture<?> gone = system.getWhenTerminated().toCompletableFuture();
             CompletableFuture.anyOf(listener, gone).join();
@@ -201,7 +228,7 @@ public final class HttpServer implements Protocol.Server {
         } catch (CompletionException e) {
             Throwable root = root(e);
             if (root instanceof SocketException) {
-                throw cant(options.host(), options.port(), root);
+                throw cant(address.host(), address.port(), root);
             }
             throw new IllegalStateException("could not start HTTP: " + root.getMessage(), e);
         }
@@ -332,7 +359,10 @@ public final class HttpServer implements Protocol.Server {
                 CompletableFuture.anyOf(
                                 saidBye.completeOnTimeout(null, FINISH_MAX.toMillis(), TimeUnit.MILLISECONDS), gone)
                         .get(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
-                CompletableFuture<?> terminated = listener.close(FINISH_MAX).toCompletableFuture();
+                CompletableFuture<?> terminated = CompletableFuture.allOf(
+                        listener.close(FINISH_MAX).toCompletableFuture(),
+                        http2.map(port -> port.terminate(FINISH_MAX).toCompletableFuture())
+                                .orElseGet(() -> CompletableFuture.completedFuture(null)));
                 CompletableFuture.anyOf(terminated, gone).get(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
             }
         } catch (InterruptedException e) {

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.service;
 
+import io.sluice.http.route.Endpoint;
 import io.sluice.http.route.Routes;
 
 /**
@@ -9,4 +10,9 @@ import io.sluice.http.route.Routes;
  */
 public interface HttpApi {
     Routes routes(HttpServices http);
+
+    /** Whether one of the routes is also served at {@code sluice.sql.listen}, for clients that need HTTP/2. */
+    default boolean needsHttp2(Endpoint endpoint) {
+        return false;
+    }
 }

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.system.connect.ConnectNode;
 import io.sluice.system.connect.ConnectNode.Response;
+import io.sluice.testing.ReservedPorts;
 import java.math.BigDecimal;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -37,11 +38,20 @@ class SqlRoutesIT {
     static Path data;
 
     private static ConnectNode node;
+    private static String second;
 
     @BeforeAll
     static void start() throws Exception {
+        second = "127.0.0.1:" + ReservedPorts.next();
         node = ConnectNode.start(
-                data, Map.of("sluice.sql.java.options", ConnectNode.QUICK_JVM, "sluice.sql.nesting.max", "20"));
+                data,
+                Map.of(
+                        "sluice.sql.java.options",
+                        ConnectNode.QUICK_JVM,
+                        "sluice.sql.nesting.max",
+                        "20",
+                        "sluice.sql.listen",
+                        second));
     }
 
     @AfterAll
@@ -187,15 +197,25 @@ class SqlRoutesIT {
     }
 
     @Test
-    void aLiveQueryRunsUntilItIsClosed() throws Exception {
+    void aLiveQueryOverHttp2RunsUntilItIsClosed() throws Exception {
+        HttpClient client = HttpClient.newHttpClient();
+        // The first request changes the connection to HTTP/2. This port has no other routes.
+        assertThat(client.send(
+                                HttpRequest.newBuilder(URI.create("http://" + second + "/v1/topics"))
+                                        .build(),
+                                BodyHandlers.ofString())
+                        .statusCode())
+                .isEqualTo(404);
         ksql("CREATE STREAM ticks (n INT)" + WITH.formatted("ticks")).ok();
-        HttpRequest request = HttpRequest.newBuilder(URI.create(node.http() + "/query-stream"))
-                .version(HttpClient.Version.HTTP_1_1)
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + second + "/query-stream"))
                 .POST(BodyPublishers.ofString("{\"sql\": \"SELECT n FROM ticks EMIT CHANGES;\"}"))
                 .build();
 
-        try (Stream<String> body =
-                HttpClient.newHttpClient().send(request, BodyHandlers.ofLines()).body()) {
+        var response = client.send(request, BodyHandlers.ofLines());
+
+        assertThat(response.statusCode()).isEqualTo(200);
+        assertThat(response.version()).isEqualTo(HttpClient.Version.HTTP_2);
+        try (Stream<String> body = response.body()) {
             Iterator<String> lines =
                     body.map(String::strip).filter(line -> !line.isEmpty()).iterator();
             JsonNode header = ConnectNode.JSON.readTree(lines.next());

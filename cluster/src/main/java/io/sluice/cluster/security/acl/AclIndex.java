@@ -37,11 +37,11 @@ public final class AclIndex {
             collect(Acl.EVERYONE, session.address(), found);
         }
 
-        /** An unknown address is subject to every DENY, and to no ALLOW for specific hosts. */
+        /** An unknown address, which is null or the wildcard, is subject to every DENY, and to no ALLOW for specific hosts. */
         private void collect(Principal principal, InetAddress address, List<Acl> found) {
             for (Entry entry : entries.getOrDefault(principal, List.of())) {
                 if (entry.hosts() == null
-                        || (address == null
+                        || (address == null || address.isAnyLocalAddress()
                                 ? entry.acl().permission() == Permission.DENY
                                 : entry.hosts().contains(address))) {
                     found.add(entry.acl());

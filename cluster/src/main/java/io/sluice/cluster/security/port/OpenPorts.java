@@ -92,8 +92,8 @@ final class OpenPorts {
                 || (ways.contains("auto")
                         && !security.kafkaAuthenticates()
                         && !security.listener(SecuritySettings.HTTP).authenticates())) {
-            settings.http()
-                    .ifPresent(address -> ports.add(
+            Stream.concat(settings.http().stream(), settings.sqlListen().stream())
+                    .forEach(address -> ports.add(
                             new Port(SecuritySettings.HTTP, address, "remove sluice.http.authentication=none")));
         }
         if (!security.clusterTls()) {

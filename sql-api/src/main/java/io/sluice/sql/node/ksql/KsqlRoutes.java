@@ -28,14 +28,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The table of ksqlDB's routes, and those that answer at once. */
 public final class KsqlRoutes implements Routes {
     /** A command is done when it is answered. These are kept only for clients that ask anyway. */
     private static final int COMMANDS_MAX = 1000;
+
+    private static final Function<Problem, HttpResponse> ERRORS = Wire::errorResponse;
 
     private record Command(Principal user, String id, JsonNode status) {}
 
@@ -46,6 +50,11 @@ public final class KsqlRoutes implements Routes {
     public KsqlRoutes(HttpServices http, SqlCalls calls) {
         this.http = http;
         this.calls = calls;
+    }
+
+    /** Whether a route is one of these. */
+    public static boolean has(Endpoint endpoint) {
+        return endpoint.foreignErrors().equals(Optional.of(ERRORS));
     }
 
     @Override
@@ -71,7 +80,7 @@ public final class KsqlRoutes implements Routes {
                                 "/status/{type}/{name}/{action}",
                                 Right.LOGIN,
                                 exchange -> completedFuture(status(exchange))))
-                .map(endpoint -> endpoint.foreign(Wire::errorResponse))
+                .map(endpoint -> endpoint.foreign(ERRORS))
                 .toList();
     }
 
@@ -141,7 +150,8 @@ public final class KsqlRoutes implements Routes {
         info.putObject("KsqlServerInfo")
                 .put(
                         "version",
-                        Objects.requireNonNullElse(getClass().getPackage().getImplementationVersion(), "unknown"))
+                        Objects.requireNonNullElse(
+                                Endpoint.class.getPackage().getImplementationVersion(), "development"))
                 .put("kafkaClusterId", http.node().metadata().clusterId())
                 .put("ksqlServiceId", "sluice")
                 .put("serverStatus", "RUNNING");

@@ -20,4 +20,9 @@ public final class SqlApi implements HttpApi {
         all.addAll(new KsqlRoutes(http, calls).endpoints());
         return () -> all;
     }
+
+    @Override
+    public boolean needsHttp2(Endpoint endpoint) {
+        return KsqlRoutes.has(endpoint);
+    }
 }

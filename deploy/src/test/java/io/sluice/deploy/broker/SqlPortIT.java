@@ -1,0 +1,68 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.deploy.broker;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.sluice.cluster.config.BrokerSettings;
+import io.sluice.testing.NodeSettings;
+import io.sluice.testing.ReservedPorts;
+import io.sluice.testing.TestCertificate;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The port of {@code sluice.sql.listen} is as secure as the HTTP port. */
+class SqlPortIT {
+    @Test
+    void itHasTheSameTlsAndLogins(@TempDir Path data) throws Exception {
+        TestCertificate authority = TestCertificate.authority("CN=ca");
+        String address = "127.0.0.1:" + ReservedPorts.next();
+        Map<String, String> settings = new HashMap<>(authority.localhost().settings());
+        settings.putAll(Map.of(
+                "log.dirs", data.toString(),
+                "listeners", "SASL_PLAINTEXT://127.0.0.1:0",
+                "sasl.enabled.mechanisms", "PLAIN",
+                "sasl.jaas.config", "org.apache.kafka.common.security.plain.PlainLoginModule required user_ann=\"pw\";",
+                "sluice.http.listen", "https://127.0.0.1:0",
+                "sluice.sql.listen", address));
+        HttpClient client =
+                HttpClient.newBuilder().sslContext(authority.context()).build();
+        HttpRequest.Builder info = HttpRequest.newBuilder(URI.create("https://" + address + "/info"));
+
+        try (Broker broker = Broker.start(BrokerSettings.parse(NodeSettings.of(settings)))) {
+            HttpResponse<String> anonymous = client.send(info.build(), BodyHandlers.ofString());
+            info.header("Authorization", "Basic " + Base64.getEncoder().encodeToString("ann:pw".getBytes(UTF_8)));
+            HttpResponse<String> known = client.send(info.build(), BodyHandlers.ofString());
+
+            assertThat(anonymous.statusCode()).as(anonymous.body()).isEqualTo(401);
+            assertThat(anonymous.headers().firstValue("WWW-Authenticate")).isPresent();
+            assertThat(known.version()).isEqualTo(HttpClient.Version.HTTP_2);
+            assertThat(known.body()).contains(broker.node().metadata().clusterId());
+        }
+    }
+
+    @Test
+    void aSecuredNodeDoesNotOpenItToAnybody(@TempDir Path data) {
+        Map<String, String> settings = Map.of(
+                "log.dirs", data.toString(),
+                "listeners", "SASL_PLAINTEXT://127.0.0.1:0",
+                "sasl.enabled.mechanisms", "SCRAM-SHA-256",
+                "sluice.http.listen", "127.0.0.1:0",
+                "sluice.http.authentication", "none",
+                "sluice.sql.listen", "0.0.0.0:0");
+
+        assertThatThrownBy(() -> Broker.start(BrokerSettings.parse(NodeSettings.of(settings)))
+                        .close())
+                .hasMessageContaining("http=0.0.0.0:0 is open to anybody");
+    }
+}

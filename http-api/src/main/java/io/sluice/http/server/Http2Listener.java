@@ -1,0 +1,97 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.http.server;
+
+import akka.actor.typed.ActorSystem;
+import akka.http.javadsl.ConnectionContext;
+import akka.http.javadsl.Http;
+import akka.http.javadsl.ServerBinding;
+import akka.http.javadsl.ServerBuilder;
+import akka.http.javadsl.model.AttributeKeys;
+import akka.http.javadsl.model.HttpRequest;
+import akka.http.javadsl.model.HttpResponse;
+import akka.http.javadsl.model.RemoteAddress;
+import akka.http.javadsl.model.Uri;
+import akka.http.javadsl.model.headers.Host;
+import akka.http.javadsl.settings.ServerSettings;
+import akka.japi.function.Function;
+import com.typesafe.config.ConfigFactory;
+import io.sluice.cluster.Node;
+import io.sluice.cluster.config.ClusterSettings.HostPort;
+import io.sluice.cluster.config.Listener;
+import io.sluice.cluster.config.SecuritySettings;
+import io.sluice.http.route.Peer;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+
+/**
+ * A port that speaks HTTP/2 as well as HTTP/1.1. Akka offers that only for a port that it binds itself, and shows none of
+ * its connections. So there is no limit for one address here, and no login by certificate.
+ */
+final class Http2Listener {
+    /** Further requests of a connection wait in the client. */
+    private static final int STREAMS_MAX = 64;
+
+    /** Never leaves: a request gives back what it holds when it is answered. */
+    private static final Peer UNSEEN = action -> () -> {};
+
+    private Http2Listener() {}
+
+    /** @param handler never fails */
+    static CompletionStage<ServerBinding> bind(
+            Node node,
+            ActorSystem<?> system,
+            HostPort address,
+            HttpOptions options,
+            BiFunction<Peer, HttpRequest, CompletionStage<HttpResponse>> handler) {
+        Map<String, Object> own = Map.of(
+                "preview.enable-http2",
+                "on",
+                "http2.max-concurrent-streams",
+                STREAMS_MAX,
+                "remote-address-attribute",
+                "on",
+                "idle-timeout",
+                options.limits().idleTimeout().toMillis() + "ms");
+        ServerSettings settings = ServerConfig.of(
+                        options.limits(),
+                        options.sockets(),
+                        ConfigFactory.parseMap(own)
+                                .atPath("akka.http.server")
+                                .withFallback(system.settings().config()))
+                .withMaxConnections(options.limits().connectionsMax());
+        ServerBuilder server =
+                Http.get(system).newServerAt(address.host(), address.port()).withSettings(settings);
+        if (node.settings().security().https()) {
+            server = server.enableHttps(ConnectionContext.httpsServer(node.tls(SecuritySettings.HTTP)::serverEngine));
+        }
+        RemoteAddress unknown = RemoteAddress.create(
+                Listener.isLoopback(address.host())
+                        ? InetAddress.getLoopbackAddress()
+                        : new InetSocketAddress(0).getAddress());
+        Function<HttpRequest, CompletionStage<HttpResponse>> serve =
+                request -> handler.apply(UNSEEN, withHost(withAddress(request, unknown)));
+        return server.bind(serve);
+    }
+
+    /** Akka forgets the address when a connection changes from HTTP/1.1. ACLs treat the wildcard address as unknown. */
+    private static HttpRequest withAddress(HttpRequest request, RemoteAddress otherwise) {
+        return request.getAttribute(AttributeKeys.remoteAddress).isPresent()
+                ? request
+                : request.addAttribute(AttributeKeys.remoteAddress, otherwise);
+    }
+
+    /** HTTP/2 has the name in the URI, and the rules for hosts and origins read the header. */
+    private static HttpRequest withHost(HttpRequest request) {
+        Uri uri = request.getUri();
+        return request.getHeader("Host").isPresent() || uri.getHost().isEmpty()
+                ? request
+                : request.addHeader(Host.create(
+                        uri.getHost().address().contains(":")
+                                ? "[" + uri.getHost().address() + "]"
+                                : uri.getHost().address(),
+                        Math.max(0, uri.port())));
+    }
+}
