@@ -89,7 +89,7 @@ public final class SqlService implements Service.Instance {
 
     /** Not at each record: the topic also has queries that ended long ago, and they must start no process. */
     private void check() {
-        engine.setNeeded(node.httpAddress().isPresent() && !queries.isEmpty());
+        engine.setNeeded(node.httpAddress().isPresent() && (!queries.isEmpty() || metrics.hasReaders()));
         if (engine.state() == EngineState.RUNNING) {
             metrics.refresh();
         } else {

@@ -54,6 +54,11 @@ public final class ProcessMetrics {
         }
     }
 
+    /** Whether a live query or a lookup runs. Its one request may be long ago, but the process is not idle. */
+    public boolean hasReaders() {
+        return value("/live") + value("/lookups") > 0;
+    }
+
     /** Call it while there is no process: the next one counts from zero. */
     public synchronized void stopped() {
         status = MissingNode.getInstance();
