@@ -3,6 +3,8 @@ package io.sluice.sql.broker;
 
 import io.sluice.sql.SqlException;
 import io.sluice.sql.broker.RequestException.Reason;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
@@ -16,8 +18,18 @@ import org.apache.kafka.common.errors.TopicAuthorizationException;
  * has the user's own login.
  *
  * @param login see {@code Origin}
+ * @param described the topics that the current statement has found, because it asks for each several times
  */
-public record Caller(String principal, String login, Client client) {
+public record Caller(String principal, String login, Client client, Map<String, TopicDescription> described) {
+    public Caller(String principal, String login, Client client) {
+        this(principal, login, client, new HashMap<>());
+    }
+
+    /** The next checks ask the broker again. */
+    public void forget() {
+        described.clear();
+    }
+
     /** @throws SqlException if the topic does not exist */
     public TopicDescription require(AclOperation operation, String topic) {
         return ifExists(operation, topic).orElseThrow(() -> new SqlException("The topic " + topic + " does not exist"));
@@ -26,7 +38,8 @@ public record Caller(String principal, String login, Client client) {
     /** Empty if the topic does not exist. */
     public Optional<TopicDescription> ifExists(AclOperation operation, String topic) {
         try {
-            Optional<TopicDescription> found = client.topic(topic);
+            Optional<TopicDescription> found = Optional.ofNullable(
+                    described.computeIfAbsent(topic, name -> client.topic(name).orElse(null)));
             if (found.isPresent() && !found.get().authorizedOperations().contains(operation)) {
                 throw lacks(operation, topic);
             }

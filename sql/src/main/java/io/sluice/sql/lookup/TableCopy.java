@@ -15,6 +15,7 @@ import io.sluice.sql.type.Field;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,6 +40,7 @@ import org.rocksdb.WriteOptions;
  */
 final class TableCopy {
     private static final Duration POLL = Duration.ofMillis(100);
+    private static final Duration ANSWER = Duration.ofSeconds(2);
 
     private final Source table;
     private final Lookup reader;
@@ -83,7 +85,7 @@ final class TableCopy {
             if (failure != null) {
                 throw failure;
             }
-            Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
+            Map<TopicPartition, Long> ends = ends(deadline);
             while (partitions.stream().anyMatch(partition -> consumer.position(partition) < ends.get(partition))) {
                 if (deadline.hasPassed()) {
                     return false;
@@ -99,6 +101,18 @@ final class TableCopy {
             throw e;
         } finally {
             following.unlock();
+        }
+    }
+
+    /** The consumer would wait for a deleted topic to come back, and hold up the other copies meanwhile. */
+    private Map<TopicPartition, Long> ends(Deadline deadline) {
+        try {
+            return consumer.endOffsets(partitions, Collections.max(List.of(deadline.left(), ANSWER)));
+        } catch (TimeoutException e) {
+            if (consumer.partitionsFor(table.topic(), ANSWER).isEmpty()) {
+                throw new SqlException("The topic " + table.topic() + " does not exist");
+            }
+            throw e;
         }
     }
 

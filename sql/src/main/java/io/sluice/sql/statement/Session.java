@@ -60,6 +60,7 @@ public final class Session {
     /** Reads the catalog anew, because the statement may use what an earlier one has defined. */
     Statement parse(Script.Piece piece) {
         snapshot = services.catalog().latest();
+        caller.forget();
         return Syntax.statement(
                 piece,
                 new Bindings(variables, request.parameters(), snapshot.catalog().typesByName()),
