@@ -77,10 +77,7 @@ class DerivedLoginsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             engine    | TOPIC            | __connect_configs              | READ WRITE DESCRIBE
             engine    | GROUP            | sluice-connect                 | READ DESCRIBE
             engine    | TRANSACTIONAL_ID | connect-cluster-sluice-connect | WRITE DESCRIBE

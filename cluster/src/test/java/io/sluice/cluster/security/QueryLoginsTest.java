@@ -88,10 +88,7 @@ class QueryLoginsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             engine    | TOPIC            | __sluice_sql          | READ WRITE CREATE DESCRIBE
             engine    | TRANSACTIONAL_ID | sluice-sql            | WRITE DESCRIBE
             engine    | TOPIC            | _sluice_sql_a_state   | DELETE DESCRIBE

@@ -39,9 +39,10 @@ public final class AclIndex {
 
         /** An unknown address, which is null or the wildcard, is subject to every DENY, and to no ALLOW for specific hosts. */
         private void collect(Principal principal, InetAddress address, List<Acl> found) {
+            boolean unknown = address == null || address.isAnyLocalAddress();
             for (Entry entry : entries.getOrDefault(principal, List.of())) {
                 if (entry.hosts() == null
-                        || (address == null || address.isAnyLocalAddress()
+                        || (unknown
                                 ? entry.acl().permission() == Permission.DENY
                                 : entry.hosts().contains(address))) {
                     found.add(entry.acl());

@@ -28,10 +28,7 @@ class TranslationTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             create or replace table sales as select 1  | table/SALES/create
             CREATE SOURCE STREAM IF NOT EXISTS `a b` () | stream/a b/create
             DROP TYPE IF EXISTS t;                     | type/T/drop
@@ -43,11 +40,7 @@ class TranslationTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '"',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             OBJECTS | [{'header':{'queryId':'q','schema':'`N` DOUBLE KEY'}},/{'row':{'columns':[1.50]}},/{'row':{'columns':[2],'tombstone':true}},/{'errorMessage':E}]/
             ARRAYS  | [{'queryId':'q','columnNames':['N'],'columnTypes':['DOUBLE']},[1.50],E]/
             LINES   | {'queryId':'q','columnNames':['N'],'columnTypes':['DOUBLE']}/[1.50]/E/
