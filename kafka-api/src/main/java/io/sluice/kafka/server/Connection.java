@@ -191,6 +191,11 @@ final class Connection extends ChannelInboundHandlerAdapter
                     "a request of " + length + " bytes for API " + apiKey + " is too large, the limit is " + limit);
             return false;
         }
+        // A consumer keeps the end offset that it hears last, so that must not be older than the one in its Fetch.
+        if (apiKey == ResponseSlot.LIST_OFFSETS && inFlight.stream().anyMatch(ResponseSlot::isFetch)) {
+            stop(BEHIND_FETCH);
+            return false;
+        }
         int charge = listener.dispatcher().charge(apiKey, length);
         if (!fitsConnection(charge)) {
             waitForMemory(charge);
@@ -208,11 +213,6 @@ final class Connection extends ChannelInboundHandlerAdapter
             }
         }
         reserved(charge);
-        // A consumer keeps the end offset that it hears last, so that must not be older than the one in its Fetch.
-        if (apiKey == ResponseSlot.LIST_OFFSETS && inFlight.stream().anyMatch(ResponseSlot::isFetch)) {
-            stop(BEHIND_FETCH);
-            return false;
-        }
         return true;
     }
 
@@ -254,16 +254,12 @@ final class Connection extends ChannelInboundHandlerAdapter
             return;
         }
         reserved(bytes);
-        admitAfter(MEMORY);
-    }
-
-    private void admitAfter(int reason) {
         try {
             assembler.admitted();
         } catch (OutOfDirectMemoryError e) {
             close("no direct memory for a request: " + e.getMessage());
         }
-        goOn(reason);
+        goOn(MEMORY);
     }
 
     @Override
@@ -340,8 +336,8 @@ final class Connection extends ChannelInboundHandlerAdapter
         }
         if (waitingCharge > 0) {
             retryOwnMemory();
-        } else if ((stopReasons & BEHIND_FETCH) != 0 && inFlight.isEmpty() && !closed) {
-            admitAfter(BEHIND_FETCH);
+        } else if ((stopReasons & BEHIND_FETCH) != 0 && inFlight.isEmpty()) {
+            goOn(BEHIND_FETCH);
         }
     }
 
