@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sluice.sql.catalog.Entries;
 import io.sluice.sql.catalog.EntryFormat;
 import io.sluice.sql.definition.Catalog;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** The catalog through its stored form. Every query of {@link CasesTest} takes this way too. */
@@ -37,6 +38,17 @@ class EntriesTest {
 
         assertThat(entries.snapshot().unreadable()).isEmpty();
         assertThat(Entries.difference(catalog, entries.snapshot().catalog())).isEmpty();
+    }
+
+    @Test
+    void aChangedEntryCountsOnlyWithItsNewSize() {
+        entries.apply("type/A", new byte[10]);
+        entries.apply("type/B", new byte[20]);
+        entries.apply("type/C", new byte[40]);
+        entries.apply("type/C", null);
+
+        assertThat(entries.bytesWith(Map.of("type/A", new byte[1], "type/D", new byte[100])))
+                .isEqualTo(121);
     }
 
     @Test

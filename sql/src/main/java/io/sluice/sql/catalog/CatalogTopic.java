@@ -3,6 +3,8 @@ package io.sluice.sql.catalog;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.sluice.sql.Limits;
+import io.sluice.sql.Limits.Limit;
 import io.sluice.sql.SqlException;
 import io.sluice.sql.broker.Client;
 import io.sluice.sql.broker.Connection;
@@ -13,8 +15,8 @@ import io.sluice.sql.broker.RequestException.Reason;
 import io.sluice.sql.catalog.Entries.Snapshot;
 import io.sluice.sql.definition.Catalog;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;
@@ -45,6 +47,7 @@ public final class CatalogTopic {
     private static final int BACKOFF_MAX_MS = 500;
 
     private final Connection connection;
+    private final Limits limits;
     private final KafkaConsumer<byte[], byte[]> consumer;
     private final Entries entries = new Entries();
     private final ReentrantLock writing = new ReentrantLock(true);
@@ -54,7 +57,8 @@ public final class CatalogTopic {
     /** Another process has taken the transactional id, and this one has written nothing. */
     private static final class FencedException extends RuntimeException {}
 
-    public CatalogTopic(Connection connection) {
+    public CatalogTopic(Connection connection, Limits limits) {
+        this.limits = limits;
         this.connection = connection;
         this.consumer = Connection.reader(connection.ofEngine());
         consumer.assign(List.of(PARTITION));
@@ -136,9 +140,12 @@ public final class CatalogTopic {
     }
 
     private boolean commit(Map<String, Object> changed) {
-        List<ProducerRecord<byte[], byte[]>> records = new ArrayList<>();
-        changed.forEach((key, entry) -> records.add(new ProducerRecord<>(
-                Names.CATALOG, key.getBytes(UTF_8), entry == null ? null : EntryFormat.write(entry))));
+        Map<String, byte[]> values = new LinkedHashMap<>();
+        changed.forEach((key, entry) -> values.put(key, entry == null ? null : EntryFormat.write(entry)));
+        requireRoom(values);
+        List<ProducerRecord<byte[], byte[]>> records = values.entrySet().stream()
+                .map(entry -> new ProducerRecord<>(Names.CATALOG, entry.getKey().getBytes(UTF_8), entry.getValue()))
+                .toList();
         long last;
         try {
             producer.beginTransaction();
@@ -159,6 +166,17 @@ public final class CatalogTopic {
         // The marker of the transaction is written after the commit has been answered.
         readTo(last + 1);
         return true;
+    }
+
+    /** Every process holds the whole catalog, and one that runs out of memory could not drop anything. */
+    private synchronized void requireRoom(Map<String, byte[]> values) {
+        long limit = Math.max(entries.bytesWith(Map.of()), limits.get(Limit.CATALOG_BYTES));
+        if (!values.containsKey(Entries.NEXT) && entries.bytesWith(values) > limit) {
+            throw new RequestException(
+                    Reason.LIMIT,
+                    "The catalog has too many bytes: " + limits.describe(Limit.CATALOG_BYTES)
+                            + ". Drop what is not needed");
+        }
     }
 
     private void takeId() {

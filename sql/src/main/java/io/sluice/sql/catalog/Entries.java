@@ -38,6 +38,7 @@ public final class Entries {
     private final Map<Name, Catalog.Entry<SqlType>> types = new HashMap<>();
     private final Map<String, PersistentQuery> queries = new HashMap<>();
     private final Map<String, String> unreadable = new HashMap<>();
+    private final Map<String, Integer> sizes = new HashMap<>();
     private long next = Catalog.EMPTY.nextNumber();
 
     /**
@@ -69,6 +70,7 @@ public final class Entries {
 
     public void apply(String key, byte[] value) {
         unreadable.remove(key);
+        sizes.compute(key, (same, old) -> value == null ? null : value.length);
         try {
             read(key, value);
         } catch (IOException | RuntimeException damaged) {
@@ -100,6 +102,13 @@ public final class Entries {
         } else if (key.equals(NEXT)) {
             next = EntryFormat.read(value, Long.class);
         }
+    }
+
+    /** The bytes of all entries, if these were written. */
+    public long bytesWith(Map<String, byte[]> changed) {
+        Map<String, Integer> after = new HashMap<>(sizes);
+        changed.forEach((key, value) -> after.put(key, value == null ? 0 : value.length));
+        return after.values().stream().mapToLong(Integer::longValue).sum();
     }
 
     public Snapshot snapshot() {

@@ -58,11 +58,7 @@ public final class Lookups {
     public void run(Plan plan, OptionalLong limit, Caller caller, Problems problems, Consumer<Object[]> rows) {
         Source source = plan.sources().get(0);
         TopicDescription topic = caller.require(AclOperation.READ, source.topic());
-        if (!slots.tryAcquire()) {
-            throw new RequestException(
-                    Reason.LIMIT, "Too many lookups run on this node: " + limits.describe(Limit.LOOKUPS));
-        }
-        try {
+        inSlot(() -> {
             Deadline deadline = Deadline.after(Duration.ofMillis(limits.get(Limit.LOOKUP_TIMEOUT_MS)));
             Lookup lookup = new Lookup(plan, resources.formats(caller.login()), limits, problems);
             AtomicLong left = new AtomicLong(limit.orElse(Long.MAX_VALUE));
@@ -81,19 +77,32 @@ public final class Lookups {
             } else {
                 readStream(lookup, topic, caller, deadline, each);
             }
+        });
+    }
+
+    /** Few requests may take long at once, so that the others get one of the node's connections. */
+    public void inSlot(Runnable work) {
+        if (!slots.tryAcquire()) {
+            throw new RequestException(
+                    Reason.LIMIT, "Too many lookups run on this node: " + limits.describe(Limit.LOOKUPS));
+        }
+        try {
+            work.run();
         } finally {
             slots.release();
         }
     }
 
-    /** All users share a copy. It has the login of the first, and the right of each is checked for each lookup. */
+    /** Users share a copy, which has the login of the first, unless their rights to schemas could give them other rows. */
     private void readTable(
             Plan plan, TopicDescription topic, Caller caller, Deadline deadline, Predicate<Object[]> each) {
         Source table = plan.sources().get(0);
+        boolean hasSchemas =
+                table.key().format().hasSchemas() || table.value().format().hasSchemas();
         resources.state().loadRocksDb();
         copies.closeIdle(TableCopy::hasFailed);
         copies.use(
-                List.of(table, topic.topicId(), topic.partitions().size()),
+                List.of(table, topic.topicId(), topic.partitions().size(), hasSchemas ? caller.principal() : ""),
                 () -> new TableCopy(
                         table,
                         new Lookup(

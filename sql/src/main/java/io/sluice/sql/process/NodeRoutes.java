@@ -12,9 +12,11 @@ import com.sun.net.httpserver.HttpServer;
 import io.sluice.engine.child.Child;
 import io.sluice.engine.child.ChildProtocol;
 import io.sluice.schemas.Json;
+import io.sluice.sql.Limits;
 import io.sluice.sql.Limits.Limit;
 import io.sluice.sql.broker.Caller;
 import io.sluice.sql.broker.Names;
+import io.sluice.sql.broker.RequestException;
 import io.sluice.sql.definition.PersistentQuery;
 import io.sluice.sql.state.StateFolder;
 import io.sluice.sql.statement.Descriptions;
@@ -36,6 +38,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -57,6 +60,9 @@ final class NodeRoutes {
 
     private static final Duration SEND_GRACE = Duration.ofSeconds(30);
 
+    private static final int SMALL_BYTES = 64 << 10;
+
+    private final AtomicLong largeBytes = new AtomicLong();
     private final Child child;
     private final Services services;
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1);
@@ -90,12 +96,14 @@ final class NodeRoutes {
                 exchange.sendResponseHeaders(401, -1);
                 return;
             }
-            byte[] body = exchange.getRequestBody().readAllBytes();
             exchange.getResponseHeaders().set("Content-Type", "application/json");
-            exchange.sendResponseHeaders(200, 0);
-            OutputStream out = exchange.getResponseBody();
             Consumer<byte[]> lines = line -> {
                 try {
+                    // Not earlier, because the node's time for reading the body begins with the headers.
+                    if (exchange.getResponseCode() < 0) {
+                        exchange.sendResponseHeaders(200, 0);
+                    }
+                    OutputStream out = exchange.getResponseBody();
                     out.write(line);
                     out.write('\n');
                 } catch (IOException e) {
@@ -103,12 +111,33 @@ final class NodeRoutes {
                 }
             };
             try {
-                answer(exchange, body, lines);
+                admit(exchange, lines);
             } catch (ReaderGoneException gone) {
                 // that is how a client ends a lookup early
             } catch (JsonProcessingException | RuntimeException | StackOverflowError | LinkageError failure) {
                 lines.accept(Dialect.bytes(object().set("error", Failures.json(failure))));
             }
+        }
+    }
+
+    /** Small requests always pass, so large ones can't keep others out. */
+    private void admit(HttpExchange exchange, Consumer<byte[]> lines) throws IOException {
+        Limits limits = services.resources().limits();
+        long bytes = Long.parseLong(exchange.getRequestHeaders().getFirst("Content-Length"));
+        long charge = bytes > SMALL_BYTES ? bytes : 0;
+        try {
+            boolean isBusy = largeBytes.addAndGet(charge) > 2L * limits.get(Limit.REQUEST_BYTES) && charge > 0;
+            if (isBusy || bytes > limits.get(Limit.REQUEST_BYTES)) {
+                exchange.getRequestBody().transferTo(OutputStream.nullOutputStream());
+                limits.require(Limit.REQUEST_BYTES, bytes, "The size of the request in bytes");
+                throw new RequestException(
+                        RequestException.Reason.LIMIT,
+                        "Other large scripts are running: " + limits.describe(Limit.REQUEST_BYTES)
+                                + " times 2. Try again");
+            }
+            answer(exchange, exchange.getRequestBody().readAllBytes(), lines);
+        } finally {
+            largeBytes.addAndGet(-charge);
         }
     }
 

@@ -26,6 +26,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.Logger;
@@ -56,7 +57,7 @@ public final class SqlMain {
         StateFolder state = new StateFolder(
                 Path.of(child.settings().get("sluice.state.folder")), limits.getLong(Limit.CACHE_BYTES) / 2);
         Resources resources = new Resources(new Clients(connection), state, limits, new LongAdder());
-        CatalogTopic catalog = new CatalogTopic(connection);
+        CatalogTopic catalog = new CatalogTopic(connection, limits);
         PersistentQueries queries = new PersistentQueries(resources, catalog);
         LiveRuns live = new LiveRuns(resources);
         Lookups lookups = new Lookups(resources);
@@ -74,8 +75,8 @@ public final class SqlMain {
                                 new Cleaner(resources, catalog, queries, live)::clean))
                 .forEach(Task::start);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> queries.close(STOP_TIMEOUT), "sql-stop"));
-        Services services =
-                new Services(resources, catalog, queries, live, lookups, new AtomicLong(), reconciler::wake);
+        Services services = new Services(
+                resources, catalog, queries, live, lookups, new AtomicLong(), new Semaphore(2, true), reconciler::wake);
         child.ready(new NodeRoutes(child, services).start(), () -> true);
     }
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.sql.run;
 
+import io.sluice.sql.Limits;
 import io.sluice.sql.Limits.Limit;
 import io.sluice.sql.Settings;
 import io.sluice.sql.Settings.Setting;
@@ -32,7 +33,7 @@ final class Application {
     private static final int SESSION_TIMEOUT_MS = 10_000;
 
     /** A row in a changelog has all its columns, and one of an aggregate its state too. */
-    private static final int RECORD_BYTES_MAX = 16 << 20;
+    private static final int ROWS_PER_RECORD = 4;
 
     private final KafkaStreams streams;
     private final Path folder;
@@ -52,7 +53,13 @@ final class Application {
             failure = RequestException.of(cause);
             return StreamThreadExceptionResponse.SHUTDOWN_CLIENT;
         });
-        streams.start();
+        try {
+            streams.start();
+        } catch (RuntimeException e) {
+            // It would keep its clients, and the lock of its folder.
+            close(Duration.ofMillis(SESSION_TIMEOUT_MS));
+            throw e;
+        }
     }
 
     /** @param replicas of its internal topics */
@@ -92,6 +99,8 @@ final class Application {
         Map<String, Object> settings = settings(login, job, resources.state().temporary(), resources);
         settings.put(StreamsConfig.STATESTORE_CACHE_MAX_BYTES_CONFIG, 0);
         settings.put("producer.linger.ms", 2);
+        // It is alone in its group, and ends if it is expelled.
+        settings.put("consumer.session.timeout.ms", 6 * SESSION_TIMEOUT_MS);
         return new Application(topology, settings, resources);
     }
 
@@ -103,13 +112,21 @@ final class Application {
         settings.put(StreamsConfig.ROCKSDB_CONFIG_SETTER_CLASS_CONFIG, StoreOptions.class);
         settings.put(StoreOptions.FOLDER, resources.state());
         settings.put(StreamsConfig.LOG_SUMMARY_INTERVAL_MS_CONFIG, 3_600_000);
-        settings.put("topic.max.message.bytes", RECORD_BYTES_MAX);
-        settings.put("producer.max.request.size", RECORD_BYTES_MAX);
-        settings.put("producer.batch.size", 128 << 10);
+        int recordBytes = recordBytes(resources.limits());
+        settings.put("topic.max.message.bytes", recordBytes);
+        settings.put("topic.message.timestamp.after.max.ms", Long.MAX_VALUE);
+        settings.put("producer.max.request.size", recordBytes);
+        // A producer never gives its buffers back, and the default of 32 MiB would let 16 queries fill the heap.
+        settings.put("producer.buffer.memory", recordBytes);
+        settings.put("producer.batch.size", 32 << 10);
         settings.put("consumer.fetch.max.bytes", 4 << 20);
         settings.put("consumer.session.timeout.ms", SESSION_TIMEOUT_MS);
         settings.put("main.consumer.isolation.level", "read_committed");
         return settings;
+    }
+
+    static int recordBytes(Limits limits) {
+        return (int) Math.min(Integer.MAX_VALUE, ROWS_PER_RECORD * Math.max(1L << 20, limits.getLong(Limit.ROW_BYTES)));
     }
 
     static boolean hasState(Plan plan) {

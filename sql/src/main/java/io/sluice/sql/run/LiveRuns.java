@@ -26,6 +26,8 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.streams.Topology;
 
@@ -40,6 +42,7 @@ public final class LiveRuns {
     /** The node renews the lease of a run with readers every two seconds. */
     private static final Duration UNREAD = Duration.ofSeconds(6);
 
+    private static final int ENDED_PER_RUN = 10;
     private static final Duration SHARED_AGE = Duration.ofMinutes(30);
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
 
@@ -53,6 +56,7 @@ public final class LiveRuns {
         private final String job;
         private final Caller caller;
         private final LiveQuery query;
+        private final List<Uuid> topicIds;
         private final Deadline shared = Deadline.after(SHARED_AGE);
         private final CompletableFuture<Application> started = new CompletableFuture<>();
         private final AtomicLong rows = new AtomicLong();
@@ -64,11 +68,21 @@ public final class LiveRuns {
             this.job = job;
             this.caller = caller;
             this.query = query;
+            this.topicIds = topicIds(caller, query);
+        }
+
+        /** A topic that was deleted and created again has other rows. */
+        private static List<Uuid> topicIds(Caller caller, LiveQuery query) {
+            return query.earliest().keySet().stream()
+                    .sorted()
+                    .map(topic -> caller.require(AclOperation.READ, topic).topicId())
+                    .toList();
         }
 
         private boolean isSame(Caller other, LiveQuery wanted) {
             return caller.principal().equals(other.principal())
-                    && query.identity().equals(wanted.identity());
+                    && query.identity().equals(wanted.identity())
+                    && topicIds.equals(topicIds(other, wanted));
         }
 
         private Optional<Application> application() {
@@ -127,6 +141,16 @@ public final class LiveRuns {
             equal.get().lease = Deadline.after(LEASE);
             return equal.get();
         }
+        // A run that has stopped keeps its topic until its lease ends.
+        if (runs.values().stream()
+                        .filter(run -> run.caller.principal().equals(fresh.caller.principal()))
+                        .count()
+                >= (1L + ENDED_PER_RUN) * resources.limits().get(Limit.LIVE_PER_USER)) {
+            throw new RequestException(
+                    Reason.LIMIT,
+                    "Too many live queries were started in the last minute: "
+                            + resources.limits().describe(Limit.LIVE_PER_USER) + " times " + ENDED_PER_RUN);
+        }
         requireRoom(
                 Limit.LIVE_PER_USER,
                 run -> run.caller.principal().equals(fresh.caller.principal()),
@@ -170,7 +194,7 @@ public final class LiveRuns {
         Map<String, String> settings = Map.of(
                 TopicConfig.CLEANUP_POLICY_CONFIG, TopicConfig.CLEANUP_POLICY_DELETE,
                 TopicConfig.MESSAGE_TIMESTAMP_TYPE_CONFIG, "LogAppendTime",
-                TopicConfig.MAX_MESSAGE_BYTES_CONFIG, Integer.toString(16 << 20),
+                TopicConfig.MAX_MESSAGE_BYTES_CONFIG, Integer.toString(Application.recordBytes(resources.limits())),
                 TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG, "1",
                 TopicConfig.RETENTION_MS_CONFIG,
                         Long.toString(SHARED_AGE.multipliedBy(2).toMillis()),

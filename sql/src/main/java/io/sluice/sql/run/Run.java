@@ -7,10 +7,13 @@ import io.sluice.sql.broker.Deadline;
 import io.sluice.sql.broker.RequestException;
 import io.sluice.sql.broker.RequestException.Reason;
 import io.sluice.sql.definition.PersistentQuery;
+import io.sluice.sql.source.Source;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.kafka.common.errors.InvalidReplicationFactorException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -59,7 +62,13 @@ public final class Run {
     private void start() {
         short replicas = resources.clients().as(query.origin().login(), query.job(), client -> {
             // Streams would wait minutes for a missing topic.
-            query.plan().sources().forEach(source -> client.existing(source.topic()));
+            // A new one may not be known to every broker yet.
+            List<String> topics = Stream.concat(query.plan().sources().stream(), Stream.of(query.sink()))
+                    .map(Source::topic)
+                    .toList();
+            Deadline.after(Duration.ofSeconds(3)).await(() -> topics.stream()
+                    .allMatch(topic -> client.topic(topic).isPresent()));
+            topics.forEach(client::existing);
             return Client.replicas(client.existing(query.sink().topic()));
         });
         application = Application.persistent(query, replicas, errors, resources);
@@ -84,7 +93,8 @@ public final class Run {
         close(Duration.ofSeconds(10));
         application = null;
         failure = cause.getMessage();
-        boolean mayPass = cause.reason() == Reason.UNAVAILABLE || cause.reason() == Reason.INTERNAL;
+        boolean mayPass =
+                cause.reason() == Reason.UNAVAILABLE || cause.reason() == Reason.INTERNAL || lacksBrokers(cause);
         delay = healthy.hasPassed()
                 ? Duration.ofSeconds(1)
                 : Collections.min(List.of(DELAY_MAX, delay.multipliedBy(2).plusSeconds(1)));
@@ -97,6 +107,11 @@ public final class Run {
                 failure);
         LOG.info("The cause", cause);
         return mayPass ? Optional.empty() : Optional.of(failure);
+    }
+
+    /** Internal topics can't be created while a node is away. */
+    private static boolean lacksBrokers(Throwable cause) {
+        return cause != null && (cause instanceof InvalidReplicationFactorException || lacksBrokers(cause.getCause()));
     }
 
     void writeErrors() {

@@ -65,13 +65,16 @@ record Assertions(Services services, Caller caller) {
 
     private String await(String what, BooleanSupplier exists, boolean wanted, OptionalLong timeoutMs) {
         services.limits().require(Limit.LOOKUP_TIMEOUT_MS, timeoutMs.orElse(0), "The timeout in milliseconds");
-        if (!Deadline.after(Duration.ofMillis(timeoutMs.orElse(DEFAULT_TIMEOUT_MS)))
-                .await(() -> {
-                    caller.forget();
-                    return exists.getAsBoolean() == wanted;
-                })) {
-            throw new SqlException(what + (wanted ? " does not exist" : " exists"));
-        }
+        Deadline deadline = Deadline.after(Duration.ofMillis(timeoutMs.orElse(DEFAULT_TIMEOUT_MS)));
+        BooleanSupplier holds = () -> {
+            caller.forget();
+            return exists.getAsBoolean() == wanted;
+        };
+        services.lookups().inSlot(() -> {
+            if (!deadline.await(holds)) {
+                throw new SqlException(what + (wanted ? " does not exist" : " exists"));
+            }
+        });
         return what + (wanted ? " exists" : " does not exist");
     }
 }

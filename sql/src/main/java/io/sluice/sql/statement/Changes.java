@@ -10,6 +10,7 @@ import io.sluice.sql.broker.Deadline;
 import io.sluice.sql.broker.Names;
 import io.sluice.sql.broker.NodeRegistry;
 import io.sluice.sql.broker.RequestException;
+import io.sluice.sql.broker.RequestException.Reason;
 import io.sluice.sql.catalog.Entries;
 import io.sluice.sql.catalog.Entries.Snapshot;
 import io.sluice.sql.definition.Catalog;
@@ -22,15 +23,18 @@ import io.sluice.sql.run.StartOffsets;
 import io.sluice.sql.source.Source;
 import io.sluice.sql.syntax.Statement;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.config.TopicConfig;
 
 /** Carries out one definition: it checks the rights, creates the topic, stores the catalog, and waits for the queries that end. */
 final class Changes {
@@ -53,17 +57,16 @@ final class Changes {
         Stored stored =
                 services.catalog().change(snapshot -> new Stored(snapshot.catalog(), store(statement, text, snapshot)));
         Change change = stored.change();
+        Consumer<String> warnings = contexts.apply(change.catalog()).warnings();
         services.changed().run();
         Deadline deadline = Deadline.after(STOP_TIMEOUT);
         for (PersistentQuery old : stored.before().queries(query -> !query.paused())) {
             PersistentQuery now = change.catalog().queries().get(old.id());
             if (!old.equals(now) && !services.queries().awaitStopped(old, now == null || now.paused(), deadline)) {
-                contexts.apply(change.catalog())
-                        .warnings()
-                        .accept("The query " + old.id() + " is still stopping, and may write a few more rows");
+                warnings.accept("The query " + old.id() + " is still stopping, and may write a few more rows");
             }
         }
-        change.deleteTopic().ifPresent(this::deleteTopic);
+        change.deleteTopic().ifPresent(source -> deleteTopic(source, warnings));
         return change;
     }
 
@@ -145,8 +148,10 @@ final class Changes {
             Limit limit, Catalog after, Catalog before, Predicate<PersistentQuery> counted, String whose) {
         if (after.queries(counted).size()
                 > Math.max(before.queries(counted).size(), services.limits().get(limit))) {
-            throw new SqlException("There are too many queries " + whose + ": "
-                    + services.limits().describe(limit) + ". Terminate one");
+            throw new RequestException(
+                    Reason.LIMIT,
+                    "There are too many queries " + whose + ": "
+                            + services.limits().describe(limit) + ". Terminate one");
         }
     }
 
@@ -160,12 +165,16 @@ final class Changes {
                 .or(() -> change.started()
                         .map(query -> Client.replicas(caller.require(
                                 AclOperation.READ, query.plan().sources().get(0).topic()))));
-        caller.create(
-                new NewTopic(topic.name(), Optional.of(topic.numPartitions()), replicas).configs(topic.configs()));
+        Map<String, String> settings = new HashMap<>(topic.configs());
+        // A row has the time of its source. One from the future would otherwise stop the query for good.
+        change.started()
+                .ifPresent(query ->
+                        settings.put(TopicConfig.MESSAGE_TIMESTAMP_AFTER_MAX_MS_CONFIG, Long.toString(Long.MAX_VALUE)));
+        caller.create(new NewTopic(topic.name(), Optional.of(topic.numPartitions()), replicas).configs(settings));
     }
 
     /** The subjects go first, because their rights may depend on the topic. */
-    private void deleteTopic(Source source) {
+    private void deleteTopic(Source source, Consumer<String> warnings) {
         try {
             NodeRegistry registry = services.resources().clients().connection().registry(caller.login());
             Stream.of(source.keyLayout(), source.valueLayout())
@@ -180,11 +189,9 @@ final class Changes {
                         .await(() -> caller.client().topic(source.topic()).isEmpty());
             }
         } catch (KafkaException | RegistryClientException e) {
-            RequestException cause = RequestException.of(e);
-            throw new RequestException(
-                    cause.reason(),
-                    source.name() + " was dropped, but its topic " + source.topic() + " is still there. "
-                            + cause.getMessage());
+            // No error, because the catalog has changed, and only a result gets into the audit log.
+            warnings.accept(source.name() + " was dropped, but its topic " + source.topic() + " is still there. "
+                    + RequestException.of(e).getMessage());
         }
     }
 }

@@ -28,7 +28,7 @@ import org.apache.kafka.common.acl.AclOperation;
  */
 public record QueryRun(Session session, Consumer<byte[]> lines) {
     public void run() {
-        List<Script.Piece> pieces = Script.split(session.request().sql());
+        List<Script.Piece> pieces = session.pieces();
         if (pieces.size() != 1) {
             throw new SqlException("Expected one SELECT or PRINT, but there are " + pieces.size() + " statements");
         }

@@ -11,6 +11,7 @@ import io.sluice.sql.Limits;
 import io.sluice.sql.Limits.Limit;
 import io.sluice.sql.SqlException;
 import io.sluice.sql.broker.Caller;
+import io.sluice.sql.broker.Deadline;
 import io.sluice.sql.broker.RequestException;
 import io.sluice.sql.broker.RequestException.Reason;
 import io.sluice.sql.definition.Catalog;
@@ -24,6 +25,7 @@ import io.sluice.sql.syntax.Query;
 import io.sluice.sql.syntax.Script;
 import io.sluice.sql.syntax.Statement;
 import io.sluice.sql.type.Field;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -36,6 +38,9 @@ public final class ScriptRun implements AutoCloseable {
 
     /** What a row costs beside its text. */
     private static final int ROW_OVERHEAD = 64;
+
+    /** The node gives up later than this, and would then have nothing for its audit log. */
+    private static final Duration SCRIPT_TIME = Duration.ofMinutes(4);
 
     private final Session session;
     private final Services services;
@@ -53,11 +58,17 @@ public final class ScriptRun implements AutoCloseable {
     public ObjectNode run() {
         ObjectNode answer = Json.MAPPER.createObjectNode();
         ArrayNode results = answer.putArray("results");
-        List<Script.Piece> pieces = Script.split(session.request().sql());
+        List<Script.Piece> pieces = session.pieces();
+        Deadline deadline = Deadline.after(SCRIPT_TIME);
         for (int i = 0; i < pieces.size() && !answer.has("error"); i++) {
             Script.Piece piece = pieces.get(i);
             try {
+                if (deadline.hasPassed()) {
+                    throw new SqlException("The script has run for " + SCRIPT_TIME.toMinutes()
+                            + " minutes. Send its rest, from this statement on");
+                }
                 Statement statement = session.parse(piece);
+                count(piece.text().length());
                 if (isLive(statement)) {
                     SqlException live =
                             new SqlException("A live query has no end. Follow it at /v1/sql/events, or leave EMIT out");

@@ -18,6 +18,7 @@ import io.sluice.sql.syntax.Script;
 import io.sluice.sql.syntax.Statement;
 import io.sluice.sql.syntax.Syntax;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -57,14 +58,22 @@ public final class Session {
         return request;
     }
 
+    List<Script.Piece> pieces() {
+        return Script.split(request.sql(), services.limits());
+    }
+
     /** Reads the catalog anew, because the statement may use what an earlier one has defined. */
     Statement parse(Script.Piece piece) {
         snapshot = services.catalog().latest();
         caller.forget();
-        return Syntax.statement(
-                piece,
-                new Bindings(variables, request.parameters(), snapshot.catalog().typesByName()),
-                services.limits());
+        Bindings bindings =
+                new Bindings(variables, request.parameters(), snapshot.catalog().typesByName());
+        services.parsers().acquireUninterruptibly();
+        try {
+            return Syntax.statement(piece, bindings, services.limits());
+        } finally {
+            services.parsers().release();
+        }
     }
 
     Catalog catalog() {

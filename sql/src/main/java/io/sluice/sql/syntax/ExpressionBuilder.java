@@ -33,6 +33,7 @@ final class ExpressionBuilder extends SqlBaseVisitor<Expression> {
     private final List<Name> lambdaParameters = new ArrayList<>();
     private int depth;
     private long parameterNodes;
+    private long parameterChars;
 
     ExpressionBuilder(Bindings bindings, Limits limits) {
         this.bindings = bindings;
@@ -190,6 +191,13 @@ final class ExpressionBuilder extends SqlBaseVisitor<Expression> {
         Expression value = Literals.parameter(bindings.parameters().get(name), limits, depth);
         parameterNodes += value.parts().size();
         limits.require(Limits.Limit.STATEMENT_BYTES, parameterNodes, "The number of values in the parameters");
+        for (Expression part : value.parts()) {
+            parameterChars += part.node() instanceof Node.Literal literal && literal.value() instanceof String text
+                    ? text.length()
+                    : 0;
+        }
+        limits.require(
+                Limits.Limit.REQUEST_BYTES, parameterChars, "The length of the parameters, counted at each use,");
         return value;
     }
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.sql.syntax;
 
+import io.sluice.sql.Limits;
 import io.sluice.sql.Position;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +18,10 @@ public final class Script {
 
     /** The last semicolon may be missing. Empty statements are left out. */
     public static List<Piece> split(String script) {
+        return split(script, Limits.DEFAULT);
+    }
+
+    public static List<Piece> split(String script, Limits limits) {
         // old Macintosh files end their lines with CR alone
         String text = (script.startsWith("\uFEFF") ? script.substring(1) : script).replace("\r\n", "\n");
         SqlLexer lexer = new SqlLexer(CharStreams.fromString(text.contains("\n") ? text : text.replace('\r', '\n')));
@@ -32,6 +37,7 @@ public final class Script {
             }
             if (ends && first != null) {
                 pieces.add(piece(first, token.getStopIndex()));
+                limits.require(Limits.Limit.STATEMENTS, pieces.size(), "The number of statements so far");
                 first = null;
             }
         }

@@ -2,13 +2,16 @@
 package io.sluice.sql.topology;
 
 import io.sluice.sql.Name;
+import io.sluice.sql.SqlException;
 import io.sluice.sql.evaluation.Problems;
 import io.sluice.sql.plan.Step;
 import io.sluice.sql.source.Key;
 import io.sluice.sql.source.SourceReader;
 import io.sluice.sql.type.Field;
 import io.sluice.sql.type.RowException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -29,6 +32,9 @@ final class Scans {
     private final SourceReader reader;
     private final boolean isTable;
     private final Problems problems;
+    /** Null if the stores have changelogs, with which Streams can go back. */
+    private Map<Integer, Long> lastOffsets;
+
     /** The key of a record is read just before its value. */
     private String keyFailure;
 
@@ -52,6 +58,7 @@ final class Scans {
                 environment.formats(),
                 i -> needed.test(columns.get(i).name()));
         Scans scans = new Scans(reader, scan.source().isTable(), environment.problems());
+        scans.lastOffsets = environment.logged() ? null : new HashMap<>();
         return builder.stream(
                         scan.source().topic(),
                         Consumed.with(readOnly(scans::key), readOnly(scans::value))
@@ -100,10 +107,19 @@ final class Scans {
         return Math.max(0, partitionTime);
     }
 
+    /** After a lost session, Streams reads again from its last commit. A live query would repeat rows, and count twice. */
+    private void requireProgress(RecordMetadata place) {
+        Long last = lastOffsets == null ? null : lastOffsets.put(place.partition(), place.offset());
+        if (last != null && place.offset() <= last) {
+            throw new SqlException("The live query has lost its place in " + place.topic() + ". Start it again");
+        }
+    }
+
     private final class Completion extends ContextualFixedKeyProcessor<Key, Read, Object[]> {
         @Override
         public void process(FixedKeyRecord<Key, Read> record) {
             RecordMetadata place = context().recordMetadata().orElseThrow();
+            requireProgress(place);
             Object[] row = record.value().row;
             if (record.value().failure != null) {
                 problems.error(
