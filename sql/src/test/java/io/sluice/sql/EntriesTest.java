@@ -17,8 +17,7 @@ class EntriesTest {
 
     private static Catalog defined() {
         Planning planning = new Planning(Limits.DEFAULT);
-        planning.run(
-                """
+        planning.run("""
                 CREATE TYPE `a/b` AS STRUCT<x INT>;
                 CREATE STREAM s (k STRING KEY, v DOUBLE) WITH (kafka_topic = 's2', value_format = 'JSON');
                 CREATE STREAM first AS SELECT k, v * -0E0 AS a, 1.50 AS b, 3000000000 AS c, 100. AS d FROM s WHERE k <> '';

@@ -13,11 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A wrong key would hide rows, and a missed one only costs a scan. */
 class KeyConditionTest {
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '"',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             a = 1 AND b = 'x'                           | [[1, x]]
             'x' = b AND v > 3 AND 1 = t.a               | [[1, x]]
             a IN (1, 2, 1) AND (b = 'x' OR b = 'y')     | [[1, x], [1, y], [2, x], [2, y]]

@@ -21,8 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The runner notices each kind of difference, and reads files as people save them. */
 class TestMainTest {
-    private static final String CASE =
-            """
+    private static final String CASE = """
             {"name": "käse",
              "statements": ["CREATE STREAM s (k INT KEY, d DECIMAL(4, 2), x DOUBLE) WITH (kafka_topic = 's', partitions = 1, format = 'JSON')",
                             "CREATE STREAM o AS SELECT * FROM s"],
