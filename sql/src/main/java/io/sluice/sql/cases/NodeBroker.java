@@ -67,7 +67,11 @@ final class NodeBroker implements Broker {
     private final Set<String> foreignTopics;
     private final Set<String> foreignEntries = new HashSet<>();
     private final Set<String> topics = new HashSet<>();
-    private final Deque<String> subjects = new ArrayDeque<>();
+    private final Set<String> subjects = new HashSet<>();
+
+    /** The subjects that others refer to, each before those that it refers to itself. They are deleted last. */
+    private final Deque<String> imports = new ArrayDeque<>();
+
     private final Map<Integer, Integer> schemaIds = new HashMap<>();
 
     /** The node numbers its queries itself. */
@@ -111,13 +115,11 @@ final class NodeBroker implements Broker {
         }
     }
 
-    /** One that refers to another is deleted first. */
     private void claimSubject(String subject) {
         if (!subjects.contains(subject) && schemas.latest(subject).isPresent()) {
             throw exists("subject " + subject);
         }
-        subjects.remove(subject);
-        subjects.addFirst(subject);
+        subjects.add(subject);
     }
 
     private static CaseFailure exists(String what) {
@@ -128,6 +130,9 @@ final class NodeBroker implements Broker {
         List<Reference> references = new ArrayList<>();
         for (Case.Schema imported : schema.references()) {
             register(imported.name(), imported);
+            if (!imports.contains(imported.name())) {
+                imports.addFirst(imported.name());
+            }
             String path =
                     "/subjects/" + URLEncoder.encode(imported.name(), UTF_8).replace("+", "%20") + "/versions/latest";
             references.add(new Reference(
@@ -287,7 +292,8 @@ final class NodeBroker implements Broker {
                         catalog.types().keySet().stream().map(type -> "DROP TYPE " + type.sql()))
                 .flatMap(statements -> statements)
                 .collect(Collectors.joining(";", "", ";")));
-        subjects.forEach(schemas::delete);
+        Stream.concat(subjects.stream().filter(subject -> !imports.contains(subject)), imports.stream())
+                .forEach(schemas::delete);
         topics.retainAll(node.client().topics());
         Client.await(node.client().admin().deleteTopics(topics).all());
         Deadline.after(TIMEOUT)
