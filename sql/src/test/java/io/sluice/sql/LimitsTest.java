@@ -19,9 +19,7 @@ class LimitsTest {
     private static final String SOURCE = "CREATE STREAM s (k INT KEY, a INT)" + WITH;
 
     @ParameterizedTest
-    @EnumSource(
-            names = {"ROW_STEPS", "ROW_BYTES"},
-            mode = EnumSource.Mode.EXCLUDE)
+    @EnumSource(names = {"STATEMENT_BYTES", "NESTING", "JOINS", "COLUMNS", "DECIMAL_DIGITS", "WINDOWS_PER_ROW"})
     void aStatementAtALimitIsAcceptedAndOneAboveIsRefused(Limits.Limit limit) {
         int most = Limits.DEFAULT.get(limit);
 

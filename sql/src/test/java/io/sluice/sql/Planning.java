@@ -69,7 +69,7 @@ final class Planning {
     /** Also builds each topology. Returns the plan of the last statement, if it has one. */
     Optional<Plan> run(String script) {
         Optional<Plan> plan = Optional.empty();
-        for (Script.Piece piece : Script.split(script)) {
+        for (Script.Piece piece : Script.split(script, Limits.DEFAULT)) {
             plan = run(Syntax.statement(piece, new Bindings(Map.of(), Map.of(), catalog.typesByName()), limits));
         }
         return plan;

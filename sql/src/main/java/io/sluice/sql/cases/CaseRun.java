@@ -43,11 +43,11 @@ public final class CaseRun {
 
     /** @return the reason, if the case fails without a node */
     public static Optional<String> failure(Case given) throws IOException {
-        return failure(given, new MemoryBroker());
+        return failureOn(given, new MemoryBroker());
     }
 
     /** Closes the broker. */
-    static Optional<String> failure(Case given, Broker broker) throws IOException {
+    static Optional<String> failureOn(Case given, Broker broker) throws IOException {
         try (broker) {
             new CaseRun(given, broker).run();
             return Optional.empty();
@@ -141,7 +141,7 @@ public final class CaseRun {
     }
 
     private void compare(Case.Select expected) {
-        List<Script.Piece> pieces = Script.split(expected.sql());
+        List<Script.Piece> pieces = Script.split(expected.sql(), Limits.DEFAULT);
         if (pieces.size() != 1 || !(session.parse(pieces.get(0)) instanceof Statement.Select select)) {
             throw new SqlException("A query must be one SELECT");
         }

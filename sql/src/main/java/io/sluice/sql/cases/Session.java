@@ -71,7 +71,7 @@ final class Session {
 
     /** @throws SqlException if a statement is refused */
     void run(String script) {
-        for (Script.Piece piece : Script.split(broker.withSchemaIds(script))) {
+        for (Script.Piece piece : Script.split(broker.withSchemaIds(script), Limits.DEFAULT)) {
             try {
                 run(parse(piece), piece.text());
             } catch (SqlException mistake) {

@@ -52,7 +52,7 @@ public final class TestMain {
         int failed = 0;
         for (Case next : cases) {
             Optional<String> failure = contained(
-                    () -> CaseRun.failure(next, node == null ? new MemoryBroker() : new NodeBroker(node)), TIMEOUT);
+                    () -> CaseRun.failureOn(next, node == null ? new MemoryBroker() : new NodeBroker(node)), TIMEOUT);
             out.println(oneLine(
                     failure.map(reason -> "FAIL " + next.name() + ": " + reason).orElse("PASS " + next.name())));
             failed += failure.isPresent() ? 1 : 0;

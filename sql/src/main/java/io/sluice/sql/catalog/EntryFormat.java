@@ -29,7 +29,6 @@ import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -92,7 +91,7 @@ public final class EntryFormat {
                 .visibility(PropertyAccessor.FIELD, Visibility.ANY)
                 .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
                 .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
-                .withConfigOverride(Double.class, asText())
+                .withConfigOverride(Double.class, EntryFormat::asText)
                 .addMixIn(Step.class, Named.class)
                 .addMixIn(Node.class, Named.class)
                 .registerSubtypes(Stream.of(Step.class, Node.class)
@@ -103,8 +102,8 @@ public final class EntryFormat {
     }
 
     /** A number in JSON would lose the sign of -0E0. */
-    private static Consumer<MutableConfigOverride> asText() {
-        return override -> override.setFormat(JsonFormat.Value.forShape(JsonFormat.Shape.STRING));
+    private static void asText(MutableConfigOverride override) {
+        override.setFormat(JsonFormat.Value.forShape(JsonFormat.Shape.STRING));
     }
 
     private static Stream<Class<?>> kinds(Class<?> type) {

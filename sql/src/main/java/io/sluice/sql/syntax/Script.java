@@ -17,10 +17,6 @@ public final class Script {
     public record Piece(String text, Position start) {}
 
     /** The last semicolon may be missing. Empty statements are left out. */
-    public static List<Piece> split(String script) {
-        return split(script, Limits.DEFAULT);
-    }
-
     public static List<Piece> split(String script, Limits limits) {
         // old Macintosh files end their lines with CR alone
         String text = (script.startsWith("\uFEFF") ? script.substring(1) : script).replace("\r\n", "\n");

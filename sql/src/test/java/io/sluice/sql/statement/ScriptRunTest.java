@@ -3,6 +3,7 @@ package io.sluice.sql.statement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.sql.Limits;
 import io.sluice.sql.syntax.Script;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -12,9 +13,10 @@ class ScriptRunTest {
     @Test
     void theRestOfAScriptKeepsItsPlaces() {
         List<Script.Piece> rest = Script.split(
-                        "PRINT a; SHOW\n  TYPES; /* 😀 */ SELECT '😀'; SHOW TABLES;\r\n\r\n-- more\r\n  SHOW STREAMS")
+                        "PRINT a; SHOW\n  TYPES; /* 😀 */ SELECT '😀'; SHOW TABLES;\r\n\r\n-- more\r\n  SHOW STREAMS",
+                        Limits.DEFAULT)
                 .subList(1, 5);
 
-        assertThat(Script.split(ScriptRun.text(rest))).isEqualTo(rest);
+        assertThat(Script.split(ScriptRun.text(rest), Limits.DEFAULT)).isEqualTo(rest);
     }
 }

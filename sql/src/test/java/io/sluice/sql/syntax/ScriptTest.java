@@ -22,7 +22,7 @@ class ScriptTest {
     private static final String CLEAN = "DROP STREAM a;\nSELECT 'x;y' AS `b;c`\nFROM s;\n";
 
     private static List<Statement> parse(String script, Bindings bindings) {
-        return Script.split(script).stream()
+        return Script.split(script, Limits.DEFAULT).stream()
                 .map(piece -> Syntax.statement(piece, bindings, Limits.DEFAULT))
                 .toList();
     }
