@@ -9,35 +9,35 @@ import java.util.concurrent.atomic.LongAdder;
 public final class Limits {
     public static final Limits DEFAULT = new Limits(Map.of());
 
-    /** One limit, with its name after {@code sluice.sql.}. */
+    /** One limit, with the name of its setting. */
     public enum Limit {
-        STATEMENT_BYTES("statement.bytes.max", 256 * 1024),
-        NESTING("nesting.max", 200),
-        JOINS("joins.max", 16),
-        COLUMNS("columns.max", 2_000),
-        DECIMAL_DIGITS("decimal.digits.max", 1_000),
-        WINDOWS_PER_ROW("windows.per.row.max", 1_000),
-        ROW_STEPS("row.steps.max", 1_000_000),
-        ROW_BYTES("row.bytes.max", 1024 * 1024),
-        REQUEST_BYTES("request.bytes.max", 4 << 20),
-        STATEMENTS("statements.max", 10_000),
-        CATALOG_BYTES("catalog.bytes.max", 32 << 20),
-        QUERIES("queries.max", 200),
-        QUERIES_PER_USER("queries.per.user.max", 50),
-        LIVE("live.max", 100),
-        LIVE_PER_USER("live.per.user.max", 20),
-        LIVE_BYTES("live.bytes.max", 1L << 30),
-        LOOKUPS("lookups.max", 16),
-        LOOKUP_TIMEOUT_MS("lookup.timeout.ms", 30_000),
-        RESULT_BYTES("result.bytes.max", 16 << 20),
-        STATE_BYTES("state.bytes.max", 10L << 30),
-        CACHE_BYTES("cache.bytes", 256 << 20);
+        STATEMENT_BYTES("sluice.sql.statement.bytes.max", 256 * 1024),
+        NESTING("sluice.sql.nesting.max", 200),
+        JOINS("sluice.sql.joins.max", 16),
+        COLUMNS("sluice.sql.columns.max", 2_000),
+        DECIMAL_DIGITS("sluice.sql.decimal.digits.max", 1_000),
+        WINDOWS_PER_ROW("sluice.sql.windows.per.row.max", 1_000),
+        ROW_STEPS("sluice.sql.row.steps.max", 1_000_000),
+        ROW_BYTES("sluice.sql.row.bytes.max", 1024 * 1024),
+        REQUEST_BYTES("sluice.sql.request.bytes.max", 4 << 20),
+        STATEMENTS("sluice.sql.statements.max", 10_000),
+        CATALOG_BYTES("sluice.sql.catalog.bytes.max", 32 << 20),
+        QUERIES("sluice.sql.queries.max", 200),
+        QUERIES_PER_USER("sluice.sql.queries.per.user.max", 50),
+        LIVE("sluice.sql.live.max", 100),
+        LIVE_PER_USER("sluice.sql.live.per.user.max", 20),
+        LIVE_BYTES("sluice.sql.live.bytes.max", 1L << 30),
+        LOOKUPS("sluice.sql.lookups.max", 16),
+        LOOKUP_TIMEOUT_MS("sluice.sql.lookup.timeout.ms", 30_000),
+        RESULT_BYTES("sluice.sql.result.bytes.max", 16 << 20),
+        STATE_BYTES("sluice.sql.state.bytes.max", 10L << 30),
+        CACHE_BYTES("sluice.sql.cache.bytes", 256 << 20);
 
         private final String setting;
         private final long standard;
 
         Limit(String setting, long standard) {
-            this.setting = "sluice.sql." + setting;
+            this.setting = setting;
             this.standard = standard;
         }
 

@@ -29,6 +29,9 @@ class EffectTest {
             "../schemas/src/main/java",
             "../registry/src/main/java",
             "../connect/src/main/java",
+            "../sql-api/src/main/java",
+            "../sql/src/main/java/io/sluice/sql/Limits.java",
+            "../sql/src/main/java/io/sluice/sql/process",
             "../deploy/src/main/java/io/sluice/deploy/broker");
 
     private static final Pattern NAME = Pattern.compile("\"([a-z][a-z0-9.]+)\"");
@@ -36,7 +39,8 @@ class EffectTest {
     /** The code puts these names together from parts. */
     private static final Pattern FROM_PARTS = Pattern.compile(
             "compression\\..+\\.level|sluice\\.cluster\\.discovery\\..+|group\\.(consumer|share)\\.(min|max)\\..+\\.(ms|limit|locks)"
-                    + "|ssl\\.(keystore|truststore)\\.(location|password|type)|sluice\\.connect\\.(worker\\.KEY|client\\.config)"
+                    + "|ssl\\.(keystore|truststore)\\.(location|password|type)|sluice\\.connect\\.worker\\.KEY"
+                    + "|sluice\\.(connect|sql)\\.(client\\.config|java\\.options)"
                     + "|((offsets|example)\\.topic|transaction\\.state\\.log|share\\.coordinator\\.state\\.topic)"
                     + "\\.(num\\.partitions|replication\\.factor|segment\\.bytes|min\\.isr)");
 
