@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.sluice.system.broker.SluiceProcess;
+import io.sluice.testing.QuickJvm;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -33,7 +34,7 @@ import java.util.stream.Stream;
  * One node of a {@link TestCluster}: its process, or several of them one after the other; its data directory; what is done to it.
  */
 public final class TestNode {
-    private static final String JAVA_OPTIONS = "-Xmx384m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dsluice.boot.id=";
+    private static final String JAVA_OPTIONS = QuickJvm.OPTIONS + " -Xmx384m -XX:+UseSerialGC -Dsluice.boot.id=";
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final HttpClient client = HttpClient.newHttpClient();

@@ -11,6 +11,7 @@ import io.sluice.system.broker.SluiceProcess;
 import io.sluice.system.clients.Command;
 import io.sluice.testing.NodeSettings;
 import io.sluice.testing.Patience;
+import io.sluice.testing.QuickJvm;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -34,7 +35,7 @@ public final class ConnectNode implements AutoCloseable {
 
     /** For JVMs that live only seconds. */
     public static final String QUICK_JVM =
-            "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote";
+            QuickJvm.OPTIONS + " -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote";
 
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();

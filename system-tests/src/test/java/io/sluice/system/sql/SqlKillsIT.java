@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.sluice.system.cluster.Clusters;
 import io.sluice.system.cluster.TestCluster;
 import io.sluice.system.cluster.TestNode;
+import io.sluice.testing.QuickJvm;
 import io.sluice.testing.Seed;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -47,7 +48,7 @@ class SqlKillsIT {
     @Test
     void nothingIsLostOrCountedTwice() throws Exception {
         // Given
-        cluster = clusters.start(NODES, builder -> builder.set("sluice.sql.java.options", SqlNode.QUICK_JVM));
+        cluster = clusters.start(NODES, builder -> builder.set("sluice.sql.java.options", QuickJvm.OPTIONS));
         on(1).run("CREATE STREAM events (id STRING KEY, n INT) WITH (kafka_topic = 'events', partitions = 4,"
                 + " replicas = 3, value_format = 'JSON')");
         on(2).run("CREATE STREAM copied AS SELECT id, n, n % " + GROUPS + " AS part FROM events");
@@ -97,7 +98,7 @@ class SqlKillsIT {
     @Test
     void definitionsThatRaceOnAllNodesTakeEffectOneAfterTheOther() throws Exception {
         // Given
-        cluster = clusters.start(NODES, builder -> builder.set("sluice.sql.java.options", SqlNode.QUICK_JVM));
+        cluster = clusters.start(NODES, builder -> builder.set("sluice.sql.java.options", QuickJvm.OPTIONS));
         for (TestNode node : cluster.nodes()) {
             on(node.id()).run("SHOW TYPES");
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.system.cluster.Clusters;
+import io.sluice.testing.QuickJvm;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -23,7 +24,7 @@ class SqlLimitsIT {
     @BeforeAll
     static void start() throws Exception {
         sql = new SqlNode(CLUSTERS.start(1, builder -> builder.voters(1)
-                        .set("sluice.sql.java.options", SqlNode.QUICK_JVM)
+                        .set("sluice.sql.java.options", QuickJvm.OPTIONS)
                         .set("sluice.sql.request.bytes.max", 200_000)
                         .set("sluice.sql.statements.max", 5)
                         .set("sluice.sql.catalog.bytes.max", 300_000)

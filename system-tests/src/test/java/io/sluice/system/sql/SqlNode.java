@@ -14,9 +14,6 @@ import java.util.Optional;
 
 /** Sends statements to one node. */
 record SqlNode(TestNode node) {
-    /** Most SQL processes of tests end before the optimising compiler pays off. */
-    static final String QUICK_JVM = "-XX:TieredStopAtLevel=1";
-
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** The answer, or the problem. */
