@@ -4,6 +4,7 @@ package io.sluice.connect.worker;
 import io.sluice.connect.worker.converter.NodeRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -13,6 +14,8 @@ import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.zip.ZipFile;
 import org.apache.kafka.common.config.AbstractConfig;
+import org.apache.kafka.connect.connector.Connector;
+import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.runtime.isolation.ClassLoaderFactory;
 import org.apache.kafka.connect.runtime.isolation.PluginDiscoveryMode;
 import org.apache.kafka.connect.runtime.isolation.PluginScanResult;
@@ -21,6 +24,7 @@ import org.apache.kafka.connect.runtime.isolation.PluginType;
 import org.apache.kafka.connect.runtime.isolation.PluginUtils;
 import org.apache.kafka.connect.runtime.isolation.Plugins;
 import org.apache.kafka.connect.storage.Converter;
+import org.apache.maven.artifact.versioning.VersionRange;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,9 +37,41 @@ final class PluginScan {
 
     private PluginScan() {}
 
+    /** The plugins of a worker, which know those that were left out. */
+    abstract static class Scanned extends Plugins {
+        Scanned(Map<String, String> settings) {
+            super(settings);
+        }
+
+        abstract List<String> damaged();
+
+        /** Connect's own message lists every connector with its class loader, and names no remedy. */
+        @Override
+        public Class<? extends Connector> connectorClass(String name, VersionRange range) {
+            try {
+                return super.connectorClass(name, range);
+            } catch (ConnectException e) {
+                if (!String.valueOf(e.getMessage()).startsWith("Failed to find any class")) {
+                    throw e;
+                }
+                throw new ConnectException("No plugin of this node has the connector " + name + ". "
+                        + (damaged().isEmpty()
+                                ? "Add its plugin"
+                                : "These plugins are damaged: " + String.join(", ", damaged()) + ". Repair them")
+                        + " with 'sluice connect install'.");
+            }
+        }
+    }
+
     static Plugins load(List<Path> installed, Map<String, String> settings) {
         NodeRegistry registry = new NodeRegistry(settings);
-        return new Plugins(settings) {
+        List<String> damaged = new ArrayList<>();
+        return new Scanned(settings) {
+            @Override
+            List<String> damaged() {
+                return damaged;
+            }
+
             @Override
             public Converter newConverter(AbstractConfig config, String setting, String versionSetting) {
                 return registry.logIn(super.newConverter(config, setting, versionSetting), setting, config.originals());
@@ -44,7 +80,7 @@ final class PluginScan {
             /** The constructor calls this, with only the class path. */
             @Override
             public PluginScanResult initLoaders(Set<PluginSource> classPath, PluginDiscoveryMode mode) {
-                Set<PluginSource> sources = open(installed, delegatingLoader());
+                Set<PluginSource> sources = open(installed, delegatingLoader(), damaged);
                 sources.addAll(classPath);
                 PluginScanResult found = super.initLoaders(sources, mode);
                 warnOfEmpty(sources, found);
@@ -53,7 +89,7 @@ final class PluginScan {
         };
     }
 
-    private static Set<PluginSource> open(List<Path> installed, ClassLoader parent) {
+    private static Set<PluginSource> open(List<Path> installed, ClassLoader parent, List<String> damaged) {
         Set<PluginSource> sources = new LinkedHashSet<>();
         for (Path plugin : installed) {
             try {
@@ -64,6 +100,7 @@ final class PluginScan {
                 checkClasses(source.loader());
                 sources.add(source);
             } catch (IOException e) {
+                damaged.add(plugin.getFileName().toString());
                 LOG.warn("The plugin {} is damaged and was left out: {}. Install it again.", plugin, e.getMessage());
             }
         }

@@ -6,6 +6,8 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
+import ch.qos.logback.core.filter.Filter;
+import ch.qos.logback.core.spi.FilterReply;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.slf4j.Logger;
@@ -36,6 +38,15 @@ final class WorkerLogging {
         console.setContext(context);
         console.setTarget("System.err");
         console.setEncoder(encoder);
+        console.addFilter(new Filter<>() {
+            /** Each request for a status logs this while a plugin is missing. The connector's failure says it once. */
+            @Override
+            public FilterReply decide(ILoggingEvent event) {
+                return "Unable to retrieve connector type".equals(event.getMessage())
+                        ? FilterReply.DENY
+                        : FilterReply.NEUTRAL;
+            }
+        });
         console.start();
         context.getLogger(Logger.ROOT_LOGGER_NAME).addAppender(console);
         context.getLogger(Logger.ROOT_LOGGER_NAME).setLevel(level);

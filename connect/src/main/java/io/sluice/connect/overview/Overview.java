@@ -82,7 +82,10 @@ public final class Overview {
             answer.putArray("nodes");
             new TreeMap<>(reports).forEach((id, report) -> {
                 if (report.has("plugins")) {
-                    answer.withArray("nodes").addObject().put("node", id).set("plugins", report.get("plugins"));
+                    answer.withArray("nodes")
+                            .addObject()
+                            .put("node", id)
+                            .setAll(report.<ObjectNode>deepCopy().retain("plugins", "damaged"));
                 }
             });
             warnings(reports).forEach(answer.putArray("warnings")::add);
@@ -143,7 +146,7 @@ public final class Overview {
         if (connect.engine().obstacle().isPresent()) {
             return completedFuture(report);
         }
-        return CompletableFuture.supplyAsync(
+        CompletableFuture<ObjectNode> folders = CompletableFuture.supplyAsync(
                 () -> {
                     try {
                         connect.plugins().names().forEach(report.putArray("plugins")::add);
@@ -153,6 +156,12 @@ public final class Overview {
                     }
                 },
                 blocking);
+        // Only a worker can tell, and the folders are listed without one.
+        CompletableFuture<JsonNode> damaged = ofWorker("/sluice/damaged-plugins")
+                .toCompletableFuture()
+                .orTimeout(ANSWER_SECONDS / 2, TimeUnit.SECONDS)
+                .exceptionally(failure -> Json.MAPPER.createArrayNode());
+        return folders.thenCombine(damaged, (listed, names) -> names.isEmpty() ? listed : listed.set("damaged", names));
     }
 
     /** This node comes first. One that fails has only a warning in its report. */

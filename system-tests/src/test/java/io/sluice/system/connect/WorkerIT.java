@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -161,6 +162,23 @@ class WorkerIT {
 
     @Test
     @Order(7)
+    void theDamagedPluginOfAConnectorIsOneLineWithItsRemedy() throws IOException {
+        String line = "No plugin of this node has the connector " + TestPlugin.SOURCE
+                + ". These plugins are damaged: cut, hollow.jar, test. Repair them with 'sluice connect install'.";
+
+        Files.move(
+                Files.writeString(folder.resolve("cut"), "PK"),
+                node.plugins().resolve("test/test.jar"),
+                StandardCopyOption.REPLACE_EXISTING);
+
+        await().untilAsserted(
+                        () -> assertThat(node.get("/v1/connectors").body()).contains(line));
+        assertThat(node.sluice("connect", "plugins").lines()).anyMatch(row -> row.matches("test +1 .*1"));
+        assertThat(node.workerLog()).doesNotContain("Unable to retrieve connector type", "PluginDesc{");
+    }
+
+    @Test
+    @Order(8)
     void aKilledNodeLeavesNoWorkerAndHasLoadedNoClassOfConnect() throws IOException {
         ProcessHandle worker = node.worker().orElseThrow();
 

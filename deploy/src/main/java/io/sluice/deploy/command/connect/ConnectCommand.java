@@ -73,17 +73,30 @@ public final class ConnectCommand {
             return;
         }
         Plugins plugins = Plugins.of(client, output::warn);
-        Table table = new Table("PLUGIN", "NODES", "MISSING ON");
+        Table table = new Table("PLUGIN", "NODES", "MISSING ON", "DAMAGED ON");
         List<Map<String, Object>> json = plugins.names().stream()
                 .map(name -> ordered(
-                        "plugin", name, "nodes", plugins.nodes(name, true), "missingOn", plugins.nodes(name, false)))
+                        "plugin",
+                        name,
+                        "nodes",
+                        plugins.nodes(name, true),
+                        "missingOn",
+                        plugins.nodes(name, false),
+                        "damagedOn",
+                        plugins.damagedOn(name)))
                 .toList();
         for (String name : plugins.names()) {
             List<Integer> lacking = plugins.nodes(name, false);
+            List<Integer> damaged = plugins.damagedOn(name);
+            if (!damaged.isEmpty()) {
+                output.warn("the plugin " + name
+                        + " is damaged, and the node's log says how; repair it with: sluice connect install");
+            }
             table.row(
                     name,
                     ClusterNodes.inWords(plugins.nodes(name, true)),
-                    lacking.isEmpty() ? null : ClusterNodes.inWords(lacking));
+                    lacking.isEmpty() ? null : ClusterNodes.inWords(lacking),
+                    damaged.isEmpty() ? null : ClusterNodes.inWords(damaged));
         }
         output.print(json, table, "no plugins yet: sluice connect install PLUGIN");
     }

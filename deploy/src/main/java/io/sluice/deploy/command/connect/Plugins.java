@@ -42,6 +42,16 @@ record Plugins(JsonNode answer) {
                 .toList();
     }
 
+    /** The nodes whose worker has left the plugin out. */
+    List<Integer> damagedOn(String plugin) {
+        return answer.path("nodes")
+                .valueStream()
+                .filter(node ->
+                        node.path("damaged").valueStream().map(JsonNode::asText).anyMatch(plugin::equals))
+                .map(node -> node.path("node").asInt())
+                .toList();
+    }
+
     /** Fails if the plugin of a connector class is known to be missing somewhere. This needs no worker. */
     void requireInstalled(String type) {
         // A plugin that was installed from a file has another name, and then only the worker can tell.
