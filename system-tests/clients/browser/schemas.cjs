@@ -220,6 +220,23 @@ async function managing() {
   });
 }
 
+const otherTypes = () => check('records in Protobuf and JSON Schema are decoded too', async () => {
+  const cases = [
+    // after the id, Protobuf has the index of its message
+    { topic: 'parcels', schemaType: 'PROTOBUF', schema: 'syntax = "proto3"; message Parcel { string city = 1; int32 grams = 2; }', body: '\0\x0a\x04Oslo\x10\x07', shown: '{"city":"Oslo","grams":7}' },
+    { topic: 'notes', schemaType: 'JSON', schema: '{"type":"object","properties":{"text":{"type":"string"}}}', body: '{"text":"hi"}', shown: '{"text":"hi"}' },
+  ];
+  for (const { topic, schemaType, schema, body, shown } of cases) {
+    await rest('v1/topics', { name: topic });
+    const { id } = await rest(`subjects/${topic}-value/versions`, { schemaType, schema });
+    await rest(`v1/topics/${topic}/records`, [{ valueBase64: Buffer.from([0, 0, 0, 0, id, ...Buffer.from(body)]).toString('base64') }]);
+    await go(page, `#/topics/${topic}/records`);
+    await shows('.record td:last-child', [shown]);
+    await page.locator('.record').click();
+    await page.locator('.inspector').getByRole('link', { name: `schema ${id}` }).waitFor();
+  }
+});
+
 const reading = () => check('a reader on a phone sees one subject and its reference, and nothing to change them with', async () => {
   await logIn('reader');
   await follow('Schemas');
@@ -244,6 +261,7 @@ async function main() {
     // a subject is polled while it is deleted
     expecting(/status of 40[134]/);
     await managing();
+    await otherTypes();
     page = await open(browser, { viewport: PHONE, colorScheme: 'dark' }, base);
     await reading();
     await check('the browser reported no other errors', () => assert.deepStrictEqual(complaints, []));

@@ -17,12 +17,14 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("browser")
 @Timeout(420)
 class BrowserSchemasIT {
-    private static final int CHECKS = 16;
+    private static final int CHECKS = 17;
 
     @Test
     void usersManageSchemasAndReadDecodedRecords(@TempDir Path data) throws Exception {
         // Given
-        Path config = Files.writeString(data.resolve("broker.properties"), """
+        Path config = Files.writeString(
+                data.resolve("broker.properties"),
+                """
                 listeners=PLAINTEXT://127.0.0.1:0
                 sluice.http.listen=http://127.0.0.1:0
                 sluice.http.authentication=basic
