@@ -18,7 +18,7 @@ statement
     | 'DROP' 'TYPE' ifExists? name                                                                   # dropType
     | 'INSERT' 'INTO' name properties? query                                                         # insertSelect
     | 'INSERT' 'INTO' target=name ('(' columns+=name (',' columns+=name)* ')')? 'VALUES' row (',' row)* # insertValues
-    | ('SHOW' | 'LIST') all='ALL'? side=('SOURCE' | 'SINK')? WORD extended='EXTENDED'?               # show
+    | ('SHOW' | 'LIST') all='ALL'? side=('SOURCE' | 'SINK' | 'CONNECTOR')? WORD extended='EXTENDED'? # show
     | 'DESCRIBE' kind=('FUNCTION' | 'CONNECTOR') name                                                # describeOther
     | 'DESCRIBE' name extended='EXTENDED'?                                                           # describe
     | 'EXPLAIN' (statement | name)                                                                   # explain
@@ -27,7 +27,8 @@ statement
     | 'UNSET' STRING                                                                                 # unset
     | 'DEFINE' name '=' literal                                                                      # define
     | 'UNDEFINE' name                                                                                # undefine
-    | 'PRINT' topic ('FROM' beginning='BEGINNING')? ('INTERVAL' every=INTEGER)? ('LIMIT' limit=INTEGER)? # print
+    | 'PRINT' topic ('FROM' beginning='BEGINNING')? (('INTERVAL' | 'SAMPLE') every=INTEGER)?
+      ('LIMIT' limit=INTEGER)?                                                                       # print
     | 'ASSERT' (absent='NOT' 'EXISTS')? 'TOPIC' topic properties? ('TIMEOUT' duration)?              # assertTopic
     | 'ASSERT' (absent='NOT' 'EXISTS')? 'SCHEMA' ('SUBJECT' topic)? ('ID' INTEGER)? ('TIMEOUT' duration)? # assertSchema
     | 'CREATE' side=('SOURCE' | 'SINK') 'CONNECTOR' ifNotExists? name properties                     # createConnector
@@ -123,9 +124,9 @@ alias
     | 'CONNECTOR' | 'CURRENT' | 'DEFINE' | 'DELETE' | 'DESCRIBE' | 'DESCRIPTOR' | 'DROP' | 'ESCAPE' | 'EXISTS'
     | 'EXPLAIN' | 'EXTENDED' | 'FINAL' | 'FUNCTION' | 'GRACE' | 'HEADER' | 'HEADERS' | 'HOPPING' | 'ID' | 'IF'
     | 'INSERT' | 'INTERVAL' | 'KEY' | 'LIST' | 'MAP' | 'PAUSE' | 'PERIOD' | 'PRECEDING' | 'PRIMARY' | 'PRINT'
-    | 'RANGE' | 'REPLACE' | 'RESUME' | 'RETENTION' | 'ROW' | 'ROWS' | 'SCHEMA' | 'SESSION' | 'SET' | 'SHOW' | 'SINK'
-    | 'SIZE' | 'SOURCE' | 'STREAM' | 'STRUCT' | 'SUBJECT' | 'TERMINATE' | 'TIMEOUT' | 'TOPIC' | 'TUMBLING' | 'TYPE'
-    | 'UNBOUNDED' | 'UNDEFINE' | 'UNSET' | 'VALUES'
+    | 'RANGE' | 'REPLACE' | 'RESUME' | 'RETENTION' | 'ROW' | 'ROWS' | 'SAMPLE' | 'SCHEMA' | 'SESSION' | 'SET' | 'SHOW'
+    | 'SINK' | 'SIZE' | 'SOURCE' | 'STREAM' | 'STRUCT' | 'SUBJECT' | 'TERMINATE' | 'TIMEOUT' | 'TOPIC' | 'TUMBLING'
+    | 'TYPE' | 'UNBOUNDED' | 'UNDEFINE' | 'UNSET' | 'VALUES'
     ;
 
 STRING: '\'' (~'\'' | '\'\'')* '\'';

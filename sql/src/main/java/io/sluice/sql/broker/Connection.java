@@ -75,10 +75,19 @@ public final class Connection {
 
     /** The registry with the rights of a user. It costs nothing until it is asked. */
     public NodeRegistry registry(String login) {
-        String name = login + "." + Names.SESSION;
-        String token = "Bearer sluice." + sign("derived token", name) + "." + name;
+        String token = token(login);
         return new NodeRegistry(
                 () -> new RegistryClient(http(), URI.create(settings.get("sluice.node.url")), Optional.of(token)));
+    }
+
+    /** The routes of Connect with the rights of a user. It costs nothing until it is asked. */
+    public NodeConnect connect(String login) {
+        return new NodeConnect(this::http, settings.get("sluice.node.url"), token(login));
+    }
+
+    private String token(String login) {
+        String name = login + "." + Names.SESSION;
+        return "Bearer sluice." + sign("derived token", name) + "." + name;
     }
 
     private String sign(String purpose, String name) {

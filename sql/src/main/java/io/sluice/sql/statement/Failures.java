@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sluice.schemas.Json;
 import io.sluice.sql.SqlException;
 import io.sluice.sql.broker.RequestException;
+import io.sluice.sql.syntax.ConnectorText;
 import io.sluice.sql.syntax.Script;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,7 +33,9 @@ public final class Failures {
 
     /** With the statement, and its start unless a more exact place is known. */
     static ObjectNode json(Throwable failure, Script.Piece piece) {
-        ObjectNode json = json(failure).put("statement", piece.text());
+        String text = piece.text();
+        ObjectNode json = json(failure)
+                .put("statement", ConnectorText.hasSettings(text) ? ConnectorText.withoutSettings(text) : text);
         return json.has("line")
                 ? json
                 : json.put("line", piece.start().line())

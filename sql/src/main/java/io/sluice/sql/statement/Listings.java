@@ -31,10 +31,19 @@ import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /** The results of {@code SHOW}, {@code DESCRIBE} and {@code EXPLAIN}, as tables. */
-record Listings(Descriptions descriptions, Context context, Caller caller, Map<String, String> variables) {
+record Listings(
+        Descriptions descriptions,
+        Context context,
+        Caller caller,
+        Map<String, String> variables,
+        Connectors connectors) {
     private static final Map<String, SqlType> NOT_TEXT = Map.of(
             "partitions", SqlType.INTEGER,
             "replicas", SqlType.INTEGER,
+            "node", SqlType.INTEGER,
+            "records", SqlType.BIGINT,
+            "tasks", SqlType.INTEGER,
+            "running", SqlType.INTEGER,
             "lag", SqlType.BIGINT,
             "errors", SqlType.BIGINT,
             "overflows", SqlType.BIGINT,
@@ -86,13 +95,9 @@ record Listings(Descriptions descriptions, Context context, Caller caller, Map<S
                         kind,
                         "name value",
                         variables.entrySet().stream().map(one -> List.of(one.getKey(), one.getValue())));
-            case CONNECTORS -> throw noConnectors();
+            case CONNECTORS -> connectors.list(show.side());
+            case PLUGINS -> connectors.plugins();
         };
-    }
-
-    static SqlException noConnectors() {
-        return new SqlException(
-                "SQL has no statements about connectors. Use 'sluice connect', or the routes under /connect");
     }
 
     private Stream<List<?>> topics(boolean all) {
@@ -159,7 +164,7 @@ record Listings(Descriptions descriptions, Context context, Caller caller, Map<S
                 .toList()));
     }
 
-    private static ObjectNode table(String kind, String columns, Stream<List<?>> rows) {
+    static ObjectNode table(String kind, String columns, Stream<List<?>> rows) {
         ObjectNode result = Json.MAPPER.createObjectNode().put("kind", kind);
         List<Field> fields = words(columns)
                 .map(name -> Field.of(name, NOT_TEXT.getOrDefault(name, SqlType.STRING)))

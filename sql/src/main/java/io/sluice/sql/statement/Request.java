@@ -11,6 +11,7 @@ import java.util.Objects;
  * @param dialect {@code sluice} or {@code ksqldb}
  * @param run of a live query that is resumed
  * @param query whose errors are wanted
+ * @param connectors for {@code read} and {@code change}, why the node refuses them to this request, or the empty text
  */
 public record Request(
         String login,
@@ -20,11 +21,13 @@ public record Request(
         Map<String, String> variables,
         String dialect,
         String run,
-        String query) {
+        String query,
+        Map<String, String> connectors) {
     public Request {
         sql = Objects.requireNonNullElse(sql, "");
         parameters = Objects.requireNonNullElse(parameters, Map.of());
         settings = Objects.requireNonNullElse(settings, Map.of());
+        connectors = Objects.requireNonNullElse(connectors, Map.of());
         variables = Objects.requireNonNullElse(variables, Map.of());
     }
 

@@ -21,6 +21,7 @@ import io.sluice.sql.definition.PersistentQuery;
 import io.sluice.sql.plan.Plan;
 import io.sluice.sql.run.RowErrors;
 import io.sluice.sql.source.Source;
+import io.sluice.sql.syntax.ConnectorText;
 import io.sluice.sql.syntax.Query;
 import io.sluice.sql.syntax.Script;
 import io.sluice.sql.syntax.Statement;
@@ -70,16 +71,14 @@ public final class ScriptRun implements AutoCloseable {
                 Statement statement = session.parse(piece);
                 count(piece.text().length());
                 if (isLive(statement)) {
-                    SqlException live =
-                            new SqlException("A live query has no end. Follow it at /v1/sql/events, or leave EMIT out");
-                    answer.set(
-                            "error",
-                            Failures.json(live, piece)
-                                    .put("kind", "live")
-                                    .put("rest", text(pieces.subList(i + 1, pieces.size()))));
+                    answer.set("error", live(piece, pieces.subList(i + 1, pieces.size())));
                 } else {
                     results.add(run(statement, piece.text())
-                            .put("statement", piece.text())
+                            .put(
+                                    "statement",
+                                    statement instanceof Statement.CreateConnector
+                                            ? ConnectorText.withoutSettings(piece.text())
+                                            : piece.text())
                             .<ObjectNode>set("warnings", session.takeWarnings()));
                 }
             } catch (RuntimeException | StackOverflowError | LinkageError failure) {
@@ -96,6 +95,19 @@ public final class ScriptRun implements AutoCloseable {
                 || (statement instanceof Statement.Select select
                         && (select.query().emit() != Query.Emit.NOTHING
                                 || session.request().isKsqlDb()));
+    }
+
+    /** The client follows the query, and then sends the rest again. So the rest must have no secrets. */
+    private static ObjectNode live(Script.Piece query, List<Script.Piece> rest) {
+        if (rest.stream().anyMatch(piece -> ConnectorText.hasSettings(piece.text()))) {
+            throw new SqlException(
+                    "A live query has no end, and a later statement creates a connector. Send them separately");
+        }
+        SqlException live = new SqlException("A live query has no end. Follow it at /v1/sql/events, or leave EMIT out");
+        return Failures.json(live, query)
+                .put("kind", "live")
+                .put("statement", query.text())
+                .put("rest", text(rest));
     }
 
     /** Each statement keeps its line and column, so that a later error names its place in the whole script. */
@@ -130,6 +142,10 @@ public final class ScriptRun implements AutoCloseable {
             return result("assertion", new Assertions(services, session.caller()).check(assertion));
         } else if (statement instanceof Statement.AssertSchema assertion) {
             return result("assertion", new Assertions(services, session.caller()).check(assertion));
+        } else if (statement instanceof Statement.CreateConnector create) {
+            return session.connectors().create(create, session::warn);
+        } else if (statement instanceof Statement.DropConnector drop) {
+            return session.connectors().drop(drop);
         }
         ObjectNode listing = list(statement);
         count(Dialect.bytes(listing).length);
@@ -150,7 +166,7 @@ public final class ScriptRun implements AutoCloseable {
                     .orElseThrow(
                             () -> new SqlException("EXPLAIN takes the id of a query, or a statement with a SELECT")));
         }
-        throw Listings.noConnectors();
+        return session.connectors().describe(((Statement.DescribeConnector) statement).name());
     }
 
     private Optional<Plan> plan(Statement statement) {
@@ -222,7 +238,7 @@ public final class ScriptRun implements AutoCloseable {
         }
     }
 
-    private static ObjectNode result(String kind, String message) {
+    static ObjectNode result(String kind, String message) {
         return Json.MAPPER.createObjectNode().put("kind", kind).put("message", message);
     }
 

@@ -97,7 +97,12 @@ public final class Session {
     }
 
     Listings listings() {
-        return new Listings(descriptions(), context(catalog()), caller, variables);
+        return new Listings(descriptions(), context(catalog()), caller, variables, connectors());
+    }
+
+    Connectors connectors() {
+        return new Connectors(
+                services.resources().clients().connection().connect(caller.login()), request.connectors());
     }
 
     Dialect dialect() {

@@ -56,7 +56,8 @@ public sealed interface Statement {
             FUNCTIONS,
             PROPERTIES,
             VARIABLES,
-            CONNECTORS
+            CONNECTORS,
+            PLUGINS
         }
     }
 

@@ -158,7 +158,7 @@ final class StatementBuilder extends SqlBaseVisitor<Statement> {
                 subject,
                 context.all != null,
                 context.extended != null,
-                Optional.ofNullable(context.side).map(Words::upper));
+                Optional.ofNullable(context.side).map(Words::upper).filter(side -> !side.equals("CONNECTOR")));
     }
 
     @Override

@@ -76,7 +76,8 @@ public final class Syntax {
         try {
             return rule.apply(parser);
         } catch (ParseCancellationException stopped) {
-            throw SyntaxErrors.explain((RecognitionException) stopped.getCause(), tokens);
+            throw SyntaxErrors.explain(
+                    (RecognitionException) stopped.getCause(), tokens, ConnectorText.hasSettings(piece.text()));
         }
     }
 

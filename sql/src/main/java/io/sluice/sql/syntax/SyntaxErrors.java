@@ -22,7 +22,10 @@ final class SyntaxErrors {
                     "ORDER BY is not supported, because a stream has no end. Sort the rows in the program that reads them",
             "MATCH_RECOGNIZE", "MATCH_RECOGNIZE is not supported. Use a join with WITHIN, or LAG with OVER",
             "FUNCTION", "Functions of your own are not supported. The manual lists those that exist",
-            "DISTINCT", "SELECT DISTINCT is not supported. Use GROUP BY");
+            "DISTINCT", "SELECT DISTINCT is not supported. Use GROUP BY",
+            "ALTER SYSTEM",
+                    "ALTER SYSTEM is not supported. Use SET for later statements, or change the settings sluice.sql.* of the nodes",
+            "RUN SCRIPT", "RUN SCRIPT is not supported. Run the file with 'sluice sql -f FILE'");
 
     private SyntaxErrors() {}
 
@@ -48,21 +51,30 @@ final class SyntaxErrors {
         throw new SqlException(message, Words.position(token));
     }
 
-    static SqlException explain(RecognitionException failure, TokenStream tokens) {
+    /** @param hasSecrets whether the message must not repeat what was found */
+    static SqlException explain(RecognitionException failure, TokenStream tokens, boolean hasSecrets) {
         Token found = failure.getOffendingToken();
         String word = found.getText().toUpperCase(Locale.ROOT);
         String before = found.getTokenIndex() == 0
                 ? ""
                 : tokens.get(found.getTokenIndex() - 1).getText();
+        String start = (tokens.get(0).getText() + " "
+                        + tokens.get(Math.min(1, tokens.size() - 1)).getText())
+                .toUpperCase(Locale.ROOT);
         String message;
-        if (UNSUPPORTED.containsKey(word)) {
+        if (UNSUPPORTED.containsKey(start)) {
+            message = UNSUPPORTED.get(start);
+        } else if (found.getTokenIndex() > 0 && word.matches("CREATE|INSERT|DROP")) {
+            message = "A semicolon is missing before " + word;
+        } else if (hasSecrets) {
+            message =
+                    "This is not expected here. Write CREATE SOURCE or SINK CONNECTOR name WITH ('setting' = 'value', ...)";
+        } else if (UNSUPPORTED.containsKey(word)) {
             message = UNSUPPORTED.get(word);
         } else if ((before.equals("(") && word.equals("SELECT"))
                 || (word.equals("(")
                         && tokens.get(found.getTokenIndex() + 1).getText().equalsIgnoreCase("SELECT"))) {
             message = "Subqueries are not supported. Give the inner query a name with CREATE STREAM or CREATE TABLE";
-        } else if (found.getTokenIndex() > 0 && word.matches("CREATE|INSERT|DROP")) {
-            message = "A semicolon is missing before " + word;
         } else {
             message = (found.getType() == Token.EOF || word.equals(";")
                             ? "The statement ends too early"

@@ -4,7 +4,6 @@ package io.sluice.sql.syntax;
 import io.sluice.sql.Limits;
 import io.sluice.sql.Limits.Limit;
 import io.sluice.sql.SqlException;
-import io.sluice.sql.type.RowException;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -54,8 +53,7 @@ final class Variables {
         Token only = new SqlLexer(CharStreams.fromString(unsigned)).nextToken();
         if (!only.getText().equals(unsigned) || !unsigned.matches("(?s)[\\p{L}\\d_.'\"`].*")) {
             throw new SqlException(
-                    "The variable " + name + " must be one name or literal here, but it is "
-                            + RowException.quote(value),
+                    "The variable " + name + " must be one name or literal here. Write '${" + name + "}' for text",
                     Words.position(token));
         }
         token.setType(only.getType());

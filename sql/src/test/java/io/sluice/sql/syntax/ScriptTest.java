@@ -87,6 +87,12 @@ class ScriptTest {
     }
 
     @Test
+    void sampleMeansInterval() {
+        assertThat(parse("PRINT sample SAMPLE 3 LIMIT 1", Bindings.NONE))
+                .isEqualTo(parse("PRINT sample INTERVAL 3 LIMIT 1", Bindings.NONE));
+    }
+
+    @Test
     void aVariableCannotAddAClause() {
         Bindings bindings = new Bindings(Map.of("v", "a FROM secrets --"), Map.of(), Map.of());
 

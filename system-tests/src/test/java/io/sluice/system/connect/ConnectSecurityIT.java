@@ -60,7 +60,8 @@ class ConnectSecurityIT {
 
     private static final Map<String, String> IMPLIED = Map.of("ALTER", "DESCRIBE", "ALTER_CONFIGS", "DESCRIBE_CONFIGS");
 
-    private static final String ROUTES = """
+    private static final String ROUTES =
+            """
             DESCRIBE GET /v1/connectors /v1/connector-plugins /connect /connect/health /connect/connector-plugins
             DESCRIBE GET /connect/connector-plugins/x/config /connect/connectors @/status @/tasks/0/status
             DESCRIBE_CONFIGS GET @ @/config @/tasks @/topics @/offsets
@@ -92,6 +93,7 @@ class ConnectSecurityIT {
                 "sasl.jaas.config", PLAIN + users + ";",
                 "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
                 "super.users", "User:root",
+                "sluice.sql.java.options", ConnectNode.QUICK_JVM,
                 "sluice.connect.restart.delay.ms", "0",
                 "sluice.connect.worker.offset.flush.interval.ms", "200",
                 "sluice.connect.worker.value.converter.basic.auth.user.info", MARK + "-worker",
@@ -334,6 +336,64 @@ class ConnectSecurityIT {
         JsonNode entry = overview(
                 "routed", one -> one.hasNonNull("error") || one.path("records").asInt() >= 10);
         assertThat(entry.path("error").asText()).contains("positions of all sources");
+    }
+
+    @Test
+    @Order(7)
+    void statementsOfSqlReachConnectWithTheRightsOfTheirSender() {
+        String create =
+                "CREATE SINK CONNECTOR IF NOT EXISTS `by sql` WITH ('connector.class' = 'FileSink', 'topics' = 'numbers',"
+                        + " 'file' = '" + folder.resolve("sql") + "', 'pin' = '" + MARK + "-sql');";
+        String drop = "DROP CONNECTOR IF EXISTS `by sql`;";
+
+        assertThat(sql("DESCRIBE", create).body()).contains("the right ALTER on");
+        assertThat(sql("nobody", "SHOW CONNECTORS;").status()).isEqualTo(403);
+        assertThat(node.send(
+                                "POST",
+                                "/v1/sql",
+                                Map.of("sql", create),
+                                "Authorization",
+                                login("root"),
+                                "Sec-Fetch-Site",
+                                "same-site")
+                        .body())
+                .contains("another origin");
+        for (String wrong : List.of(
+                "EXPLAIN " + create,
+                "PRINT numbers; " + create,
+                create.replace("'pin' =", "'pin'"),
+                create.replace("FileSink", "None"))) {
+            assertThat(sql("ALTER", wrong).status()).as(wrong).isEqualTo(400);
+        }
+        assertThat(ksql(
+                        "ALTER",
+                        create + create + "DESCRIBE CONNECTOR `by sql`; LIST SINK CONNECTORS; SHOW CONNECTOR PLUGINS;"))
+                .containsSubsequence(
+                        "connector_info", "`by sql` WITH (...);", "warning_entity", "connector_description")
+                .containsSubsequence(
+                        "connector_list", "\"by sql\",\"type\":\"sink\"", "connector_plugins_list", TestPlugin.SOURCE);
+        assertThat(get(CONNECTORS + "/by%20sql/config").get("sluice.user").asText())
+                .isEqualTo("ALTER");
+        assertThat(sql("DESCRIBE", "SHOW SOURCE CONNECTORS;").ok().toString())
+                .contains("CountingSource")
+                .doesNotContain("by sql");
+        overview("by sql", entry -> entry.hasNonNull("error"));
+        assertThat(sql("root", "DESCRIBE CONNECTOR `by sql`;").body()).contains("Not authorized");
+        assertThat(sql("DESCRIBE", "DESCRIBE CONNECTOR `by sql`;").body())
+                .contains("FAILED")
+                .doesNotContain("Not authorized");
+        assertThat(sql("DESCRIBE", drop).status()).isEqualTo(403);
+        assertThat(ksql("ALTER", drop + drop)).containsSubsequence("drop_connector", "warning_entity");
+        assertThat(node.process().output())
+                .contains("created connector by sql: user ALTER", "deleted connector by sql");
+    }
+
+    private static Response sql(String user, String script) {
+        return send(user, "POST", "/v1/sql", Map.of("sql", script));
+    }
+
+    private static String ksql(String user, String script) {
+        return send(user, "POST", "/ksql", Map.of("ksql", script)).ok().toString();
     }
 
     @Test

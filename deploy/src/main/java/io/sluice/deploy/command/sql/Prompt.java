@@ -26,8 +26,9 @@ import org.jline.terminal.TerminalBuilder;
 
 /** Reads statements from a person. No other class uses JLine, so nothing else loads it. */
 final class Prompt {
-    private static final Pattern SECRET = Pattern.compile("(?i)password|secret|\\bconnector\\b[^;]*\\bwith\\b");
-    private static final String HELP = """
+    private static final Pattern SECRET = Pattern.compile("(?i)password|secret");
+    private static final String HELP =
+            """
             SHOW TOPICS;  SHOW STREAMS;  SHOW TABLES;  SHOW QUERIES;  SHOW FUNCTIONS;
             DESCRIBE name;                        the columns of a stream or table
             PRINT 'topic' FROM BEGINNING LIMIT 5;  the records of a topic
@@ -79,7 +80,8 @@ final class Prompt {
                 .history(new DefaultHistory() {
                     @Override
                     public void add(Instant time, String line) {
-                        if (!SECRET.matcher(line).find()) {
+                        if (!SECRET.matcher(line).find()
+                                && Statement.withoutSecrets(line).equals(line)) {
                             super.add(time, line);
                         }
                     }

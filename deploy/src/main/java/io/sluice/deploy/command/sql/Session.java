@@ -54,7 +54,7 @@ final class Session {
         int column = 1 + script.text().codePointCount(script.text().lastIndexOf('\n', index - 1) + 1, index);
         String file = script.name().isEmpty() ? "" : script.name() + ", ";
         output.warn(Screen.safe(file + "line " + line + ", column " + column + ": " + message));
-        Screen.excerpt(script.text(), index).forEach(err::println);
+        Screen.excerpt(Statement.withoutSecrets(script.text()), index).forEach(err::println);
     }
 
     private void print(JsonNode result) {

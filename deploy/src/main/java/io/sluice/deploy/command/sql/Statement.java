@@ -14,6 +14,8 @@ import java.util.regex.Pattern;
  */
 record Statement(String text, int start, boolean isEnded) {
     private static final Pattern QUERY = Pattern.compile("(SELECT|PRINT)\\b", Pattern.CASE_INSENSITIVE);
+    private static final Pattern CONNECTOR = Pattern.compile(
+            "(?is)\\bconnector\\.class\\b|^create\\b[^(']*\\bconnector\\b|\\b(source|sink)\\s+connector\\b");
     private static final String SKIPPED = " \t\n\f\u00A0\uFEFF";
 
     /** Empty statements are left out. */
@@ -43,6 +45,28 @@ record Statement(String text, int start, boolean isEnded) {
             statements.add(new Statement(script.substring(start, end), start, false));
         }
         return statements;
+    }
+
+    /**
+     * The script with stars in place of the settings of connectors. They reach to the end of the last line, because a wrong
+     * quote can end the statement within a password.
+     */
+    static String withoutSecrets(String script) {
+        StringBuilder shown = new StringBuilder(script);
+        for (Statement statement : split(script)) {
+            if (CONNECTOR.matcher(statement.text).find()) {
+                int end = after(script, "\n", statement.start + statement.text.length());
+                boolean hides = false;
+                for (int at = statement.start; at < end; at++) {
+                    char c = script.charAt(at);
+                    if (hides && c != '\n') {
+                        shown.setCharAt(at, '*');
+                    }
+                    hides |= c == '(' || c == '\'' || c == '=';
+                }
+            }
+        }
+        return shown.toString();
     }
 
     /** {@code at} itself if no complete comment begins there. */

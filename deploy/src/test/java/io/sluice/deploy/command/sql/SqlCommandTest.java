@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Isolated("Cli replaces System.out")
 class SqlCommandTest {
@@ -62,7 +63,9 @@ class SqlCommandTest {
 
         Said said = Cli.succeeded(sql("SET 'a' = '1'; select * FROM t EMIT CHANGES LIMIT 1; DROP TABLE t"));
 
-        assertThat(said.out()).isEqualTo("""
+        assertThat(said.out())
+                .isEqualTo(
+                        """
                 item                     n
                 pen                      1
                 pen                   null  (deleted)
@@ -138,6 +141,21 @@ class SqlCommandTest {
         assertThat(said.out()).contains("pen");
         assertThat(said.err()).contains(cause);
         assertThat(said.exitCode()).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "CREATE SINK CONNECTOR c WITH ('pin' = 'Mark3d');",
+                "create sink /* c */ connector c with (\n'pin' = 'a';Mark3d');",
+                "CREATE SINK CONECTOR c ('connector.class' = 'A', 'pin' = 'Mark3d');"
+            })
+    void theSettingsOfAConnectorAreNotShownWithAMistake(String script) {
+        node.answer(400, "{\"detail\": \"No.\", \"line\": " + script.lines().count() + ", \"column\": 9}");
+
+        Said said = sql(script);
+
+        assertThat(said.err()).contains("No.", "***").doesNotContain("Mark3d");
     }
 
     @Test

@@ -123,6 +123,14 @@ record Entities(JsonNode queries) {
                 return "type_list";
             }
             case "properties", "variables" -> entity.set(kind(result), rows);
+            case "connector-created",
+                    "connector-dropped",
+                    "connector-unchanged",
+                    "connectors",
+                    "connector",
+                    "plugins" -> {
+                return ConnectorEntities.fill(entity, result, rows);
+            }
             default -> entity.put("message", result.path("message").textValue()).set("rows", rows);
         }
         return kind(result);

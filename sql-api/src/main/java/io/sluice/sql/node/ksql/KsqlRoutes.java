@@ -90,7 +90,7 @@ public final class KsqlRoutes implements Routes {
 
     private CompletionStage<HttpResponse> run(Exchange exchange, ObjectNode body) {
         Caller caller = exchange.caller();
-        return calls.run(caller, Wire.request(body, "ksql")).thenCompose(answer -> {
+        return calls.run(exchange, Wire.request(body, "ksql")).thenCompose(answer -> {
             JsonNode results = answer.path("results");
             CompletionStage<JsonNode> queries = Entities.needsQueries(results)
                     ? calls.list("queries", caller, Wire.request(""))

@@ -8,10 +8,13 @@ import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.security.EngineResources;
+import io.sluice.engine.proxy.ConnectorGuard;
 import io.sluice.http.route.Caller;
+import io.sluice.http.route.Exchange;
 import io.sluice.http.route.Json;
 import io.sluice.http.route.JsonBody;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -26,6 +29,17 @@ public final class SqlCalls {
     public SqlCalls(Node node) {
         this.node = node;
         this.process = node.service(SqlProcess.class);
+    }
+
+    /** Runs a script of the client, which may have statements about connectors. */
+    public CompletionStage<JsonNode> run(Exchange exchange, ObjectNode request) {
+        Optional<String> secondHost = node.settings().sqlListen().map(address -> address.host());
+        Optional<String> page = ConnectorGuard.foreignPage(exchange);
+        Optional<String> port = ConnectorGuard.openPort(exchange.caller(), node.settings(), secondHost);
+        request.putObject("connectors")
+                .put("read", page.orElse(""))
+                .put("change", page.or(() -> port).orElse(""));
+        return run(exchange.caller(), request);
     }
 
     /** Runs a script. The answer has the results, and perhaps the error that has ended it. */

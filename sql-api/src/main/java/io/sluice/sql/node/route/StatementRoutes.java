@@ -60,7 +60,7 @@ record StatementRoutes(SqlCalls calls, Bodies bodies) implements Routes {
             }
             request.set("parameters", body.get("parameters"));
         }
-        return calls.run(exchange.caller(), request).thenApply(answer -> respond(request, answer));
+        return calls.run(exchange, request).thenApply(answer -> respond(request, answer));
     }
 
     private static HttpResponse respond(ObjectNode request, JsonNode answer) {
