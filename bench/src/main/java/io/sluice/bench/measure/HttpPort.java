@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.bench.schemas;
+package io.sluice.bench.measure;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.sluice.bench.measure.Options;
 import io.sluice.schemas.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -12,14 +11,14 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 
 /** The HTTP port of the measured node. An error fails the run. */
-record HttpPort(HttpClient client, String address) {
-    static HttpPort of(Options options) {
+public record HttpPort(HttpClient client, String address) {
+    public static HttpPort of(Options options) {
         return new HttpPort(
                 HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build(), options.text("address"));
     }
 
     /** Returns the id. */
-    int register(String subject, String schema) {
+    public int register(String subject, String schema) {
         String answer = post(
                 "/subjects/" + subject + "/versions",
                 Json.MAPPER.createObjectNode().put("schema", schema));
@@ -30,11 +29,11 @@ record HttpPort(HttpClient client, String address) {
         }
     }
 
-    String get(String path) {
+    public String get(String path) {
         return send(path, HttpRequest.newBuilder());
     }
 
-    String post(String path, JsonNode body) {
+    public String post(String path, JsonNode body) {
         return send(
                 path,
                 HttpRequest.newBuilder()
@@ -43,7 +42,7 @@ record HttpPort(HttpClient client, String address) {
     }
 
     /** The sum over all labels. */
-    double metric(String name) {
+    public double metric(String name) {
         return get("/metrics")
                 .lines()
                 .filter(line -> line.startsWith(name))

@@ -1,0 +1,67 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.bench.sql;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.sluice.bench.measure.HttpPort;
+import io.sluice.bench.measure.Options;
+import io.sluice.bench.measure.ServerProcess;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.GroupListing;
+
+/** The node of a run, and its SQL process. */
+final class MeasuredNode implements AutoCloseable {
+    private static final Duration PATIENCE = Duration.ofMinutes(15);
+
+    final String bootstrap;
+    final HttpPort http;
+    final Admin admin;
+    private final ProcessHandle broker;
+    private final Set<String> finished = new HashSet<>();
+
+    MeasuredNode(Options options) {
+        bootstrap = options.text("bootstrap");
+        http = HttpPort.of(options);
+        admin = Admin.create(Map.of("bootstrap.servers", bootstrap));
+        broker = ProcessHandle.of(ServerProcess.of(options).pid()).orElseThrow();
+    }
+
+    void run(String sql) {
+        http.post("/v1/sql", JsonNodeFactory.instance.objectNode().put("sql", sql));
+    }
+
+    ServerProcess sqlProcess() {
+        return new ServerProcess(broker.children().findFirst().orElseThrow().pid());
+    }
+
+    /** Waits until one more group has committed this many records of a topic. It does not disturb the SQL process. */
+    void awaitCommit(String topic, long records, Runnable meanwhile) throws ExecutionException, InterruptedException {
+        for (Instant end = Instant.now().plus(PATIENCE); Instant.now().isBefore(end); Thread.sleep(100)) {
+            meanwhile.run();
+            for (GroupListing group : admin.listGroups().all().get()) {
+                if (!finished.contains(group.groupId()) && committed(group.groupId(), topic) == records) {
+                    finished.add(group.groupId());
+                    return;
+                }
+            }
+        }
+        throw new IllegalStateException("no group has read " + topic + " in " + PATIENCE);
+    }
+
+    private long committed(String group, String topic) throws ExecutionException, InterruptedException {
+        return admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata().get().entrySet().stream()
+                .filter(entry -> entry.getKey().topic().equals(topic))
+                .mapToLong(entry -> entry.getValue().offset())
+                .sum();
+    }
+
+    @Override
+    public void close() {
+        admin.close();
+    }
+}
