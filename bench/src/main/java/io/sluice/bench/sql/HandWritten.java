@@ -73,6 +73,7 @@ public final class HandWritten {
         settings.put("state.dir", options.text("folder"));
         settings.put("processing.guarantee", StreamsConfig.EXACTLY_ONCE_V2);
         settings.put("commit.interval.ms", workload.hasState() ? 1_000 : 100);
+        settings.put("max.task.idle.ms", workload == Workload.JOIN ? 0 : -1);
         settings.put("producer.batch.size", 32 << 10);
         settings.put("consumer.fetch.max.bytes", 4 << 20);
         return new StreamsConfig(settings);

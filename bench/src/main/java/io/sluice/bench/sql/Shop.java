@@ -6,8 +6,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.LongStream;
 import org.apache.avro.Schema;
 import org.apache.avro.SchemaBuilder;
 import org.apache.avro.generic.GenericData;
@@ -36,6 +38,7 @@ final class Shop {
             .requiredString("note")
             .endRecord();
 
+    private static final int DIFFERENT_ORDERS = 100_000;
     private static final long FIRST_TIME = System.currentTimeMillis() - 86_400_000;
 
     private Shop() {}
@@ -46,7 +49,8 @@ final class Shop {
                     currency STRING, status STRING, gift BOOLEAN, street STRING, city STRING, note STRING)
                   WITH (kafka_topic = 'orders', partitions = %d, value_format = '%s');
                 CREATE TABLE customers (id STRING PRIMARY KEY, name STRING, country STRING, level INT)
-                  WITH (kafka_topic = 'customers', partitions = %1$d, value_format = 'JSON')""".formatted(PARTITIONS, avro ? "AVRO" : "JSON");
+                  WITH (kafka_topic = 'customers', partitions = %1$d, value_format = 'JSON')"""
+                .formatted(PARTITIONS, avro ? "AVRO" : "JSON");
     }
 
     static KafkaProducer<String, byte[]> producer(String bootstrap) {
@@ -64,9 +68,12 @@ final class Shop {
                 String row = "{\"name\":\"Customer %d\",\"country\":\"C%d\",\"level\":%d}".formatted(i, i % 50, i % 5);
                 producer.send(new ProducerRecord<>("customers", null, FIRST_TIME - 1, "customer-" + i, bytes(row)));
             }
+            List<byte[]> values = LongStream.range(0, DIFFERENT_ORDERS)
+                    .mapToObj(id -> order(id, random))
+                    .map(order -> schemaId == 0 ? json(order) : avro(order, schemaId))
+                    .toList();
             for (int i = 0; i < orders; i++) {
-                GenericRecord order = order(i, random);
-                byte[] value = schemaId == 0 ? json(order) : avro(order, schemaId);
+                byte[] value = values.get(i % DIFFERENT_ORDERS);
                 String key = "customer-" + random.nextInt(customers);
                 producer.send(new ProducerRecord<>("orders", null, FIRST_TIME + i, key, value));
             }

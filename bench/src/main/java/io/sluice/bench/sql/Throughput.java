@@ -45,6 +45,8 @@ public final class Throughput {
                 "-Xms32m",
                 "-Xmx512m",
                 "-XX:+UseSerialGC",
+                "-XX:InlineSmallCode=1000",
+                "-XX:FreqInlineSize=200",
                 "-Dlogback.configurationFile=" + System.getProperty("logback.configurationFile"),
                 "-cp",
                 System.getProperty("java.class.path"),

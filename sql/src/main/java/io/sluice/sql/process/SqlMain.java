@@ -20,6 +20,7 @@ import io.sluice.sql.run.Cleaner;
 import io.sluice.sql.run.LiveRuns;
 import io.sluice.sql.run.PersistentQueries;
 import io.sluice.sql.run.Resources;
+import io.sluice.sql.state.CacheShares;
 import io.sluice.sql.state.StateFolder;
 import io.sluice.sql.statement.Services;
 import java.io.IOException;
@@ -53,10 +54,10 @@ public final class SqlMain {
     private static void start(Child child) throws IOException {
         Limits limits = new Limits(child.settings());
         Connection connection = new Connection(child.settings());
-        // The other half is for the caches of Kafka Streams.
-        StateFolder state = new StateFolder(
-                Path.of(child.settings().get("sluice.state.folder")), limits.getLong(Limit.CACHE_BYTES) / 2);
-        Resources resources = new Resources(new Clients(connection), state, limits, new LongAdder());
+        long half = limits.getLong(Limit.CACHE_BYTES) / 2;
+        StateFolder state = new StateFolder(Path.of(child.settings().get("sluice.state.folder")), half);
+        CacheShares caches = new CacheShares(half, limits.get(Limit.QUERIES));
+        Resources resources = new Resources(new Clients(connection), state, caches, limits, new LongAdder());
         CatalogTopic catalog = new CatalogTopic(connection, limits);
         PersistentQueries queries = new PersistentQueries(resources, catalog);
         LiveRuns live = new LiveRuns(resources);

@@ -11,12 +11,15 @@ import io.sluice.sql.definition.PersistentQuery;
 import io.sluice.sql.evaluation.Problems;
 import io.sluice.sql.plan.Plan;
 import io.sluice.sql.plan.Step;
+import io.sluice.sql.state.CacheShares;
 import io.sluice.sql.state.StateFolder;
 import io.sluice.sql.state.StoreOptions;
+import io.sluice.sql.topology.EarlyFilter;
 import io.sluice.sql.topology.Environment;
 import io.sluice.sql.topology.Topologies;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.Metric;
@@ -38,6 +41,7 @@ final class Application {
     private final KafkaStreams streams;
     private final Path folder;
     private volatile RequestException failure;
+    private volatile CacheShares.Share cache;
 
     private Application(Topology topology, Map<String, Object> settings, Resources resources) {
         if (topology.describe().subtopologies().stream()
@@ -71,27 +75,45 @@ final class Application {
         int commitMs = chosen.get(Setting.COMMIT_INTERVAL_MS)
                 .map(Integer::parseInt)
                 .orElse(hasState(query.plan()) ? 1_000 : 100);
-        // The other half is RocksDB's.
-        long share = resources.limits().getLong(Limit.CACHE_BYTES)
-                / 2
-                / resources.limits().get(Limit.QUERIES);
-        settings.put(
-                StreamsConfig.STATESTORE_CACHE_MAX_BYTES_CONFIG,
-                Math.min(
-                        share,
-                        chosen.get(Setting.CACHE_BYTES).map(Long::parseLong).orElse(share)));
         settings.put(StreamsConfig.COMMIT_INTERVAL_MS_CONFIG, commitMs);
         settings.put(StreamsConfig.REPLICATION_FACTOR_CONFIG, (int) replicas);
         if (!chosen.get(Setting.GUARANTEE).equals(Optional.of(StreamsConfig.AT_LEAST_ONCE))) {
             settings.put(StreamsConfig.PROCESSING_GUARANTEE_CONFIG, StreamsConfig.EXACTLY_ONCE_V2);
             settings.put("producer.transaction.timeout.ms", commitMs + SESSION_TIMEOUT_MS);
         }
+        if (query.plan().sources().size() == 1) {
+            // There is no other input to wait for, and the check costs a tenth of a filter's CPU.
+            settings.put(StreamsConfig.MAX_TASK_IDLE_MS_CONFIG, StreamsConfig.MAX_TASK_IDLE_MS_DISABLED);
+        }
         // A process that comes back within the session takes its old place, with its state.
         settings.put(
                 "main.consumer.group.instance.id",
                 "node-" + resources.clients().connection().nodeId());
         Environment environment = new Environment(resources.formats(login), resources.limits(), problems, true, false);
-        return new Application(Topologies.persistent(query.plan(), query.sink(), environment), settings, resources);
+        if (!hasState(query.plan())) {
+            settings.putAll(EarlyFilter.settings(query.plan(), environment));
+        }
+        Topology topology = Topologies.persistent(query.plan(), query.sink(), environment);
+        long wanted = chosen.get(Setting.CACHE_BYTES).map(Long::parseLong).orElse(Long.MAX_VALUE);
+        CacheShares.Share cache = resources.caches().take(hasState(query.plan()) ? wanted : 0);
+        settings.put(StreamsConfig.STATESTORE_CACHE_MAX_BYTES_CONFIG, cache.bytes() / caches(query.plan()));
+        try {
+            Application application = new Application(topology, settings, resources);
+            application.cache = cache;
+            return application;
+        } catch (RuntimeException | LinkageError e) {
+            cache.giveBack();
+            throw e;
+        }
+    }
+
+    /** Streams has one for the tables of joins. An aggregate has its own, of the same size. */
+    private static int caches(Plan plan) {
+        List<Step> steps = plan.root().all();
+        return steps.stream().anyMatch(Step.Join.class::isInstance)
+                        && steps.stream().anyMatch(Step.Aggregate.class::isInstance)
+                ? 2
+                : 1;
     }
 
     /** It has no cache, changelog or transaction. */
@@ -142,11 +164,12 @@ final class Application {
         return streams.state() == KafkaStreams.State.RUNNING;
     }
 
-    /** Records a second, over the last minute at most. */
+    /** Records a second, over the last minute at most. Streams' own rate lacks those that an {@link EarlyFilter} drops. */
     double rate() {
         return streams.metrics().values().stream()
-                .filter(metric -> metric.metricName().name().equals("process-rate")
-                        && metric.metricName().group().equals("stream-thread-metrics"))
+                .filter(metric -> metric.metricName().name().equals("records-consumed-rate")
+                        && !metric.metricName().tags().containsKey("topic")
+                        && !metric.metricName().tags().get("client-id").endsWith("restore-consumer"))
                 .map(Metric::metricValue)
                 .mapToDouble(value -> (double) value)
                 .sum();
@@ -159,6 +182,7 @@ final class Application {
     /** Commits and leaves the group, so that others take over at once. A zero timeout only begins that. */
     void close(Duration timeout) {
         streams.close(CloseOptions.timeout(timeout).withGroupMembershipOperation(GroupMembershipOperation.LEAVE_GROUP));
+        Optional.ofNullable(cache).ifPresent(CacheShares.Share::giveBack);
     }
 
     Path folder() {

@@ -27,16 +27,14 @@ import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.streams.KeyValue;
 import org.apache.kafka.streams.kstream.Grouped;
-import org.apache.kafka.streams.kstream.KGroupedStream;
 import org.apache.kafka.streams.kstream.KStream;
 import org.apache.kafka.streams.kstream.KTable;
 import org.apache.kafka.streams.kstream.Materialized;
+import org.apache.kafka.streams.kstream.Repartitioned;
 import org.apache.kafka.streams.kstream.SessionWindows;
-import org.apache.kafka.streams.kstream.TimeWindows;
 import org.apache.kafka.streams.kstream.Windowed;
 import org.apache.kafka.streams.processor.StateStore;
 import org.apache.kafka.streams.state.SessionStore;
-import org.apache.kafka.streams.state.WindowStore;
 
 /** {@code GROUP BY}. The store has a row for each group, with the state of each accumulator. */
 final class Aggregation {
@@ -56,7 +54,7 @@ final class Aggregation {
     Aggregation(Step.Aggregate step, boolean having, Settings settings, Environment environment) {
         this.step = step;
         this.environment = environment;
-        this.keepsOldState = having;
+        this.keepsOldState = having && (step.input().shape().isTable() || hasSessions(step));
         Shape input = step.input().shape();
         ExpressionCompiler compiler = environment.compiler(input);
         evaluation = environment.evaluation();
@@ -68,18 +66,46 @@ final class Aggregation {
         stateTypes = Arrays.stream(accumulators).map(Accumulator::stateType).toList();
     }
 
-    KTable<Key, Object[]> withoutWindows(Rows input) {
-        KTable<Key, Object[]> states = step.input().shape().isTable()
-                ? input.table()
-                        .groupBy((key, row) -> KeyValue.pair(group(row), row), grouped())
-                        .aggregate(this::initial, this::add, this::remove, store())
-                : grouped(input.stream()).aggregate(this::initial, this::add, store());
-        return states.mapValues(this::result);
+    /** @param cached false if every change must pass at once */
+    KStream<Key, Object[]> applyTo(Rows input, boolean cached, Optional<Predicate<Object[]>> having) {
+        if (step.input().shape().isTable()) {
+            KTable<Key, Object[]> rows = input.table()
+                    .groupBy((key, row) -> KeyValue.pair(group(row), row), grouped())
+                    .aggregate(this::initial, this::add, this::remove, store())
+                    .mapValues(this::result);
+            return having.map(test -> rows.filter((key, row) -> test.test(row)))
+                    .orElse(rows)
+                    .toStream();
+        } else if (hasSessions(step)) {
+            return sessions(input.stream(), cached, having);
+        }
+        KStream<Key, Object[]> rows = step.repartition()
+                ? keyed(input.stream())
+                        .repartition(Repartitioned.with(keys, inputRows()).withName(step.name()))
+                : input.stream();
+        return rows.process(new StreamGroups(step, this, having, cached, environment));
     }
 
-    /** @param cached false if every change must pass at once */
-    KStream<Key, Object[]> withWindows(Rows input, boolean cached, Optional<Predicate<Object[]>> having) {
-        KTable<Windowed<Key>, Object[]> states = windows(input, cached);
+    private static boolean hasSessions(Step.Aggregate step) {
+        return step.window()
+                .filter(window -> window.type() == Window.Type.SESSION)
+                .isPresent();
+    }
+
+    private KStream<Key, Object[]> sessions(
+            KStream<Key, Object[]> input, boolean cached, Optional<Predicate<Object[]>> having) {
+        Window window = step.window().orElseThrow();
+        Materialized<Key, Object[], SessionStore<Bytes, byte[]>> store = store();
+        KTable<Windowed<Key>, Object[]> states = keyed(input)
+                .groupByKey(grouped())
+                .windowedBy(SessionWindows.ofInactivityGapAndGrace(
+                        Duration.ofMillis(window.size()),
+                        Duration.ofMillis(window.grace().orElseThrow())))
+                .aggregate(
+                        this::initial,
+                        this::add,
+                        this::merge,
+                        (cached ? store : store.withCachingDisabled()).withRetention(retention(window)));
         KTable<Windowed<Key>, Object[]> rows = having.isEmpty()
                 ? states.mapValues((key, state) -> result(plain(key), state))
                 : states.mapValues((key, state) -> matching(plain(key), state, having.get()))
@@ -103,32 +129,21 @@ final class Aggregation {
                 : null;
     }
 
-    private KTable<Windowed<Key>, Object[]> windows(Rows input, boolean cached) {
-        Window window = step.window().orElseThrow();
-        Duration size = Duration.ofMillis(window.size());
-        Duration grace = Duration.ofMillis(window.grace().orElseThrow());
-        Duration retention = Duration.ofMillis(
-                Math.max(window.retention().orElse(0), size.plus(grace).toMillis()));
-        KTable<Windowed<Key>, Object[]> states;
-        if (window.type() == Window.Type.SESSION) {
-            Materialized<Key, Object[], SessionStore<Bytes, byte[]>> store = store();
-            states = grouped(input.stream())
-                    .windowedBy(SessionWindows.ofInactivityGapAndGrace(size, grace))
-                    .aggregate(
-                            this::initial,
-                            this::add,
-                            this::merge,
-                            (cached ? store : store.withCachingDisabled()).withRetention(retention));
-        } else {
-            Materialized<Key, Object[], WindowStore<Bytes, byte[]>> store = store();
-            states = grouped(input.stream())
-                    .windowedBy(TimeWindows.ofSizeAndGrace(size, grace).advanceBy(Duration.ofMillis(window.advance())))
-                    .aggregate(
-                            this::initial,
-                            this::add,
-                            (cached ? store : store.withCachingDisabled()).withRetention(retention));
-        }
-        return states;
+    static Duration retention(Window window) {
+        return Duration.ofMillis(Math.max(
+                window.retention().orElse(0), window.size() + window.grace().orElseThrow()));
+    }
+
+    Serde<Key> keys() {
+        return keys;
+    }
+
+    Serde<Object[]> states() {
+        return InternalSerdes.rows(stateTypes);
+    }
+
+    private Serde<Object[]> inputRows() {
+        return InternalSerdes.rows(step.input().shape().types());
     }
 
     private static Key plain(Windowed<Key> key) {
@@ -140,14 +155,13 @@ final class Aggregation {
     }
 
     private Grouped<Key, Object[]> grouped() {
-        return Grouped.with(
-                step.name(), keys, InternalSerdes.rows(step.input().shape().types()));
+        return Grouped.with(step.name(), keys, inputRows());
     }
 
-    private KGroupedStream<Key, Object[]> grouped(KStream<Key, Object[]> stream) {
+    private KStream<Key, Object[]> keyed(KStream<Key, Object[]> stream) {
         KStream<Key, Object[]> rows = stream.filter((key, row) -> row != null);
         KStream<Key, Object[]> keyed = step.repartition() ? rows.selectKey((key, row) -> group(row)) : rows;
-        return keyed.filter((key, row) -> key != null && !key.hasNull()).groupByKey(grouped());
+        return keyed.filter((key, row) -> key != null && !key.hasNull());
     }
 
     /** Streams drops a row whose key is null. */
@@ -156,11 +170,11 @@ final class Aggregation {
         return key.hasNull() ? null : key;
     }
 
-    private Object[] initial() {
+    Object[] initial() {
         return Arrays.stream(accumulators).map(Accumulator::initial).toArray();
     }
 
-    private Object[] add(Key key, Object[] row, Object[] state) {
+    Object[] add(Key key, Object[] row, Object[] state) {
         evaluation.start(row);
         return update(state, (i, own) -> accumulators[i].add(own, evaluation));
     }
@@ -216,7 +230,7 @@ final class Aggregation {
                 : state;
     }
 
-    private Object[] result(Key key, Object[] state) {
+    Object[] result(Key key, Object[] state) {
         Object[] row = new Object[step.shape().columns().size()];
         int first = row.length - accumulators.length;
         for (int i = 0; i < first; i++) {

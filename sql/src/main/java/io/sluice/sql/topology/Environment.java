@@ -7,6 +7,9 @@ import io.sluice.sql.evaluation.Problems;
 import io.sluice.sql.expression.ExpressionCompiler;
 import io.sluice.sql.format.all.Formats;
 import io.sluice.sql.plan.Shape;
+import io.sluice.sql.source.Key;
+import java.time.Duration;
+import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.streams.state.StoreBuilder;
 import org.apache.kafka.streams.state.Stores;
@@ -24,10 +27,29 @@ public record Environment(Formats formats, Limits limits, Problems problems, boo
 
     /** A store that is ordered by its keys' bytes. */
     StoreBuilder<?> byteStore(String name) {
-        StoreBuilder<?> store = Stores.keyValueStoreBuilder(
+        return withLog(Stores.keyValueStoreBuilder(
                 inMemory ? Stores.inMemoryKeyValueStore(name) : Stores.persistentKeyValueStore(name),
                 Serdes.Bytes(),
-                Serdes.ByteArray());
+                Serdes.ByteArray()));
+    }
+
+    StoreBuilder<?> table(String name, Serde<Key> keys, Serde<Object[]> rows) {
+        return withLog(Stores.timestampedKeyValueStoreBuilder(
+                inMemory ? Stores.inMemoryKeyValueStore(name) : Stores.persistentTimestampedKeyValueStore(name),
+                keys,
+                rows));
+    }
+
+    StoreBuilder<?> windows(String name, Serde<Key> keys, Serde<Object[]> rows, Duration size, Duration retention) {
+        return withLog(Stores.timestampedWindowStoreBuilder(
+                inMemory
+                        ? Stores.inMemoryWindowStore(name, retention, size, false)
+                        : Stores.persistentTimestampedWindowStore(name, retention, size, false),
+                keys,
+                rows));
+    }
+
+    private StoreBuilder<?> withLog(StoreBuilder<?> store) {
         return logged ? store : store.withLoggingDisabled();
     }
 

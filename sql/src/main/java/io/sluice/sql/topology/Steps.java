@@ -22,7 +22,6 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.kstream.KStream;
-import org.apache.kafka.streams.kstream.KTable;
 import org.apache.kafka.streams.kstream.Repartitioned;
 
 /** Adds the steps of a plan to a topology. */
@@ -60,7 +59,7 @@ final class Steps {
         Step.FinalWindows closing = (Step.FinalWindows) step;
         Step.Aggregate aggregate = (Step.Aggregate) closing.input();
         KStream<Key, Object[]> windows = new Aggregation(aggregate, false, plan.settings(), environment)
-                .withWindows(build(aggregate.input()), false, Optional.empty());
+                .applyTo(build(aggregate.input()), false, Optional.empty());
         return Rows.of(windows.process(new FinalWindows(closing, environment)));
     }
 
@@ -89,13 +88,7 @@ final class Steps {
 
     private Rows aggregate(Step.Aggregate step, Optional<Predicate<Object[]>> having) {
         Aggregation aggregation = new Aggregation(step, having.isPresent(), plan.settings(), environment);
-        Rows input = build(step.input());
-        if (step.window().isEmpty()) {
-            KTable<Key, Object[]> groups = aggregation.withoutWindows(input);
-            return Rows.of(having.map(test -> groups.filter((key, row) -> test.test(row)))
-                    .orElse(groups));
-        }
-        return Rows.of(aggregation.withWindows(input, true, having));
+        return Rows.of(aggregation.applyTo(build(step.input()), true, having));
     }
 
     private KStream<Key, Object[]> explode(Step.Explode step) {

@@ -209,7 +209,6 @@ final class JsonReader {
             Arrays.fill(foundExactly, false);
             int position = 0;
             for (boolean more = in.open('{'); more; more = in.more('{')) {
-                in.name();
                 Member member = member(position++);
                 int place = member.place();
                 if (place < 0 || decoders[place] == null || (foundExactly[place] && !member.exact())) {
@@ -223,13 +222,14 @@ final class JsonReader {
 
         private Member member(int position) {
             if (position < order.size()
-                    && in.tokenIs(Values.bytes(order.get(position).name()))) {
+                    && in.name(Values.bytes(order.get(position).name()))) {
                 return order.get(position);
             }
+            in.name();
             String name = in.text();
             Integer exact = places.get(name);
             Member member = new Member(
-                    ByteBuffer.wrap(in.tokenBytes()),
+                    ByteBuffer.wrap(in.quoted()),
                     exact == null ? places.getOrDefault(name.toUpperCase(Locale.ROOT), -1) : exact,
                     exact != null);
             if (name.length() <= REMEMBERED && position < order.size()) {

@@ -6,7 +6,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.sluice.sql.Limits;
 import io.sluice.sql.format.ByteBuilder;
 import io.sluice.sql.type.RowException;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.CharacterCodingException;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -18,6 +21,8 @@ import java.util.HexFormat;
  */
 final class JsonScanner {
     private static final byte[] BYTE_ORDER_MARK = "\uFEFF".getBytes(UTF_8);
+    private static final VarHandle WORDS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+    private static final long ONES = 0x0101_0101_0101_0101L;
     private static final String ESCAPES = "\"\\/bfnrt";
     private static final String ESCAPED = "\"\\/\b\f\n\r\t";
 
@@ -107,10 +112,36 @@ final class JsonScanner {
         expect(':');
     }
 
+    /** Passes a member's name if it is written exactly so, with its quotes. Such a name need not be checked again. */
+    boolean name(byte[] known) {
+        peek();
+        if (!skipIf(known)) {
+            return false;
+        }
+        expect(':');
+        return true;
+    }
+
+    /** Passes eight bytes at a time, up to a quote, a backslash, a control character or one that is not ASCII. */
+    private void skipPlain() {
+        for (; at <= data.length - Long.BYTES; at += Long.BYTES) {
+            long word = (long) WORDS.get(data, at);
+            // A subtraction sets the top bit of a byte that is lower. Its borrow changes only the bytes after that one.
+            long special =
+                    (word | (word - ONES * ' ') | ((word ^ (ONES * '"')) - ONES) | ((word ^ (ONES * '\\')) - ONES))
+                            & (ONES << 7);
+            if (special != 0) {
+                at += Long.numberOfTrailingZeros(special) / Byte.SIZE;
+                return;
+            }
+        }
+    }
+
     void string() {
         expect('"');
         from = at;
         simple = true;
+        skipPlain();
         int all = 0;
         while (at < data.length && data[at] != '"') {
             byte next = data[at];
@@ -158,12 +189,9 @@ final class JsonScanner {
         return new String(data, from, to - from, UTF_8);
     }
 
-    byte[] tokenBytes() {
-        return Arrays.copyOfRange(data, from, to);
-    }
-
-    boolean tokenIs(byte[] bytes) {
-        return Arrays.equals(data, from, to, bytes, 0, bytes.length);
+    /** The last string with its quotes. */
+    byte[] quoted() {
+        return Arrays.copyOfRange(data, from - 1, to + 1);
     }
 
     /** What the last string stands for. */
@@ -242,10 +270,18 @@ final class JsonScanner {
         return found;
     }
 
-    private void skipIf(byte[] bytes) {
-        if (data.length - at >= bytes.length && Arrays.equals(data, at, at + bytes.length, bytes, 0, bytes.length)) {
-            at += bytes.length;
+    /** For a few bytes, a loop is quicker than {@code Arrays.equals}. */
+    private boolean skipIf(byte[] bytes) {
+        if (data.length - at < bytes.length) {
+            return false;
         }
+        for (int i = 0; i < bytes.length; i++) {
+            if (data[at + i] != bytes[i]) {
+                return false;
+            }
+        }
+        at += bytes.length;
+        return true;
     }
 
     void skipValue() {

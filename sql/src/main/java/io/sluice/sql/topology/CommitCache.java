@@ -1,0 +1,150 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.sql.topology;
+
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.streams.StreamsConfig;
+import org.apache.kafka.streams.processor.StateStore;
+import org.apache.kafka.streams.processor.StateStoreContext;
+import org.apache.kafka.streams.processor.api.ProcessorContext;
+import org.apache.kafka.streams.processor.internals.InternalProcessorContext;
+import org.apache.kafka.streams.processor.internals.ProcessorNode;
+import org.apache.kafka.streams.processor.internals.ProcessorRecordContext;
+import org.apache.kafka.streams.state.internals.AbstractStoreBuilder;
+import org.apache.kafka.streams.state.internals.CacheFlushListener;
+import org.apache.kafka.streams.state.internals.CachedStateStore;
+
+/**
+ * Holds a processor's changes as objects, and gives them back just before each commit, or the oldest when it is full.
+ * Streams has no public call at that moment, so this is the one class that uses its internals. {@code CommitCacheTest}
+ * fails if they change.
+ */
+final class CommitCache<K, V extends CommitCache.Change> implements StateStore, CachedStateStore<K, V> {
+    private final Builder<K, V> builder;
+    private final Map<K, V> changes = new LinkedHashMap<>();
+    private InternalProcessorContext<?, ?> context;
+    private ProcessorNode<?, ?, ?, ?> processor;
+    private Consumer<V> writer;
+    private long bytes;
+
+    /** It knows what the cache has counted for it. */
+    static class Change {
+        private long bytes;
+    }
+
+    /** The partitions of a query share its cache in equal parts. */
+    static final class Builder<K, V extends Change> extends AbstractStoreBuilder<K, V, CommitCache<K, V>> {
+        private long bytesMax;
+        private int open;
+
+        Builder(String name) {
+            super(name, null, null, Time.SYSTEM);
+            withLoggingDisabled();
+        }
+
+        @Override
+        public CommitCache<K, V> build() {
+            return new CommitCache<>(this);
+        }
+    }
+
+    private CommitCache(Builder<K, V> builder) {
+        this.builder = builder;
+    }
+
+    /** A processor calls this in its {@code init}. The writer may use its stores, and forward. */
+    void open(ProcessorContext<?, ?> of, Consumer<V> writer) {
+        context = (InternalProcessorContext<?, ?>) of;
+        processor = context.currentNode();
+        builder.bytesMax =
+                Long.parseLong(String.valueOf(of.appConfigs().get(StreamsConfig.STATESTORE_CACHE_MAX_BYTES_CONFIG)));
+        builder.open += this.writer == null ? 1 : 0;
+        this.writer = writer;
+    }
+
+    V get(K key) {
+        return changes.get(key);
+    }
+
+    /** Adds a change, or notes the new size of one that {@link #get} gave. */
+    void put(K key, V value, long size) {
+        Change change = value;
+        if (change.bytes == 0) {
+            changes.put(key, value);
+        }
+        bytes += size - change.bytes;
+        change.bytes = size;
+        if (bytes * builder.open > builder.bytesMax) {
+            writeDownTo(builder.bytesMax / builder.open);
+        }
+    }
+
+    private void writeDownTo(long size) {
+        for (Iterator<V> oldest = changes.values().iterator(); bytes > size; ) {
+            V value = oldest.next();
+            oldest.remove();
+            bytes -= ((Change) value).bytes;
+            writer.accept(value);
+        }
+    }
+
+    @Override
+    public void flushCache() {
+        if (changes.isEmpty()) {
+            return;
+        }
+        ProcessorNode<?, ?, ?, ?> current = context.currentNode();
+        ProcessorRecordContext record = context.recordContext();
+        context.setCurrentNode(processor);
+        context.setRecordContext(new ProcessorRecordContext(0, -1, -1, null, new RecordHeaders()));
+        try {
+            writeDownTo(0);
+        } finally {
+            context.setCurrentNode(current);
+            context.setRecordContext(record);
+        }
+    }
+
+    @Override
+    public void clearCache() {
+        changes.clear();
+        bytes = 0;
+    }
+
+    /** What is still here belongs to a transaction that has failed. */
+    @Override
+    public void close() {
+        clearCache();
+        builder.open -= writer == null ? 0 : 1;
+        writer = null;
+    }
+
+    @Override
+    public void init(StateStoreContext stores, StateStore root) {
+        stores.register(root, (key, value) -> {});
+    }
+
+    @Override
+    public String name() {
+        return builder.name();
+    }
+
+    @Override
+    public boolean persistent() {
+        return false;
+    }
+
+    @Override
+    public boolean isOpen() {
+        return writer != null;
+    }
+
+    @Override
+    public boolean setFlushListener(CacheFlushListener<K, V> listener, boolean sendOldValues) {
+        return false;
+    }
+}
