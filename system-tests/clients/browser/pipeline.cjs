@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: Apache-2.0
+// Follows a change from PostgreSQL through Connect and SQL to the page SQL: node pipeline.cjs http://HOST:PORT IMAGES
+// BrowserSqlIT creates the database, and PGHOST and PGPORT name it. One line a check; exit code 1 if one fails.
+'use strict';
+const assert = require('node:assert');
+const { execFileSync } = require('node:child_process');
+const { outcome, complaints, check, rest, eventually, launch, open, go } = require('./session.cjs');
+
+const SCRIPT = `
+CREATE SOURCE CONNECTOR shop WITH (
+  'connector.class' = 'io.debezium.connector.postgresql.PostgresConnector',
+  'plugin.name' = 'pgoutput', 'topic.prefix' = 'shop',
+  'database.hostname' = '127.0.0.1', 'database.port' = :port, 'database.dbname' = 'postgres',
+  'database.user' = 'postgres', 'database.password' = :password, 'poll.interval.ms' = 100,
+  'transforms' = 'row,id', 'transforms.row.type' = 'io.debezium.transforms.ExtractNewRecordState',
+  'transforms.id.type' = 'org.apache.kafka.connect.transforms.ExtractField$Key', 'transforms.id.field' = 'id',
+  'key.converter' = 'IntegerConverter', 'value.converter' = 'SchemaConverter', 'value.converter.format' = 'avro',
+  'topic.creation.default.partitions' = 1, 'topic.creation.default.replication.factor' = 1);
+ASSERT SCHEMA SUBJECT 'shop.public.customers-value' TIMEOUT 90 SECONDS;
+ASSERT SCHEMA SUBJECT 'shop.public.invoices-value' TIMEOUT 90 SECONDS;
+ASSERT TOPIC 'shop.public.customers' TIMEOUT 90 SECONDS;
+ASSERT TOPIC 'shop.public.invoices' TIMEOUT 90 SECONDS;
+CREATE TABLE customers (k INT PRIMARY KEY) WITH (kafka_topic = 'shop.public.customers', value_format = 'AVRO');
+CREATE TABLE invoices (k INT PRIMARY KEY) WITH (kafka_topic = 'shop.public.invoices', value_format = 'AVRO');
+CREATE TABLE totals AS
+  SELECT country, SUM(amount) AS total FROM invoices JOIN customers ON customer = customers.k GROUP BY country;`;
+
+async function main() {
+  await rest('POST', '/v1/sql', { sql: SCRIPT, parameters: { port: process.env.PGPORT, password: 'change-me' } });
+  const browser = await launch();
+  try {
+    const page = await open(browser, {});
+    /** @param {RegExp} total */
+    const shows = (total) => eventually(async () => assert.match(await page.locator('.result tbody tr', { hasText: 'Norway' }).innerText(), total));
+    await check('the page shows the sum of the rows that PostgreSQL has', async () => {
+      await go(page, '#/sql');
+      const editor = page.getByRole('textbox', { name: 'SQL' });
+      await editor.fill('SELECT * FROM totals EMIT CHANGES;');
+      await editor.press('Control+Enter');
+      await shows(/Norway\s+12\.75/);
+    });
+    await check('a changed row changes the total on the open page', async () => {
+      execFileSync('psql', ['--username=postgres', '--command=UPDATE invoices SET amount = 100.10 WHERE id = 1']);
+      await shows(/Norway\s+102\.35/);
+    });
+    await check('the browser reported no other errors', () => assert.deepStrictEqual(complaints, []));
+  } finally {
+    await browser.close();
+  }
+}
+
+main().then(() => process.exit(outcome.failures ? 1 : 0), (error) => {
+  console.log(`not ok ${error.stack}`);
+  process.exit(1);
+});
