@@ -51,6 +51,8 @@ final class Http2Listener {
                 "on",
                 "http2.max-concurrent-streams",
                 STREAMS_MAX,
+                "http2.ping-interval",
+                Math.max(1, options.limits().idleTimeout().toMillis() / 3) + "ms",
                 "remote-address-attribute",
                 "on",
                 "idle-timeout",

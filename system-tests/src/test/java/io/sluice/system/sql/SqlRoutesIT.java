@@ -163,14 +163,19 @@ class SqlRoutesIT {
         String first = "['a',1.50,[1,null],{'x':2.5},{'X':'AQI=','Y':'2020-01-02'}]";
         String second = "['b',null,[],{},{'X':null,'Y':null}]";
 
-        List<String> acks =
-                post("/inserts-stream", """
+        List<String> acks = post(
+                        "/inserts-stream",
+                        """
                 {'target': 'mixed'}
                 {'k': 'a', 'd': 1.50, 'a': [1, null], 'm': {'x': 2.5}, 's': {'x': 'AQI=', 'y': '2020-01-02'}}
                 {'K': 'b', 'd': null, 'a': [], 'm': {}, 's': {}}
                 {'k': 'c', 'a': 'no array'}
                 {'k': 'd'}
-                """).body().replace('"', '\'').lines().toList();
+                """)
+                .body()
+                .replace('"', '\'')
+                .lines()
+                .toList();
 
         assertThat(acks).hasSize(3).startsWith("{'status':'ok','seq':0}", "{'status':'ok','seq':1}");
         assertThat(acks.get(2)).contains("'error_code':40001", "'status':'error','seq':2");
@@ -189,6 +194,13 @@ class SqlRoutesIT {
                 .contains(", `D` DECIMAL(4, 2), ");
         assertThat(text(objects.get(2))).isEqualTo("{'row':{'columns':" + second + "}}");
         assertThat(objects.get(3).has("finalMessage")).isTrue();
+        assertThat(text(post(
+                                "/inserts-stream",
+                                "{'target': 'mixed'}\n{'k': 'e'}\n{'k': 'f'}",
+                                "Accept",
+                                "application/json")
+                        .ok()))
+                .isEqualTo("[{'status':'ok','seq':0},{'status':'ok','seq':1}]");
     }
 
     @Test

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.sql.node.ksql;
 
+import akka.http.javadsl.model.ContentTypes;
 import akka.http.javadsl.model.HttpEntities;
 import akka.http.javadsl.model.HttpResponse;
 import akka.japi.pf.PFBuilder;
@@ -60,7 +61,7 @@ record InsertRoute(HttpServices http, SqlCalls calls) implements Endpoint.Handle
                                 lines.second().to(Sink.cancelled()).run(http.system());
                             }
                         })
-                        .thenApply(writer -> respond(writer, lines.second())));
+                        .thenApply(writer -> respond(writer, lines.second(), Wire.wantsArray(exchange))));
     }
 
     private CompletionStage<Writer> open(Caller caller, List<ByteString> first) {
@@ -79,7 +80,7 @@ record InsertRoute(HttpServices http, SqlCalls calls) implements Endpoint.Handle
         });
     }
 
-    private HttpResponse respond(Writer writer, Source<ByteString, ?> rows) {
+    private HttpResponse respond(Writer writer, Source<ByteString, ?> rows, boolean isArray) {
         Source<ByteString, ?> acks = rows.groupedWeightedWithin(
                         BATCH_BYTES, BATCH_ROWS, line -> (long) line.size(), BATCH_WAIT)
                 .mapAsync(1, writer::write)
@@ -88,9 +89,14 @@ record InsertRoute(HttpServices http, SqlCalls calls) implements Endpoint.Handle
                         .match(ProblemException.class, e -> writer.error(e.problem()))
                         .build())
                 .takeWhile(ack -> !ack.has("error_code"), true)
-                .map(Wire::line)
-                .via(http.streams().<ByteString>flow());
-        return HttpResponse.create().withEntity(HttpEntities.createChunked(Wire.DELIMITED, acks));
+                .map(Wire::line);
+        Source<ByteString, ?> body = isArray
+                ? acks.intersperse(ByteString.fromString("["), ByteString.fromString(","), ByteString.fromString("]\n"))
+                : acks;
+        return HttpResponse.create()
+                .withEntity(HttpEntities.createChunked(
+                        isArray ? ContentTypes.APPLICATION_JSON : Wire.DELIMITED,
+                        body.via(http.streams().<ByteString>flow())));
     }
 
     /** The state of one request. It writes one batch at a time. */

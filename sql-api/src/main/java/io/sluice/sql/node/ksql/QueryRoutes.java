@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.sql.node.ksql;
 
+import akka.NotUsed;
 import akka.http.javadsl.model.ContentTypes;
 import akka.http.javadsl.model.HttpEntities;
 import akka.http.javadsl.model.HttpResponse;
@@ -8,6 +9,7 @@ import akka.http.javadsl.model.headers.RawHeader;
 import akka.japi.pf.PFBuilder;
 import akka.stream.KillSwitches;
 import akka.stream.SharedKillSwitch;
+import akka.stream.javadsl.Flow;
 import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.Source;
 import akka.util.ByteString;
@@ -48,14 +50,12 @@ final class QueryRoutes {
     }
 
     CompletionStage<HttpResponse> query(Exchange exchange, ObjectNode body) {
-        return stream(exchange.caller(), Wire.request(body, "ksql"), RowWriter.OBJECTS);
+        return stream(exchange, Wire.request(body, "ksql"), RowWriter.OBJECTS);
     }
 
     CompletionStage<HttpResponse> queryStream(Exchange exchange, ObjectNode body) {
-        boolean isJson = exchange.header("Accept")
-                .filter(types -> types.startsWith("application/json"))
-                .isPresent();
-        return stream(exchange.caller(), Wire.request(body, "sql"), isJson ? RowWriter.ARRAYS : RowWriter.LINES);
+        return stream(
+                exchange, Wire.request(body, "sql"), Wire.wantsArray(exchange) ? RowWriter.ARRAYS : RowWriter.LINES);
     }
 
     CompletionStage<HttpResponse> close(Exchange exchange, ObjectNode body) {
@@ -70,10 +70,10 @@ final class QueryRoutes {
     }
 
     /** The status waits for the columns, so that a query that can't start gets an error status. */
-    private CompletionStage<HttpResponse> stream(Caller caller, ObjectNode request, RowWriter writer) {
+    private CompletionStage<HttpResponse> stream(Exchange exchange, ObjectNode request, RowWriter writer) {
         return http.node()
                 .service(QueryStreams.class)
-                .open(caller.access(), request, OptionalLong.empty())
+                .open(exchange.caller().access(), request, OptionalLong.empty())
                 .prefixAndTail(1)
                 .runWith(Sink.head(), http.system())
                 .thenApply(started -> HttpResponse.create()
@@ -81,21 +81,29 @@ final class QueryRoutes {
                         .withEntity(HttpEntities.createChunked(
                                 writer == RowWriter.LINES ? Wire.DELIMITED : ContentTypes.APPLICATION_JSON,
                                 body(
-                                        caller,
+                                        exchange,
                                         writer,
                                         (QueryEvent.Columns) started.first().get(0),
                                         started.second()))));
     }
 
     private Source<ByteString, ?> body(
-            Caller caller, RowWriter writer, QueryEvent.Columns columns, Source<QueryEvent, ?> rows) {
+            Exchange exchange, RowWriter writer, QueryEvent.Columns columns, Source<QueryEvent, ?> rows) {
+        Caller caller = exchange.caller();
+        // Some clients of HTTP/2 parse each frame as one row, and fail at a space. Pings keep their connection open.
+        boolean isFramed = writer == RowWriter.LINES
+                && exchange.request().protocol().value().startsWith("HTTP/2");
+        Flow<ByteString, ByteString, NotUsed> unchanged = Flow.create();
         Key key = new Key(
                 caller.identity().principal(),
                 "query_" + http.node().id() + "_" + http.clock().millis() + "_" + count.incrementAndGet());
         SharedKillSwitch closed = KillSwitches.shared(key.id());
         return rows.via(closed.<QueryEvent>flow())
                 .via(StreamGuard.<QueryEvent>requiring(caller, Operation.READ, List.of()))
-                .map(event -> writer.rows(((QueryEvent.Rows) event).rows()))
+                .map(event -> ((QueryEvent.Rows) event).rows())
+                .mapConcat(batch -> isFramed
+                        ? batch.stream().map(row -> writer.rows(List.of(row))).toList()
+                        : List.of(writer.rows(batch)))
                 .concatLazy(Source.lazySingle(writer::end))
                 .recover(new PFBuilder<Throwable, ByteString>()
                         .match(ProblemException.class, e -> writer.error(e.problem()))
@@ -104,7 +112,7 @@ final class QueryRoutes {
                         Source.single(writer.header(key.id(), columns.header().path("columns"))))
                 .filter(ByteString::nonEmpty)
                 .via(StreamGuard.throttled(caller, QuotaType.FETCH))
-                .keepAlive(http.heartbeat(), () -> Wire.HEARTBEAT)
+                .via(isFramed ? unchanged : unchanged.keepAlive(http.heartbeat(), () -> Wire.HEARTBEAT))
                 .via(http.streams().<ByteString>flow())
                 .watchTermination((unused, ended) -> {
                     open.put(key, closed);

@@ -36,6 +36,13 @@ final class Wire {
         }
     }
 
+    /** Whether a streamed answer must be one array, and not lines. */
+    static boolean wantsArray(Exchange exchange) {
+        return exchange.header("Accept")
+                .filter(types -> types.startsWith("application/json"))
+                .isPresent();
+    }
+
     static ObjectNode body(Exchange exchange, ByteString bytes) {
         requireType(exchange);
         return SqlCalls.object(TextDecoder.utf8(exchange, bytes));
