@@ -29,6 +29,16 @@ public interface PartitionHandle {
     /** The latest snapshot of the log: volatile, no message. */
     LogView view();
 
+    /**
+     * A new leader has all that was ever committed, but learns how much of its log that is only from its followers (KIP-207): until then its high
+     * watermark may be behind what clients were told before.
+     */
+    default boolean knowsWhatIsCommitted(LogView view) {
+        int epoch = leaderEpoch();
+        boolean begun = view.endOfEpoch(epoch).leaderEpoch() == epoch;
+        return !begun || view.highWatermark() >= view.endOfEpoch(epoch - 1).endOffset();
+    }
+
     /** Counts records that go to a Kafka client. */
     default void sent(int bytes) {}
 

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.offset;
 
-import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.kafka.api.ApiHandler;
 import io.sluice.kafka.api.HandlerServices;
 import io.sluice.kafka.api.LedPartitions;
@@ -123,7 +122,9 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestData, Lis
             return;
         }
         LogView view = found.handle().view();
-        if (timestamp != EARLIEST && timestamp != EARLIEST_LOCAL && !knowsWhatIsCommitted(found.handle(), view)) {
+        if (timestamp != EARLIEST
+                && timestamp != EARLIEST_LOCAL
+                && !found.handle().knowsWhatIsCommitted(view)) {
             refuse(
                     answer,
                     context.apiVersion() >= NOT_AVAILABLE
@@ -140,16 +141,6 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestData, Lis
         } else if (timestamp >= 0 || timestamp == MAX_TIMESTAMP) {
             searches.add(new Search(view, bound, timestamp, answer));
         }
-    }
-
-    /**
-     * A new leader has all that was ever committed, but learns how much of its log that is only from its followers (KIP-207): until then its high
-     * watermark may be behind what clients were told before.
-     */
-    private static boolean knowsWhatIsCommitted(PartitionHandle leader, LogView view) {
-        int epoch = leader.leaderEpoch();
-        boolean begun = view.endOfEpoch(epoch).leaderEpoch() == epoch;
-        return !begun || view.highWatermark() >= view.endOfEpoch(epoch - 1).endOffset();
     }
 
     private CompletionStage<ListOffsetsResponseData> search(List<Search> searches, ListOffsetsResponseData response) {

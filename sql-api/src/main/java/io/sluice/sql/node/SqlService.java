@@ -12,7 +12,6 @@ import io.sluice.engine.supervisor.EngineState;
 import io.sluice.engine.supervisor.Timing;
 import io.sluice.sql.node.process.ProcessClient;
 import io.sluice.sql.node.process.ProcessMetrics;
-import io.sluice.sql.node.process.SqlProcess;
 import io.sluice.sql.node.process.SqlProgram;
 import io.sluice.sql.node.process.StoredQueries;
 import java.time.Duration;
@@ -43,7 +42,7 @@ public final class SqlService implements Service.Instance {
     private final Node node;
     private final ServiceContext context;
     private final Engine engine;
-    private final SqlProcess process;
+    private final ProcessClient process;
     private final ProcessMetrics metrics;
     private final TopicFollower catalog;
     private final StoredQueries queries = new StoredQueries();
@@ -91,6 +90,7 @@ public final class SqlService implements Service.Instance {
     private void check() {
         engine.setNeeded(node.httpAddress().isPresent() && (!queries.isEmpty() || metrics.hasReaders()));
         if (engine.state() == EngineState.RUNNING) {
+            process.learn(metrics.status());
             metrics.refresh();
         } else {
             metrics.stopped();

@@ -4,6 +4,7 @@ package io.sluice.sql.broker;
 import io.sluice.sql.SqlException;
 import io.sluice.sql.broker.RequestException.Reason;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -16,18 +17,53 @@ import org.apache.kafka.common.errors.TopicAuthorizationException;
 /**
  * The user behind one request. These checks give a quick and clear answer; what protects the data is that each client
  * has the user's own login.
- *
- * @param login see {@code Origin}
- * @param described the topics that the current statement has found, because it asks for each several times
  */
-public record Caller(String principal, String login, Client client, Map<String, TopicDescription> described) {
-    public Caller(String principal, String login, Client client) {
-        this(principal, login, client, new HashMap<>());
+public final class Caller {
+    private final String principal;
+    private final String login;
+    private final Client client;
+
+    /** A statement asks for each topic several times. */
+    private Map<String, TopicDescription> described;
+
+    private Optional<Known> known;
+
+    /** @param login see {@code Origin} */
+    public Caller(String principal, String login, Client client, Known known) {
+        this.principal = principal;
+        this.login = login;
+        this.client = client;
+        this.described = client.described(known.metadata());
+        this.known = Optional.of(known);
     }
 
-    /** The next checks ask the broker again. */
+    public String principal() {
+        return principal;
+    }
+
+    public String login() {
+        return login;
+    }
+
+    public Client client() {
+        return client;
+    }
+
+    /** From now on the broker is asked, because the request may have changed something. */
     public void forget() {
-        described.clear();
+        described = new HashMap<>();
+        known = Optional.empty();
+    }
+
+    /** Empty if the broker must be asked. */
+    public Optional<Long> catalogEnd() {
+        return known.map(Known::catalogEnd);
+    }
+
+    /** Of the committed records in each partition. Empty if the broker must be asked. */
+    public Optional<List<Long>> ends(TopicDescription topic) {
+        return known.map(node -> node.ends().get(Client.id(topic)))
+                .filter(ends -> ends.size() == topic.partitions().size());
     }
 
     /** @throws SqlException if the topic does not exist */

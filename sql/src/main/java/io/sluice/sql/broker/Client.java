@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
@@ -33,9 +35,15 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /** The cluster under one login. Calls block, and the broker decides the rights. Thread-safe. */
 public final class Client {
+    /** The broker that has answered may have been behind this node. Subscriptions check their rights as often. */
+    private static final Duration DESCRIPTION_AGE = Duration.ofSeconds(1);
+
+    private record Described(long metadata, Deadline expiry, Map<String, TopicDescription> topics) {}
+
     private final Map<String, Object> settings;
     private final Admin admin;
     private KafkaProducer<byte[], byte[]> producer;
+    private volatile Described described;
 
     public Client(Map<String, Object> settings) {
         this.settings = settings;
@@ -69,6 +77,16 @@ public final class Client {
         }
     }
 
+    /** Where the requests of this login keep descriptions, until the node's metadata changes. */
+    Map<String, TopicDescription> described(long metadata) {
+        Described kept = described;
+        if (kept == null || kept.metadata() != metadata || kept.expiry().hasPassed()) {
+            kept = new Described(metadata, Deadline.after(DESCRIPTION_AGE), new ConcurrentHashMap<>());
+            described = kept;
+        }
+        return kept.topics();
+    }
+
     /** @throws SqlException if it does not exist */
     public TopicDescription existing(String name) {
         return topic(name).orElseThrow(() -> new SqlException("The topic " + name + " does not exist"));
@@ -98,6 +116,12 @@ public final class Client {
         return topic.partitions().stream()
                 .map(partition -> new TopicPartition(topic.name(), partition.partition()))
                 .toList();
+    }
+
+    /** In the form that the node uses. */
+    public static UUID id(TopicDescription topic) {
+        return new UUID(
+                topic.topicId().getMostSignificantBits(), topic.topicId().getLeastSignificantBits());
     }
 
     public static short replicas(TopicDescription topic) {

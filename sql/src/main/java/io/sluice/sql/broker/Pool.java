@@ -75,6 +75,11 @@ public final class Pool<K, V> {
         all.forEach(entry -> entry.users--);
     }
 
+    /** The one that was used last comes last. */
+    public synchronized List<V> values() {
+        return entries.values().stream().map(entry -> entry.value).toList();
+    }
+
     public synchronized int size() {
         return entries.size();
     }

@@ -52,7 +52,10 @@ public final class CatalogTopic {
     private final Entries entries = new Entries();
     private final ReentrantLock writing = new ReentrantLock(true);
     private Snapshot snapshot;
+    private volatile Read read;
     private KafkaProducer<byte[], byte[]> producer;
+
+    private record Read(long position, Snapshot snapshot) {}
 
     /** Another process has taken the transactional id, and this one has written nothing. */
     private static final class FencedException extends RuntimeException {}
@@ -67,6 +70,12 @@ public final class CatalogTopic {
     /** Has every change that any process has confirmed before this call. */
     public Snapshot latest() {
         return readTo(0);
+    }
+
+    /** Has every change before this offset. If it has them already, it waits for no other reader. */
+    public Snapshot upTo(long end) {
+        Read last = read;
+        return last != null && last.position() >= end ? last.snapshot() : latest();
     }
 
     private synchronized Snapshot readTo(long offset) {
@@ -85,6 +94,7 @@ public final class CatalogTopic {
         if (snapshot == null) {
             snapshot = entries.snapshot();
         }
+        read = new Read(consumer.position(PARTITION), snapshot);
         return snapshot;
     }
 

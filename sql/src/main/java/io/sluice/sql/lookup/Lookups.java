@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -42,6 +43,7 @@ public final class Lookups {
     private static final Duration IDLE = Duration.ofHours(1);
     private static final Duration TURN = Duration.ofMillis(200);
     private static final int COPIES_KEPT = 100;
+    private static final int LATEST_TOPICS = 8;
 
     private final Resources resources;
     private final Limits limits;
@@ -111,7 +113,7 @@ public final class Lookups {
                         client(caller),
                         resources.state()),
                 copy -> {
-                    if (!copy.catchUp(deadline)) {
+                    if (!caller.ends(topic).map(copy::hasReached).orElse(false) && !copy.catchUp(deadline)) {
                         throw timedOut("This node is still copying " + table.name() + ". Try again");
                     }
                     copy.read(KeyCondition.keys(plan), each);
@@ -186,6 +188,15 @@ public final class Lookups {
 
     public int running() {
         return limits.get(Limit.LOOKUPS) - slots.availablePermits();
+    }
+
+    /** The ids of the topics that were looked up last. The node sends their ends with each request. */
+    public List<UUID> latestTopics() {
+        List<TableCopy> all = copies.values();
+        return all.stream()
+                .skip(Math.max(0, all.size() - LATEST_TOPICS))
+                .map(TableCopy::topicId)
+                .toList();
     }
 
     public int copies() {

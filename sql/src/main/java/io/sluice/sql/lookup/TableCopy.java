@@ -43,6 +43,7 @@ final class TableCopy {
     private static final Duration ANSWER = Duration.ofSeconds(2);
 
     private final Source table;
+    private final UUID topicId;
     private final Lookup reader;
     private final BinaryRows keys;
     private final BinaryRows rows;
@@ -54,11 +55,13 @@ final class TableCopy {
     private final List<TopicPartition> partitions;
     private final ReentrantLock following = new ReentrantLock(true);
     private volatile Map<TopicPartition, Long> starts = Map.of();
+    private volatile Map<TopicPartition, Long> reached = Map.of();
     private volatile RuntimeException failure;
 
     /** @param reader of the table's records */
     TableCopy(Source table, Lookup reader, TopicDescription topic, Map<String, Object> client, StateFolder state) {
         this.table = table;
+        this.topicId = Client.id(topic);
         this.reader = reader;
         this.keys = new BinaryRows(table.fields(ColumnDefinition.Role.KEY).stream()
                 .map(Field::type)
@@ -74,6 +77,17 @@ final class TableCopy {
         this.partitions = Client.partitions(topic);
         this.consumer = Connection.reader(client);
         consumer.assign(partitions);
+    }
+
+    UUID topicId() {
+        return topicId;
+    }
+
+    /** It waits neither for the broker nor for a thread that follows the topic. */
+    boolean hasReached(List<Long> ends) {
+        return failure == null
+                && partitions.stream()
+                        .allMatch(partition -> reached.getOrDefault(partition, -1L) >= ends.get(partition.partition()));
     }
 
     /** Whether it has all that was committed before this call. */
@@ -92,6 +106,7 @@ final class TableCopy {
                 }
                 consumer.poll(POLL).forEach(this::apply);
             }
+            reached = ends;
             return true;
         } catch (TimeoutException e) {
             throw e;

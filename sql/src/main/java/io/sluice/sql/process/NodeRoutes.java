@@ -97,15 +97,18 @@ final class NodeRoutes {
                 return;
             }
             exchange.getResponseHeaders().set("Content-Type", "application/json");
+            boolean isOneLine = !exchange.getRequestURI().getPath().equals("/query");
             Consumer<byte[]> lines = line -> {
                 try {
                     // Not earlier, because the node's time for reading the body begins with the headers.
                     if (exchange.getResponseCode() < 0) {
-                        exchange.sendResponseHeaders(200, 0);
+                        exchange.sendResponseHeaders(200, isOneLine ? line.length : 0);
                     }
                     OutputStream out = exchange.getResponseBody();
                     out.write(line);
-                    out.write('\n');
+                    if (!isOneLine) {
+                        out.write('\n');
+                    }
                 } catch (IOException e) {
                     throw new ReaderGoneException(e);
                 }
@@ -166,7 +169,7 @@ final class NodeRoutes {
                 answer(
                         path,
                         request,
-                        new Session(services, new Caller(principal, request.login(), client), request),
+                        new Session(services, new Caller(principal, request.login(), client, request.known()), request),
                         lines);
                 return null;
             });
@@ -214,6 +217,7 @@ final class NodeRoutes {
         for (Limit limit : Limit.values()) {
             reached.put(limit.setting(), services.resources().limits().timesReached(limit));
         }
+        status.putPOJO("lookedUp", services.lookups().latestTopics());
         StateFolder state = services.resources().state();
         return status.put("live", services.live().count())
                 .put("lookups", services.lookups().running())

@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.sql.statement;
 
+import io.sluice.sql.broker.Known;
 import java.util.Map;
 import java.util.Objects;
 
 /**
- * What the node sends for a user. Each member but {@code login} may be missing.
+ * What the node sends for a user. Each member but {@code login} and {@code known} may be missing.
  *
  * @param login see {@code Origin}
  * @param dialect {@code sluice} or {@code ksqldb}
@@ -15,6 +16,7 @@ import java.util.Objects;
  */
 public record Request(
         String login,
+        Known known,
         String sql,
         Map<String, Object> parameters,
         Map<String, String> settings,

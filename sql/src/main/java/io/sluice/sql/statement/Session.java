@@ -64,8 +64,10 @@ public final class Session {
 
     /** Reads the catalog anew, because the statement may use what an earlier one has defined. */
     Statement parse(Script.Piece piece) {
-        snapshot = services.catalog().latest();
-        caller.forget();
+        if (snapshot != null) {
+            caller.forget();
+        }
+        snapshot = caller.catalogEnd().map(services.catalog()::upTo).orElseGet(services.catalog()::latest);
         Bindings bindings =
                 new Bindings(variables, request.parameters(), snapshot.catalog().typesByName());
         services.parsers().acquireUninterruptibly();

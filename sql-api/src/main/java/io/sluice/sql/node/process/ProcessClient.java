@@ -26,11 +26,18 @@ public final class ProcessClient implements SqlProcess {
     private final Node node;
     private final ActorSystem<?> system;
     private final EngineProxy proxy;
+    private final Knowledge knowledge;
 
     public ProcessClient(Node node, Engine engine, ActorSystem<?> system) {
         this.node = node;
         this.system = system;
         this.proxy = new EngineProxy(engine, system, JSON);
+        this.knowledge = new Knowledge(node);
+    }
+
+    /** @param status of the process, or a missing node */
+    public void learn(JsonNode status) {
+        knowledge.watch(status.path("lookedUp"));
     }
 
     @Override
@@ -63,6 +70,7 @@ public final class ProcessClient implements SqlProcess {
 
     private CompletionStage<ObjectNode> withLogin(Access caller, ObjectNode request) {
         ObjectNode body = JSON.createObjectNode().setAll(request);
+        body.set("known", knowledge.now());
         try {
             return CompletableFuture.completedFuture(
                     body.put("login", node.security().derivedLogins().queryStem(caller.session())));

@@ -54,6 +54,11 @@ public final class ProcessMetrics {
         }
     }
 
+    /** The last answer, or a missing node. */
+    public JsonNode status() {
+        return status;
+    }
+
     /** Whether a live query or a lookup runs. Its one request may be long ago, but the process is not idle. */
     public boolean hasReaders() {
         return value("/live") + value("/lookups") > 0;
