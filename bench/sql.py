@@ -20,6 +20,8 @@ import time
 import urllib.parse
 
 HERE = pathlib.Path(__file__).resolve().parent
+# Rounds of lookups until both JVMs have compiled their code. Before that, the compilers take both of two cores.
+WARM_UP = 6
 
 
 class Node:
@@ -53,19 +55,20 @@ def wait(condition):
 
 
 def show(name, times):
-    print(f'{name}: p50 {statistics.median(times):.1f} ms, p99 {sorted(times)[int(len(times) * 0.99)]:.1f} ms, {len(times)} times', flush=True)
+    print(f'{name}: p50 {statistics.median(times):.1f} ms, p99 {sorted(times)[int(len(times) * 0.99)]:.1f} ms, at most {max(times):.0f} ms, {len(times)} times', flush=True)
 
 
 def lookups(node, count):
     node.run("CREATE TABLE prices (item INT PRIMARY KEY, price INT) WITH (kafka_topic = 'prices', partitions = 1, value_format = 'JSON')")
     node.run('INSERT INTO prices VALUES ' + ', '.join(f'({item}, {item})' for item in range(10_000)))
     times = []
-    for item in range(2 * count):
+    for item in range(WARM_UP * count + count):
         rows, took = node.run('SELECT price FROM prices WHERE item = :item', item=item % 10_000)
         if rows != [[item % 10_000]]:
             raise SystemExit(f'the lookup of {item} gives {rows}')
         times.append(took)
-    show('lookup by key, after as many to warm up', times[count:])
+    show(f'lookup by key, after {count} others', times[count:2 * count])
+    show(f'lookup by key, after {WARM_UP * count} others', times[-count:])
 
 
 def readers(node, count, rows):
@@ -87,10 +90,10 @@ def readers(node, count, rows):
 
     arrivals(b'"columns"')
     times = []
-    for row in range(2 * rows):
+    for row in range(rows):
         inserted = node.run('INSERT INTO orders (item) VALUES (:item)', item=f'item-{row}')[1]
         times += [inserted + later for later in arrivals(f'"item-{row}"'.encode())]
-    show(f'from INSERT to {count} readers of one live query', times[count * rows:])
+    show(f'from INSERT to {count} readers of one live query', times)
     for key in list(selector.get_map().values()):
         key.fileobj.close()
 
@@ -113,7 +116,7 @@ def main():
             first = "CREATE STREAM orders (item STRING, amount INT) WITH (kafka_topic = 'orders', partitions = 1, value_format = 'JSON')"
             print(f'first statement: {node.run(first)[1]:.0f} ms', flush=True)
             lookups(node, int(5000 * scale))
-            readers(node, int(1000 * scale), 20)
+            readers(node, int(1000 * scale), 200)
             idle_queries(node, int(50 * scale))
         finally:
             os.killpg(node.pid, signal.SIGKILL)

@@ -75,9 +75,8 @@ public final class Connection {
 
     /** The registry with the rights of a user. It costs nothing until it is asked. */
     public NodeRegistry registry(String login) {
-        String token = token(login);
-        return new NodeRegistry(
-                () -> new RegistryClient(http(), URI.create(settings.get("sluice.node.url")), Optional.of(token)));
+        return new NodeRegistry(() ->
+                new RegistryClient(http(), URI.create(settings.get("sluice.node.url")), Optional.of(token(login))));
     }
 
     /** The routes of Connect with the rights of a user. It costs nothing until it is asked. */

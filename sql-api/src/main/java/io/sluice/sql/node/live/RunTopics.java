@@ -46,16 +46,19 @@ record RunTopics(Supplier<Subscriptions> subscriptions, Predicate<String> exists
     Source<QueryEvent, ?> read(JsonNode header, OptionalLong position, long delivered) {
         String topic = header.at("/live/topic").asText();
         // The process has just created the topic, and this node may hear of it a little later.
-        return Source.tick(Duration.ZERO, POLL, topic)
-                .zipWithIndex()
-                .filter(poll -> exists.test(topic) || poll.second() >= POLLS_MAX)
-                .take(1)
-                .flatMapConcat(poll -> subscribe(header, topic, position, delivered))
-                .recoverWithRetries(
-                        1,
-                        new PFBuilder<Throwable, Graph<SourceShape<QueryEvent>, NotUsed>>()
-                                .match(SubscriptionException.class, this::failed)
-                                .build());
+        // Later readers skip the wait: their stages would stay on the heap, and lengthen the collector's pauses.
+        Source<QueryEvent, ?> rows = exists.test(topic)
+                ? subscribe(header, topic, position, delivered)
+                : Source.tick(Duration.ZERO, POLL, topic)
+                        .zipWithIndex()
+                        .filter(poll -> exists.test(topic) || poll.second() >= POLLS_MAX)
+                        .take(1)
+                        .flatMapConcat(poll -> subscribe(header, topic, position, delivered));
+        return rows.recoverWithRetries(
+                1,
+                new PFBuilder<Throwable, Graph<SourceShape<QueryEvent>, NotUsed>>()
+                        .match(SubscriptionException.class, this::failed)
+                        .build());
     }
 
     private Source<QueryEvent, NotUsed> subscribe(
