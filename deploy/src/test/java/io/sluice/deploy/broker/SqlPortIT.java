@@ -4,11 +4,15 @@ package io.sluice.deploy.broker;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.testing.NodeSettings;
 import io.sluice.testing.ReservedPorts;
 import io.sluice.testing.TestCertificate;
+import java.io.IOException;
+import java.net.Socket;
+import java.net.SocketException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -48,6 +52,41 @@ class SqlPortIT {
             assertThat(anonymous.headers().firstValue("WWW-Authenticate")).isPresent();
             assertThat(known.version()).isEqualTo(HttpClient.Version.HTTP_2);
             assertThat(known.body()).contains(broker.node().metadata().clusterId());
+        }
+    }
+
+    @Test
+    void anAddressHasAMostNumberOfConnections(@TempDir Path data) throws Exception {
+        int port = ReservedPorts.next();
+        Map<String, String> settings = Map.of(
+                "log.dirs", data.toString(),
+                "listeners", "PLAINTEXT://127.0.0.1:0",
+                "sluice.http.listen", "127.0.0.1:0",
+                "sluice.http.connections.per.address.max", "1",
+                "sluice.sql.listen", "127.0.0.1:" + port);
+
+        try (Broker broker = Broker.start(BrokerSettings.parse(NodeSettings.of(settings)))) {
+            try (Socket first = new Socket("127.0.0.1", port)) {
+                assertThat(isAnswered(first)).isTrue();
+                try (Socket second = new Socket("127.0.0.1", port)) {
+                    assertThat(isAnswered(second)).isFalse();
+                }
+            }
+
+            await().until(() -> {
+                try (Socket later = new Socket("127.0.0.1", port)) {
+                    return isAnswered(later);
+                }
+            });
+        }
+    }
+
+    private static boolean isAnswered(Socket socket) throws IOException {
+        try {
+            socket.getOutputStream().write("GET /info HTTP/1.1\r\nHost: 127.0.0.1\r\n\r\n".getBytes(UTF_8));
+            return socket.getInputStream().read() >= 0;
+        } catch (SocketException reset) {
+            return false;
         }
     }
 

@@ -38,7 +38,11 @@ final class Admission {
 
     /** The address of a connection is known: likewise. */
     String enter(InetAddress address) {
-        int open = perAddress.merge(address, 1, Integer::sum);
+        return check(address, perAddress.merge(address, 1, Integer::sum));
+    }
+
+    /** Likewise, for a caller that counts by itself. @param open the connections of the address, with the new one */
+    String check(InetAddress address, int open) {
         if (isProxy.test(address)) {
             return null;
         }

@@ -13,6 +13,7 @@ import akka.http.javadsl.model.RemoteAddress;
 import akka.http.javadsl.model.Uri;
 import akka.http.javadsl.model.headers.Host;
 import akka.http.javadsl.settings.ServerSettings;
+import akka.io.Inet;
 import akka.japi.function.Function;
 import com.typesafe.config.ConfigFactory;
 import io.sluice.cluster.Node;
@@ -22,13 +23,15 @@ import io.sluice.cluster.config.SecuritySettings;
 import io.sluice.http.route.Peer;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 
 /**
  * A port that speaks HTTP/2 as well as HTTP/1.1. Akka offers that only for a port that it binds itself, and shows none of
- * its connections. So there is no limit for one address here, and no login by certificate.
+ * its connections. So there is no login by certificate here.
  */
 final class Http2Listener {
     /** Further requests of a connection wait in the client. */
@@ -45,6 +48,7 @@ final class Http2Listener {
             ActorSystem<?> system,
             HostPort address,
             HttpOptions options,
+            Admission admission,
             BiFunction<Peer, HttpRequest, CompletionStage<HttpResponse>> handler) {
         Map<String, Object> own = Map.of(
                 "preview.enable-http2",
@@ -64,8 +68,11 @@ final class Http2Listener {
                                 .atPath("akka.http.server")
                                 .withFallback(system.settings().config()))
                 .withMaxConnections(options.limits().connectionsMax());
-        ServerBuilder server =
-                Http.get(system).newServerAt(address.host(), address.port()).withSettings(settings);
+        List<Inet.SocketOption> socketOptions = new ArrayList<>(List.of(new SocketAdmission(admission)));
+        settings.getSocketOptions().forEach(socketOptions::add);
+        ServerBuilder server = Http.get(system)
+                .newServerAt(address.host(), address.port())
+                .withSettings(settings.withSocketOptions(socketOptions));
         if (node.settings().security().https()) {
             server = server.enableHttps(ConnectionContext.httpsServer(node.tls(SecuritySettings.HTTP)::serverEngine));
         }

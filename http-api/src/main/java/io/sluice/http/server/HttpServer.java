@@ -189,7 +189,7 @@ public final class HttpServer implements Protocol.Server {
                     .toCompletableFuture();
             HttpListener bound = awaitBound(listener, system, new HostPort(options.host(), options.port()));
             return new HttpServer(system, blocking, waits, streams, sockets, () -> others(node), bound)
-                    .withHttp2(node, options, serve.apply(options.http2Routes(all)));
+                    .withHttp2(node, options, admission, serve.apply(options.http2Routes(all)));
         } catch (IOException | RuntimeException e) {
             ThreadPools.stop(blocking, FINISH_MAX);
             throw e;
@@ -198,13 +198,16 @@ public final class HttpServer implements Protocol.Server {
 
     /** Also binds {@code sluice.sql.listen}, if that is set. */
     private HttpServer withHttp2(
-            Node node, HttpOptions options, BiFunction<Peer, HttpRequest, CompletionStage<HttpResponse>> handler)
+            Node node,
+            HttpOptions options,
+            Admission admission,
+            BiFunction<Peer, HttpRequest, CompletionStage<HttpResponse>> handler)
             throws IOException {
         Optional<HostPort> address = node.settings().sqlListen();
         try {
             if (address.isPresent()) {
                 http2 = Optional.of(awaitBound(
-                        Http2Listener.bind(node, system, address.get(), options, handler)
+                        Http2Listener.bind(node, system, address.get(), options, admission, handler)
                                 .toCompletableFuture(),
                         system,
                         address.get()));
