@@ -25,12 +25,19 @@ public record Operand(SqlType type, Evaluator evaluator) implements Argument {
         return evaluator instanceof Constant constant ? Optional.of(constant) : Optional.empty();
     }
 
-    /** Converts as {@code CAST} does. A constant stays one, unless it fails, which it then does for each row. */
+    /** Converts as {@code CAST} does. A constant stays one, unless it is nested, or fails, which it then does for each row. */
     public Operand as(SqlType wanted) {
         if (type.equals(wanted)) {
             return this;
         }
         UnaryOperator<Object> cast = Casts.between(type, wanted);
+        if (type.kind().isNested()) {
+            return new Operand(wanted, evaluation -> {
+                Object value = evaluator.evaluate(evaluation);
+                Cost.conversion(evaluation, value, type, wanted);
+                return cast.apply(value);
+            });
+        }
         Operand converted = new Operand(wanted, evaluation -> cast.apply(evaluator.evaluate(evaluation)));
         try {
             return constant()

@@ -61,7 +61,7 @@ final class JsonFunctions {
                 .overload("(value T) -> STRING", call -> {
                     SqlType type = call.type(0);
                     return call.nullable((evaluation, v) -> {
-                        Cost.addSize(evaluation, 0, v[0]);
+                        Cost.conversion(evaluation, v[0], type, SqlType.STRING);
                         return write(evaluation, Json.sorted(JsonTrees.forPeople(v[0], type)));
                     });
                 });

@@ -7,6 +7,7 @@ import static io.sluice.sql.function.Implementation.unary;
 
 import io.sluice.sql.SqlException;
 import io.sluice.sql.evaluation.Evaluation;
+import io.sluice.sql.evaluation.Evaluator;
 import io.sluice.sql.evaluation.Operand;
 import io.sluice.sql.type.Decimals;
 import io.sluice.sql.type.Kind;
@@ -83,14 +84,21 @@ final class NumberFunctions {
     }
 
     private static void rounding(Group group) {
-        toWhole(group.define("CEIL", "Rounds up to a whole number."), RoundingMode.CEILING, Math::ceil);
-        toWhole(group.define("FLOOR", "Rounds down to a whole number."), RoundingMode.FLOOR, Math::floor);
+        toWhole(
+                group.define("CEIL", "Rounds up to a whole number. A decimal keeps its type, as with `ROUND`."),
+                RoundingMode.CEILING,
+                Math::ceil);
+        toWhole(
+                group.define("FLOOR", "Rounds down to a whole number. A decimal keeps its type, as with `ROUND`."),
+                RoundingMode.FLOOR,
+                Math::floor);
         toPlaces(
                 group.define(
                         "ROUND",
                         "Rounds to a whole number, or to `places` digits after the point. Negative places round to"
                                 + " tens, hundreds and so on. Halves go towards positive infinity, so -2.5 becomes -2."
-                                + " A decimal keeps its type if `places` is given."),
+                                + " A decimal keeps its type if `places` is given."
+                                + " It gains no digit before the point: a result that needs one is an error, so `CAST` to a wider type first."),
                 x -> x.signum() > 0 ? RoundingMode.HALF_UP : RoundingMode.HALF_DOWN,
                 Math::round);
         toPlaces(
@@ -140,7 +148,7 @@ final class NumberFunctions {
         definition
                 .overload("(x INTEGER) -> INTEGER", unary(Integer.class, x -> x))
                 .overload("(x BIGINT) -> BIGINT", unary(Long.class, x -> x))
-                .overload("(x DECIMAL) -> DECIMAL", unary(BigDecimal.class, x -> round(x, 0, mode)))
+                .overload("(x DECIMAL) -> DECIMAL", fitted(unary(BigDecimal.class, x -> round(x, 0, mode))))
                 .overload("(x DOUBLE) -> DOUBLE", ofDouble(function));
     }
 
@@ -151,18 +159,30 @@ final class NumberFunctions {
                 .overload("(x DECIMAL) -> DECIMAL", call -> {
                     int digits =
                             Math.max(1, call.type(0).precision() - call.type(0).scale());
-                    return unary(BigDecimal.class, x -> x.setScale(0, mode.apply(x)))
+                    return fitted(unary(BigDecimal.class, x -> x.setScale(0, mode.apply(x))))
                             .bind(call.returning(SqlType.decimal(digits, 0)));
                 })
                 .overload("(x DOUBLE) -> BIGINT", unary(Double.class, toLong))
-                .overload("(x DECIMAL, places INTEGER) -> DECIMAL", strict((evaluation, v) -> {
+                .overload("(x DECIMAL, places INTEGER) -> DECIMAL", fitted(strict((evaluation, v) -> {
                     BigDecimal x = (BigDecimal) v[0];
                     return round(x, (int) v[1], mode.apply(x));
-                }))
+                })))
                 .overload("(x DOUBLE, places INTEGER) -> DOUBLE", strict((evaluation, v) -> {
                     BigDecimal x = Decimals.of((Double) v[0]);
                     return round(x, (int) v[1], mode.apply(x)).doubleValue();
                 }));
+    }
+
+    /** Rounding 9.9 needs one more digit. The types are those of ksqlDB, and have no room for it. */
+    private static Implementation fitted(Implementation rounding) {
+        return call -> {
+            Evaluator rounded = rounding.bind(call).evaluator();
+            return new Operand(
+                    call.result(),
+                    evaluation -> rounded.evaluate(evaluation) instanceof BigDecimal x
+                            ? Decimals.fit(x, call.result(), RoundingMode.UNNECESSARY)
+                            : null);
+        };
     }
 
     /** Keeps the scale. Places far beyond the digits change nothing more, and would need a huge power of ten. */

@@ -4,7 +4,6 @@ package io.sluice.sql.function;
 import io.sluice.sql.evaluation.Evaluation;
 import io.sluice.sql.type.RowException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -15,14 +14,34 @@ final class RegexFunctions {
     /** Compiling a pattern can take time in the square of its length. */
     private static final int MAX_PATTERN_LENGTH = 10_000;
 
+    /** An ordinary pattern passes a few for each character, and should not pay much more than for that. */
+    private static final int PROBES_PER_STEP = 16;
+
     @FunctionalInterface
     private interface Search {
         Object apply(Pattern pattern, CountedText text, Object[] values);
     }
 
-    private record CountedText(String text, Evaluation evaluation) implements CharSequence {
+    private static final class CountedText implements CharSequence {
+        private final String text;
+        private final Evaluation evaluation;
+        private int probes;
+
+        CountedText(String text, Evaluation evaluation) {
+            this.text = text;
+            this.evaluation = evaluation;
+        }
+
+        Matcher matcher(Pattern pattern) {
+            return pattern.matcher(this).useTransparentBounds(true);
+        }
+
+        /** See {@link ProbedPattern}. */
         @Override
         public int length() {
+            if (++probes % PROBES_PER_STEP == 0) {
+                evaluation.spend(1);
+            }
             return text.length();
         }
 
@@ -54,13 +73,13 @@ final class RegexFunctions {
                                 + " group. The pattern comes first, and has the syntax of Java's `Pattern`.")
                 .overload(
                         "(pattern STRING, text STRING, [group INTEGER = 0]) -> STRING",
-                        search(0, 1, (pattern, text, v) -> first(pattern.matcher(text), (int) v[2])));
+                        search(0, 1, (pattern, text, v) -> first(text.matcher(pattern), (int) v[2])));
         group.define(
                         "REGEXP_EXTRACT_ALL",
                         "Returns all matches, or one group of each. It gives null if the pattern has no such group.")
                 .overload(
                         "(pattern STRING, text STRING, [group INTEGER = 0]) -> ARRAY<STRING>",
-                        search(0, 1, (pattern, text, v) -> all(pattern.matcher(text), (int) v[2])));
+                        search(0, 1, (pattern, text, v) -> all(text.matcher(pattern), (int) v[2])));
         group.define(
                         "REGEXP_REPLACE",
                         "Replaces each match. In the replacement, `$1` stands for the first group and `\\$` for a"
@@ -93,7 +112,8 @@ final class RegexFunctions {
             throw new RowException("A regular expression may have at most " + MAX_PATTERN_LENGTH + " characters");
         }
         try {
-            return Pattern.compile(pattern);
+            // first as it is, so that a mistake is reported as it was written
+            return ProbedPattern.compile(Pattern.compile(pattern).pattern());
         } catch (PatternSyntaxException malformed) {
             throw new RowException(
                     RowException.quote(pattern) + " is no regular expression: " + malformed.getDescription());
@@ -120,24 +140,39 @@ final class RegexFunctions {
     }
 
     private static String replace(Pattern pattern, CountedText text, String replacement) {
-        Matcher matcher = pattern.matcher(text);
+        Matcher matcher = text.matcher(pattern);
         StringBuilder result = new StringBuilder();
         try {
             while (matcher.find()) {
                 // even a replacement that comes to nothing is read for each match
-                text.evaluation().spend(Math.max(1, replacement.length()));
+                text.evaluation.spend(Math.max(1, replacement.length()));
                 matcher.appendReplacement(result, replacement);
             }
         } catch (IllegalArgumentException | IndexOutOfBoundsException malformed) {
             throw new RowException(RowException.quote(replacement) + " is no replacement: " + malformed.getMessage());
         }
-        text.evaluation().requireSize(matcher.appendTail(result).length());
+        text.evaluation.requireSize(matcher.appendTail(result).length());
         return result.toString();
     }
 
     private static List<String> split(Pattern pattern, CountedText text) {
-        return pattern.pattern().isEmpty()
-                ? TextFunctions.split(text.evaluation(), text.text(), "")
-                : Arrays.asList(pattern.split(text, pattern.matcher("").matches() ? 0 : -1));
+        if (pattern.pattern().isEmpty()) {
+            return TextFunctions.split(text.evaluation, text.text, "");
+        }
+        // As Pattern.split, whose matcher would pass the probes unseen.
+        List<String> parts = new ArrayList<>();
+        int from = 0;
+        for (Matcher matcher = text.matcher(pattern); matcher.find(); from = matcher.end()) {
+            if (matcher.end() > 0) {
+                parts.add(text.subSequence(from, matcher.start()).toString());
+            }
+        }
+        parts.add(text.text.substring(from));
+        boolean dropsEmptyEnd = from > 0
+                && new CountedText("", text.evaluation).matcher(pattern).matches();
+        while (dropsEmptyEnd && !parts.isEmpty() && parts.get(parts.size() - 1).isEmpty()) {
+            parts.remove(parts.size() - 1);
+        }
+        return parts;
     }
 }
