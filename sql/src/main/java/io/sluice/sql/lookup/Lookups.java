@@ -111,7 +111,8 @@ public final class Lookups {
                                 plan, resources.formats(caller.login()), limits, new RowErrors(resources.rowErrors())),
                         topic,
                         client(caller),
-                        resources.state()),
+                        resources.state(),
+                        limits),
                 copy -> {
                     if (!caller.ends(topic).map(copy::hasReached).orElse(false) && !copy.catchUp(deadline)) {
                         throw timedOut("This node is still copying " + table.name() + ". Try again");
@@ -177,7 +178,7 @@ public final class Lookups {
                     if (!copy.catchUp(Deadline.after(TURN))) {
                         any.set(true);
                     }
-                    copy.check(limits);
+                    copy.check();
                 } catch (KafkaException | SqlException | RegistryClientException e) {
                     LOG.info("A copy of a table can't follow its topic: {}", e.toString());
                 }

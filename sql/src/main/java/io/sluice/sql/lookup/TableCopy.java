@@ -41,7 +41,9 @@ import org.rocksdb.WriteOptions;
 final class TableCopy {
     private static final Duration POLL = Duration.ofMillis(100);
     private static final Duration ANSWER = Duration.ofSeconds(2);
+    private static final int MEASURED_EVERY_BYTES = 1 << 20;
 
+    private final Limits limits;
     private final Source table;
     private final UUID topicId;
     private final Lookup reader;
@@ -57,9 +59,17 @@ final class TableCopy {
     private volatile Map<TopicPartition, Long> starts = Map.of();
     private volatile Map<TopicPartition, Long> reached = Map.of();
     private volatile RuntimeException failure;
+    private long unmeasuredBytes;
 
     /** @param reader of the table's records */
-    TableCopy(Source table, Lookup reader, TopicDescription topic, Map<String, Object> client, StateFolder state) {
+    TableCopy(
+            Source table,
+            Lookup reader,
+            TopicDescription topic,
+            Map<String, Object> client,
+            StateFolder state,
+            Limits limits) {
+        this.limits = limits;
         this.table = table;
         this.topicId = Client.id(topic);
         this.reader = reader;
@@ -105,6 +115,10 @@ final class TableCopy {
                     return false;
                 }
                 consumer.poll(POLL).forEach(this::apply);
+                if (unmeasuredBytes > MEASURED_EVERY_BYTES) {
+                    unmeasuredBytes = 0;
+                    requireRoom();
+                }
             }
             reached = ends;
             return true;
@@ -132,6 +146,7 @@ final class TableCopy {
     }
 
     private void apply(ConsumerRecord<byte[], byte[]> record) {
+        unmeasuredBytes += record.serializedKeySize() + record.serializedValueSize();
         reader.read(record).ifPresent(entry -> {
             byte[] columns = keys.write(entry.key().values().toArray());
             byte[] key = table.window()
@@ -151,11 +166,11 @@ final class TableCopy {
     }
 
     /** Learns what retention has deleted, and fails the copy if it has grown too large. */
-    void check(Limits limits) {
+    void check() {
         following.lock();
         try {
             starts = consumer.beginningOffsets(partitions);
-            limits.require(Limit.STATE_BYTES, bytes(), "The size in bytes of the copy of " + table.name());
+            requireRoom();
         } catch (SqlException tooLarge) {
             failure = tooLarge;
         } finally {
@@ -198,8 +213,9 @@ final class TableCopy {
         return failure != null;
     }
 
-    long bytes() {
-        return StateFolder.bytes(folder);
+    private void requireRoom() {
+        limits.require(
+                Limit.STATE_BYTES, StateFolder.bytes(folder), "The size in bytes of the copy of " + table.name());
     }
 
     void close() {
