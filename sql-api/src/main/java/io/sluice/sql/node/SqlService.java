@@ -55,7 +55,7 @@ public final class SqlService implements Service.Instance {
                 new SqlProgram(node, context.options().dataDirectory()),
                 Timing.standard(node.settings().longValue("sluice.sql.idle.ms")),
                 context);
-        this.process = new ProcessClient(node, engine, context.system());
+        this.process = new ProcessClient(node, engine, context);
         this.metrics = new ProcessMetrics(process, context.meters());
         this.catalog = new TopicFollower(node, context.system(), EngineResources.SQL_CATALOG.topic());
     }

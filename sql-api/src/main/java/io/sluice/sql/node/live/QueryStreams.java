@@ -28,7 +28,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
@@ -49,14 +48,14 @@ public final class QueryStreams implements QuerySource {
     private static final long BATCH_BYTES = 64 << 10;
     private static final Duration BATCH_WAIT = Duration.ofMillis(20);
 
-    private final BiFunction<Access, ObjectNode, CompletionStage<Source<ByteString, ?>>> process;
+    private final BiFunction<Access, ObjectNode, Source<ByteString, ?>> process;
     private final RunTopics topics;
     private final RunRenewal runs;
     private final BiConsumer<Access, String> refused;
 
     /** @param refused writes to the audit log why the process has refused a caller */
     QueryStreams(
-            BiFunction<Access, ObjectNode, CompletionStage<Source<ByteString, ?>>> process,
+            BiFunction<Access, ObjectNode, Source<ByteString, ?>> process,
             RunTopics topics,
             RunRenewal runs,
             BiConsumer<Access, String> refused) {
@@ -68,9 +67,7 @@ public final class QueryStreams implements QuerySource {
 
     @Override
     public Source<QueryEvent, ?> open(Access caller, ObjectNode request, OptionalLong position) {
-        return Source.single(request)
-                .mapAsync(1, same -> process.apply(caller, same.deepCopy().without("delivered")))
-                .flatMapConcat(answer -> answer.mapMaterializedValue(any -> NotUsed.getInstance()))
+        return process.apply(caller, request.deepCopy().without("delivered"))
                 .via(Framing.delimiter(LINE_END, LINE_BYTES_MAX, FramingTruncation.DISALLOW))
                 .mapError(new PFBuilder<Throwable, Throwable>()
                         .matchAny(QueryStreams::known)

@@ -35,6 +35,7 @@ public final class ProcessMetrics {
                 "sql.row.errors", "records that could not be read, and failed expressions", counter("/rowErrors"));
         SqlProgram.settingNames()
                 .filter(name -> name.endsWith(".max") || name.endsWith(".timeout.ms"))
+                .filter(name -> !name.equals(Turns.SETTING))
                 .forEach(limit -> meters.counter(
                         "sql.limit.reached",
                         "times that a limit was reached",

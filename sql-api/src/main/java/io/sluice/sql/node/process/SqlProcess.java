@@ -37,8 +37,8 @@ public interface SqlProcess {
     /** Adds the caller's login to the request, and starts the process if necessary. */
     CompletionStage<JsonNode> call(String path, Access caller, ObjectNode request);
 
-    /** Like {@link #call}, for an answer that comes in pieces. The source must be run, or it blocks a connection. */
-    CompletionStage<Source<ByteString, ?>> stream(String path, Access caller, ObjectNode request);
+    /** Like {@link #call}, for an answer that comes in pieces. It asks when the source is run. */
+    Source<ByteString, ?> stream(String path, Access caller, ObjectNode request);
 
     /** Asks as the node. It neither starts the process nor keeps it from stopping. */
     CompletionStage<JsonNode> ask(String path, ObjectNode request);

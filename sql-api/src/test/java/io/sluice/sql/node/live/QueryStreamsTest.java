@@ -108,7 +108,7 @@ class QueryStreamsTest {
                     Stubs.stub(SubscriptionControl.class, Map.of("started", CompletableFuture.completedFuture(first))));
         };
         var streams = new QueryStreams(
-                (who, what) -> CompletableFuture.completedFuture(Source.single(bytes(answer))),
+                (who, what) -> Source.single(bytes(answer)),
                 new RunTopics(() -> subscriptions, name -> true, Duration.ofMillis(10)),
                 runs,
                 (who, reason) -> events.add("audit: " + reason));
