@@ -6,7 +6,15 @@ import static org.awaitility.Awaitility.await;
 
 import io.sluice.system.cluster.Clusters;
 import io.sluice.testing.QuickJvm;
+import io.sluice.testing.Seed;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -18,6 +26,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class SqlLimitsIT {
     @RegisterExtension
     static final Clusters CLUSTERS = new Clusters();
+
+    @RegisterExtension
+    final Clusters own = new Clusters();
 
     private static SqlNode sql;
 
@@ -81,5 +92,155 @@ class SqlLimitsIT {
         sql.run("INSERT INTO notes (ROWTIME, at, text) VALUES (1, 99999999999999, 'a')");
         sql.awaitRows("SELECT * FROM counted", "['a',1]");
         await().until(() -> sql.query("COUNTED").path("lag").asInt(1) == 0);
+    }
+
+    @Test
+    void lookupsHaveAMostNumberAtOnce() throws Exception {
+        SqlNode node = with(Map.of("sluice.sql.lookups.max", 2, "sluice.sql.lookup.timeout.ms", 90_000));
+        List<FutureTask<String>> waiting = new ArrayList<>();
+        for (int count = 1; count <= 2; count++) {
+            assertThat(node.refusal("SELECT * FROM texts")).isEqualTo("accepted");
+            waiting.add(new FutureTask<>(() -> node.refusal("ASSERT TOPIC gate TIMEOUT 90 SECONDS")));
+            new Thread(waiting.get(count - 1)).start();
+            await().until(() -> node.node().metric("sluice_sql_lookups") == waiting.size());
+        }
+
+        assertThat(node.refusal("SELECT * FROM texts")).contains("lookups.max");
+
+        node.node().post("/v1/topics", "{\"name\": \"gate\"}");
+        for (FutureTask<String> one : waiting) {
+            assertThat(one.get()).isEqualTo("accepted");
+        }
+        assertThat(node.refusal("SELECT * FROM texts")).isEqualTo("accepted");
+    }
+
+    @Test
+    void aLookupHasAMostTime() throws Exception {
+        SqlNode node = with(Map.of("sluice.sql.lookup.timeout.ms", 1));
+        node.run("INSERT INTO texts VALUES " + "('k', 'a'),".repeat(5_000) + "('k', 'a')");
+
+        assertThat(node.refusal("ASSERT TOPIC texts TIMEOUT 1 MILLISECOND")).isEqualTo("accepted");
+        assertThat(node.refusal("ASSERT TOPIC texts TIMEOUT 2 MILLISECONDS")).contains("lookup.timeout.ms");
+        assertThat(node.refusal("SELECT * FROM texts")).contains("lookup.timeout.ms");
+    }
+
+    @Test
+    void stateHasAMostSizeInAQueryInALiveRunAndInACopy() throws Exception {
+        // Given: the small cache makes RocksDB write early
+        SqlNode node = with(Map.of("sluice.sql.state.bytes.max", 2 << 20, "sluice.sql.cache.bytes", 2 << 20));
+        String latest = "SELECT k, LATEST_BY_OFFSET(text) AS text FROM texts GROUP BY k";
+        node.run("CREATE TABLE kept AS " + latest + "; CREATE TABLE copied (k STRING PRIMARY KEY, text STRING)"
+                + " WITH (kafka_topic = 'texts', value_format = 'JSON')");
+        try (Stream<String> live = node.follow(latest + " EMIT CHANGES", "")) {
+            writeNoise(node, 0, 10);
+            await().until(() -> node.rows("SELECT k FROM kept").size() == 10);
+            assertThat(node.rows("SELECT k FROM copied")).hasSize(10);
+
+            // When
+            writeNoise(node, 10, 200);
+
+            // Then
+            await().until(() -> node.query("KEPT").get("state").asText().equals("stopped"));
+            assertThat(node.query("KEPT").get("reason").asText()).contains("state.bytes.max");
+            assertThat(live.anyMatch(line -> line.contains("state.bytes.max"))).isTrue();
+            for (int i = 0; i < 3; i++) {
+                assertThat(node.refusal("SELECT k FROM copied")).contains("state.bytes.max");
+            }
+        }
+    }
+
+    @Test
+    void aUserHasAMostNumberOfLiveRunsAndOneEndsAfterItsLastReader() throws Exception {
+        SqlNode node = with(Map.of("sluice.sql.live.per.user.max", 2));
+        String third = "SELECT k, text FROM texts EMIT CHANGES";
+        try (Stream<String> kept = node.follow("SELECT k FROM texts EMIT CHANGES", "")) {
+            String left;
+            try (Stream<String> second = node.follow("SELECT text FROM texts EMIT CHANGES", "")) {
+                left = id(second);
+                assertThat(outcome(node.follow("SELECT text FROM texts EMIT CHANGES", "")))
+                        .contains(run(left));
+                assertThat(outcome(node.follow(third, ""))).contains("live.per.user.max");
+                assertThat(node.node().get("/v1/topics?internal=true").toString())
+                        .contains(run(left));
+            }
+
+            // The node notices a closed connection when it writes.
+            node.run("INSERT INTO texts VALUES ('a', 'a'); INSERT INTO texts VALUES ('b', 'b')");
+            await().atMost(Duration.ofMinutes(3)).until(() -> !node.node()
+                    .get("/v1/topics?internal=true")
+                    .toString()
+                    .contains(run(left)));
+
+            assertThat(outcome(node.follow("SELECT text FROM texts EMIT CHANGES", left)))
+                    .contains("run-gone");
+            node.run("INSERT INTO texts VALUES ('still', 'x')");
+            assertThat(kept.anyMatch(line -> line.contains("still"))).isTrue();
+        }
+    }
+
+    @Test
+    void aLiveRunKeepsAMostNumberOfBytes() throws Exception {
+        // Given: rows of half a MiB, and segments of 32 MiB
+        SqlNode node = with(Map.of("sluice.sql.live.bytes.max", 4 << 20, "log.retention.check.interval.ms", 100));
+        String wide = "SELECT RPAD(text, 524288, 'x') FROM texts EMIT CHANGES";
+        String start = id(node.follow(wide, ""));
+        node.run("INSERT INTO texts VALUES " + "('k', 'a'),".repeat(6) + "('k', 'seventh')");
+        try (Stream<String> below = node.follow(wide, start)) {
+            assertThat(below.anyMatch(line -> line.contains("seventh"))).isTrue();
+        }
+
+        // When
+        node.run("INSERT INTO texts VALUES " + "('k', 'a'),".repeat(79) + "('k', 'a')");
+
+        // Then
+        await().until(() -> {
+            try (Stream<String> above = node.follow(wide, start)) {
+                return above.filter(line -> line.contains("values") || line.contains("run-gone"))
+                        .findFirst()
+                        .orElseThrow()
+                        .contains("live.bytes.max");
+            }
+        });
+    }
+
+    /** A node of its own, with the stream {@code texts}. */
+    private SqlNode with(Map<String, Integer> limits) throws Exception {
+        SqlNode node = new SqlNode(own.start(1, builder -> {
+                    limits.forEach(builder::set);
+                    builder.voters(1).set("sluice.sql.java.options", QuickJvm.OPTIONS);
+                })
+                .node(1));
+        node.run("CREATE STREAM texts (k STRING KEY, text STRING)"
+                + " WITH (kafka_topic = 'texts', partitions = 1, value_format = 'JSON')");
+        return node;
+    }
+
+    /** Rows of 64 KiB that no compression shrinks. */
+    private static void writeNoise(SqlNode node, int from, int to) throws Exception {
+        for (int key = from; key < to; key++) {
+            byte[] noise = new byte[48 << 10];
+            new Random(Seed.get() + key).nextBytes(noise);
+            node.run("INSERT INTO texts VALUES ('" + key + "', '"
+                    + Base64.getEncoder().encodeToString(noise) + "')");
+        }
+    }
+
+    /** Of the first event. */
+    private static String id(Stream<String> events) {
+        return events.filter(line -> line.startsWith("id: "))
+                .findFirst()
+                .orElseThrow()
+                .substring("id: ".length());
+    }
+
+    private static String run(String id) {
+        return id.substring(id.indexOf("live-"));
+    }
+
+    /** The columns, or the problem. */
+    private static String outcome(Stream<String> events) {
+        try (events) {
+            return events.filter(line -> line.contains("{")).findFirst().orElseThrow();
+        }
     }
 }

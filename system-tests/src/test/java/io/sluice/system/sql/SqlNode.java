@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.system.sql;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -8,13 +9,21 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.sluice.system.cluster.TestNode;
 import java.io.IOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Sends statements to one node. */
 record SqlNode(TestNode node) {
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final HttpClient HTTP =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     /** The answer, or the problem. */
     JsonNode send(String sql, Map<String, ?> parameters) throws IOException, InterruptedException {
@@ -52,6 +61,15 @@ record SqlNode(TestNode node) {
                 .filter(query -> query.get("sink").asText().equals(sink))
                 .findFirst()
                 .orElseThrow(() -> new AssertionError("No query writes " + sink + ": " + all));
+    }
+
+    /** The lines of a live query's events, or of its refusal. Close them. */
+    Stream<String> follow(String sql, String lastEventId) throws IOException, InterruptedException {
+        URI events = URI.create(node.http() + "/v1/sql/events?sql=" + URLEncoder.encode(sql, UTF_8));
+        HttpRequest request = HttpRequest.newBuilder(events)
+                .header("Last-Event-ID", lastEventId)
+                .build();
+        return HTTP.send(request, BodyHandlers.ofLines()).body();
     }
 
     Optional<ProcessHandle> process() {

@@ -13,10 +13,22 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.system.connect.ConnectNode;
 import io.sluice.system.connect.ConnectNode.Response;
+import io.sluice.testing.Patience;
+import io.sluice.testing.TestCertificate;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.GroupListing;
@@ -26,6 +38,8 @@ import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.UserScramCredentialAlteration;
 import org.apache.kafka.clients.admin.UserScramCredentialDeletion;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicCollection;
 import org.apache.kafka.common.Uuid;
@@ -34,9 +48,12 @@ import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.quota.ClientQuotaAlteration;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -69,6 +86,8 @@ class SqlSecurityIT {
                         "sasl.jaas.config", PLAIN + "user_root=\"pw\" user_wild=\"pw\";",
                         "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
                         "super.users", "User:root",
+                        "sluice.sql.requests.per.user.max", "3",
+                        "sluice.sql.lookup.timeout.ms", "90000",
                         "sluice.sql.java.options", ConnectNode.QUICK_JVM));
         root = admin("root");
         for (String user : List.of("ann", "bob", "cy", "di")) {
@@ -260,6 +279,121 @@ class SqlSecurityIT {
                 .doesNotContain("unused");
     }
 
+    @Test
+    void aLookupNoticesAtOnceThatItsRightIsGone() throws Exception {
+        AclBinding right = onTopic("bob", READ, "ann_out");
+        for (int round = 0; round < 5; round++) {
+            grant(right);
+            awaitCount("bob", "ann_out", 1);
+
+            root.deleteAcls(List.of(right.toFilter())).all().get();
+
+            assertForbidden("bob", "SELECT n FROM ann_out WHERE k = 'pen';", "READ");
+        }
+    }
+
+    @Test
+    void aLookupSeesEachCommitAndNothingOfAnOpenTransaction() throws Exception {
+        run(
+                "root",
+                "CREATE TABLE last (k STRING PRIMARY KEY, n INT) WITH (kafka_topic = 'last', partitions = 2, value_format = 'JSON');");
+        Map<String, Object> settings = new HashMap<>(login("root"));
+        settings.put("transactional.id", "last");
+        try (var open = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+            open.initTransactions();
+            // Enough rounds that the node begins to send the ends of this topic.
+            for (int n = 0; n < 200; n++) {
+                run("root", "INSERT INTO last VALUES ('pen', " + n + ");");
+                open.beginTransaction();
+                open.send(new ProducerRecord<>("last", "pen", "{\"n\": -1}")).get();
+
+                JsonNode rows =
+                        run("root", "SELECT n FROM last WHERE k = 'pen';").at("/results/0/rows");
+
+                assertThat(rows).hasToString("[[" + n + "]]");
+                open.abortTransaction();
+            }
+        }
+    }
+
+    @Test
+    void theSlowRequestsOfOneUserLeaveRoomForOthers() throws Exception {
+        ExecutorService threads = Executors.newCachedThreadPool();
+        List<Future<JsonNode>> slow = Stream.generate(
+                        () -> threads.submit(() -> run("cy", "ASSERT TOPIC cy_gate TIMEOUT 90 SECONDS;")))
+                .limit(70)
+                .toList();
+        threads.shutdown();
+        await().until(() -> metric("sluice_sql_requests_waiting") == 67);
+
+        awaitCount("ann", "ann_out", 1);
+
+        assertThat(slow).noneMatch(Future::isDone);
+        root.createTopics(List.of(new NewTopic("cy_gate", 1, (short) 1))).all().get();
+        assertThat(slow).allSatisfy(one -> assertThat(one).succeedsWithin(Patience.WITHIN));
+    }
+
+    @Test
+    void aQueryHasTheQuotaOfItsOwner() throws Exception {
+        create("fay");
+        grant(acl("fay", ALL, ResourceType.TOPIC, "fay", PatternType.PREFIXED));
+        var quota = new ClientQuotaAlteration(
+                new ClientQuotaEntity(Map.of("user", "fay")),
+                List.of(new ClientQuotaAlteration.Op("producer_byte_rate", 5e3)));
+        root.alterClientQuotas(List.of(quota)).all().get();
+        String wide =
+                "CREATE STREAM %s WITH (kafka_topic = '%<s') AS SELECT k, RPAD(k, 100000, 'x') AS text FROM fay_in;";
+        run("root", stream("fay_in") + wide.formatted("unlimited") + "INSERT INTO fay_in VALUES ('pen', 1);");
+        await().until(() ->
+                !run("root", "SELECT k FROM unlimited;").at("/results/0/rows").isEmpty());
+        assertThat(metric("sluice_quota_throttled")).isZero();
+
+        run("fay", "SET 'auto.offset.reset' = 'earliest';" + wide.formatted("fay_out"));
+
+        await().until(() -> metric("sluice_quota_throttled") > 0);
+    }
+
+    @Test
+    void theProcessReachesTheBrokerAndTheRegistryOverTls(@TempDir Path folder) throws Exception {
+        TestCertificate authority = TestCertificate.authority("CN=ca");
+        Map<String, String> settings = new HashMap<>(authority.localhost().settings());
+        settings.putAll(Map.of(
+                "listeners", "SASL_SSL://127.0.0.1:0",
+                "sasl.enabled.mechanisms", "PLAIN",
+                "sasl.jaas.config", PLAIN + "user_ann=\"pw\";",
+                "sluice.http.listen", "https://127.0.0.1:0",
+                "sluice.sql.java.options", ConnectNode.QUICK_JVM));
+        HttpClient https =
+                HttpClient.newBuilder().sslContext(authority.context()).build();
+        try (ConnectNode secure = ConnectNode.start(folder, settings)) {
+            Function<String, String> ask = sql -> https.sendAsync(
+                            HttpRequest.newBuilder(URI.create(secure.http().replace("http:", "https:") + "/v1/sql"))
+                                    .headers("Authorization", basic("ann"), "Content-Type", "application/json")
+                                    .POST(BodyPublishers.ofString("{\"sql\": \"" + sql + "\"}"))
+                                    .build(),
+                            BodyHandlers.ofString())
+                    .join()
+                    .body();
+
+            String answer = ask.apply(stream("sold").replace("JSON", "AVRO") + count("counted", "sold")
+                    + "INSERT INTO sold VALUES ('pen', 1);");
+
+            assertThat(answer).contains("Inserted 1 row");
+            await().untilAsserted(
+                            () -> assertThat(ask.apply("SELECT * FROM counted")).contains("[[\"pen\",1]]"));
+        }
+    }
+
+    /** The sum of its series. */
+    private static double metric(String name) {
+        return send("root", "GET", "/metrics", null)
+                .body()
+                .lines()
+                .filter(line -> line.startsWith(name))
+                .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
+                .sum();
+    }
+
     private static String stream(String name) {
         return "CREATE STREAM %s (k STRING KEY, n INT) WITH (kafka_topic = '%<s', partitions = 1, value_format = 'JSON');"
                 .formatted(name);
@@ -310,16 +444,19 @@ class SqlSecurityIT {
     }
 
     private static Response send(String user, String method, String path, Object body) {
-        return node.send(
-                method,
-                path,
-                body,
-                "Authorization",
-                "Basic " + Base64.getEncoder().encodeToString((user + ":pw").getBytes(UTF_8)));
+        return node.send(method, path, body, "Authorization", basic(user));
+    }
+
+    private static String basic(String user) {
+        return "Basic " + Base64.getEncoder().encodeToString((user + ":pw").getBytes(UTF_8));
     }
 
     private static Admin admin(String user) {
-        return Admin.create(Map.of(
+        return Admin.create(login(user));
+    }
+
+    private static Map<String, Object> login(String user) {
+        return Map.of(
                 "bootstrap.servers",
                 node.bootstrap(),
                 "security.protocol",
@@ -327,7 +464,7 @@ class SqlSecurityIT {
                 "sasl.mechanism",
                 "PLAIN",
                 "sasl.jaas.config",
-                PLAIN + "username=\"" + user + "\" password=\"pw\";"));
+                PLAIN + "username=\"" + user + "\" password=\"pw\";");
     }
 
     private static void create(String user) throws Exception {
