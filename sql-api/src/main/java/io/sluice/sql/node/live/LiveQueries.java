@@ -33,7 +33,7 @@ public final class LiveQueries implements Service, HttpApi {
         var topics = new RunTopics(
                 node::subscriptions, name -> node.metadata().topic(name).isPresent(), RENEWAL.multipliedBy(2));
         return new Running(List.of(new QueryStreams(
-                (caller, request) -> process.stream("/query", caller, request),
+                (caller, query) -> process.stream("/query", caller, query),
                 topics,
                 runs,
                 (caller, reason) -> node.security().audit().refused(caller.session(), QueryStreams.ACTION, reason))));
