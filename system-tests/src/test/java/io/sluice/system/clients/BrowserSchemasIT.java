@@ -22,9 +22,7 @@ class BrowserSchemasIT {
     @Test
     void usersManageSchemasAndReadDecodedRecords(@TempDir Path data) throws Exception {
         // Given
-        Path config = Files.writeString(
-                data.resolve("broker.properties"),
-                """
+        Path config = Files.writeString(data.resolve("broker.properties"), """
                 listeners=PLAINTEXT://127.0.0.1:0
                 sluice.http.listen=http://127.0.0.1:0
                 sluice.http.authentication=basic

@@ -24,8 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(420)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class BrowserSqlIT {
-    private static final String SHOP =
-            """
+    private static final String SHOP = """
             ALTER USER postgres PASSWORD 'change-me';
             CREATE TABLE customers (id int PRIMARY KEY, country text);
             CREATE TABLE invoices (id int PRIMARY KEY, customer int, amount numeric(10, 2));

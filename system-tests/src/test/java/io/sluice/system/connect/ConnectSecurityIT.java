@@ -60,8 +60,7 @@ class ConnectSecurityIT {
 
     private static final Map<String, String> IMPLIED = Map.of("ALTER", "DESCRIBE", "ALTER_CONFIGS", "DESCRIBE_CONFIGS");
 
-    private static final String ROUTES =
-            """
+    private static final String ROUTES = """
             DESCRIBE GET /v1/connectors /v1/connector-plugins /connect /connect/health /connect/connector-plugins
             DESCRIBE GET /connect/connector-plugins/x/config /connect/connectors @/status @/tasks/0/status
             DESCRIBE_CONFIGS GET @ @/config @/tasks @/topics @/offsets

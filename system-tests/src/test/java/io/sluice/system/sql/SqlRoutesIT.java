@@ -163,19 +163,14 @@ class SqlRoutesIT {
         String first = "['a',1.50,[1,null],{'x':2.5},{'X':'AQI=','Y':'2020-01-02'}]";
         String second = "['b',null,[],{},{'X':null,'Y':null}]";
 
-        List<String> acks = post(
-                        "/inserts-stream",
-                        """
+        List<String> acks =
+                post("/inserts-stream", """
                 {'target': 'mixed'}
                 {'k': 'a', 'd': 1.50, 'a': [1, null], 'm': {'x': 2.5}, 's': {'x': 'AQI=', 'y': '2020-01-02'}}
                 {'K': 'b', 'd': null, 'a': [], 'm': {}, 's': {}}
                 {'k': 'c', 'a': 'no array'}
                 {'k': 'd'}
-                """)
-                .body()
-                .replace('"', '\'')
-                .lines()
-                .toList();
+                """).body().replace('"', '\'').lines().toList();
 
         assertThat(acks).hasSize(3).startsWith("{'status':'ok','seq':0}", "{'status':'ok','seq':1}");
         assertThat(acks.get(2)).contains("'error_code':40001", "'status':'error','seq':2");

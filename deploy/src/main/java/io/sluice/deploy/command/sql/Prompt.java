@@ -27,8 +27,7 @@ import org.jline.terminal.TerminalBuilder;
 /** Reads statements from a person. No other class uses JLine, so nothing else loads it. */
 final class Prompt {
     private static final Pattern SECRET = Pattern.compile("(?i)password|secret");
-    private static final String HELP =
-            """
+    private static final String HELP = """
             SHOW TOPICS;  SHOW STREAMS;  SHOW TABLES;  SHOW QUERIES;  SHOW FUNCTIONS;
             DESCRIBE name;                        the columns of a stream or table
             PRINT 'topic' FROM BEGINNING LIMIT 5;  the records of a topic

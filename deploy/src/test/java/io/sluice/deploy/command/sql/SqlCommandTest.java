@@ -63,9 +63,7 @@ class SqlCommandTest {
 
         Said said = Cli.succeeded(sql("SET 'a' = '1'; select * FROM t EMIT CHANGES LIMIT 1; DROP TABLE t"));
 
-        assertThat(said.out())
-                .isEqualTo(
-                        """
+        assertThat(said.out()).isEqualTo("""
                 item                     n
                 pen                      1
                 pen                   null  (deleted)
