@@ -124,6 +124,24 @@ class QueriesIT {
     }
 
     @Test
+    void aFilterCommitsTheRecordsThatItDropsAndCountsAnErrorOnce() throws Exception {
+        // Given one batch
+        sql.run("CREATE STREAM levels (n INT) WITH (kafka_topic = 'levels', partitions = 1, value_format = 'JSON');"
+                + "INSERT INTO levels VALUES (1), (0)" + ", (50)".repeat(500));
+
+        // When
+        sql.run("SET 'auto.offset.reset' = 'earliest'; CREATE STREAM low AS SELECT n FROM levels WHERE 10 / n > 5");
+
+        // Then
+        sql.awaitRows("SELECT n FROM low", "[1]");
+        JsonNode query =
+                await().until(() -> sql.query("LOW"), low -> low.path("lag").asInt(1) == 0);
+        assertThat(query.get("errors").asInt()).isEqualTo(1);
+        assertThat(query.get("rate").asDouble()).isPositive();
+        sql.run("DROP STREAM low");
+    }
+
+    @Test
     void aDeletedTopicStaysDeletedWhenTheProducerRenewsItsMetadata() throws Exception {
         // Given
         String once =
