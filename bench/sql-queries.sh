@@ -3,12 +3,12 @@
 # What a persistent query costs, beside a hand-written application of Kafka Streams. Each workload gets a new node.
 # Usage: bench/sql-queries.sh [--what "FILTER WINDOWS JOIN AVRO 1000000 10000000"] [--records N] [--customers N] [--rounds N]
 #   --what       workloads; a number is the keys of a table whose memory is measured
-#   --records    of a turn (3000000)
+#   --records    of a turn (2000000)
 #   --customers  different keys among them (10000)
 #   --rounds     measured turns of each side, after one to warm up (3)
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-what="FILTER WINDOWS JOIN AVRO 1000000 10000000" records=3000000 customers=10000 rounds=3
+what="FILTER WINDOWS JOIN AVRO 1000000 10000000" records=2000000 customers=10000 rounds=3
 while [ $# -gt 0 ]; do
   case $1 in
   --what) what=$2 ;;

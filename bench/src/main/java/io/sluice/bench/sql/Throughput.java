@@ -42,7 +42,8 @@ public final class Throughput {
         Workload workload = Workload.valueOf(options.text("workload"));
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xms32m",
+                "-Xms128m",
+                "-Xmn64m",
                 "-Xmx512m",
                 "-XX:+UseSerialGC",
                 "-XX:InlineSmallCode=1000",

@@ -69,7 +69,7 @@ public final class WorkerProgram implements EngineProgram {
 
     @Override
     public CompletionStage<Launch> prepare() {
-        return setup.launch(workerSettings());
+        return setup.launch("", workerSettings());
     }
 
     @Override

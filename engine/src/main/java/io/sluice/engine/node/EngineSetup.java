@@ -43,10 +43,11 @@ public final class EngineSetup {
         return resources.isAvailable(node.metadata()) ? Optional.empty() : Optional.of(resources.levelRequired());
     }
 
-    /** Claims the engine's resources, and adds its jar and {@code sluice.ENGINE.java.options}. */
-    public CompletionStage<Launch> launch(Map<String, String> settings) {
+    /** Claims the engine's resources, and adds its jar and {@code sluice.ENGINE.java.options}, which win over its own. */
+    public CompletionStage<Launch> launch(String ownOptions, Map<String, String> settings) {
         List<String> options = Pattern.compile("\\s+")
-                .splitAsStream(node.settings().string("sluice." + resources.engine() + ".java.options"))
+                .splitAsStream(
+                        ownOptions + " " + node.settings().string("sluice." + resources.engine() + ".java.options"))
                 .filter(option -> !option.isEmpty())
                 .toList();
         Launch launch = new Launch(jar.orElseThrow(), options, settings);

@@ -91,8 +91,7 @@ final class ChildProcess {
         List<String> words = new ArrayList<>();
         words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         words.addAll(List.of("-Xmx512m", "-XX:+ExitOnOutOfMemoryError", "-XX:+PerfDisableSharedMem"));
-        // As for the broker: with the JVM's own limits on inlining, compiling takes three times the CPU, and gains
-        // nothing.
+        // As for the broker: with the JVM's own limits on inlining, compiling takes three times the CPU.
         words.addAll(List.of("-XX:InlineSmallCode=1000", "-XX:FreqInlineSize=200"));
         words.addAll(List.of("-Dfile.encoding=UTF-8", "-Djava.awt.headless=true"));
         if (launch.javaOptions().stream().noneMatch(option -> option.matches("-XX:\\+Use\\w+GC"))) {

@@ -21,6 +21,9 @@ import java.util.stream.Stream;
 public final class SqlProgram implements EngineProgram {
     private static final String JAR = "lib/sql/sluice-sql.jar";
 
+    /** The heap grows with what is alive. The JVM's own start, a 64th of the machine's memory, would fill with garbage. */
+    private static final String HEAP = "-Xms128m -Xmn64m";
+
     private final Node node;
     private final Path data;
     private final EngineSetup setup;
@@ -69,7 +72,7 @@ public final class SqlProgram implements EngineProgram {
                 "sluice.login.key",
                 Base64.getEncoder().encodeToString(logins.queryKey().bytes()));
         all.put("sluice.state.folder", data.resolve("sql").toAbsolutePath().toString());
-        return setup.launch(all);
+        return setup.launch(HEAP, all);
     }
 
     static Stream<String> settingNames() {
