@@ -66,6 +66,7 @@ class SqlPortIT {
                 "sluice.sql.listen", "127.0.0.1:" + port);
 
         try (Broker broker = Broker.start(BrokerSettings.parse(NodeSettings.of(settings)))) {
+            await().until(broker.node()::isReady);
             try (Socket first = new Socket("127.0.0.1", port)) {
                 assertThat(isAnswered(first)).isTrue();
                 try (Socket second = new Socket("127.0.0.1", port)) {

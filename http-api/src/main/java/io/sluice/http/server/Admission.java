@@ -41,7 +41,7 @@ final class Admission {
         return check(address, perAddress.merge(address, 1, Integer::sum));
     }
 
-    /** Likewise, for a caller that counts by itself. @param open the connections of the address, with the new one */
+    /** Likewise, for a caller that has counted the connections of the address, with the new one. */
     String check(InetAddress address, int open) {
         if (isProxy.test(address)) {
             return null;
