@@ -60,15 +60,11 @@ class CommitCacheTest {
 
     /** The starts and counts of the windows, after two commits with a row at each of these times. */
     private List<String> rows(int cacheBytes, String window, long... times) {
-        Plan plan = new Planning(Limits.DEFAULT)
-                .run(
-                        """
+        Plan plan = new Planning(Limits.DEFAULT).run("""
                 CREATE STREAM l (k STRING KEY, a INT) WITH (kafka_topic = 'l1', value_format = 'JSON');
                 CREATE STREAM r (k STRING KEY, b INT) WITH (kafka_topic = 'r1', value_format = 'JSON');
                 SELECT WINDOWSTART, COUNT(*) FROM l JOIN r WITHIN 1 DAY ON l.k = r.k WINDOW %s EMIT CHANGES
-                """
-                                .formatted(window))
-                .orElseThrow();
+                """.formatted(window)).orElseThrow();
         Environment environment = new Environment(new Formats(null, Limits.DEFAULT), Limits.DEFAULT, null, false, true);
         Properties settings = new Properties();
         settings.put(StreamsConfig.STATE_DIR_CONFIG, folder.toString());

@@ -25,8 +25,7 @@ public final class SharedDecoding implements WebSocket.Listener {
     private static final String DECODINGS = "sluice_schemas_decoded_total";
     private static final int BATCH_RECORDS = 10;
     private static final Pattern DECODED = Pattern.compile("\"country\":");
-    private static final String SUBSCRIBE =
-            """
+    private static final String SUBSCRIBE = """
             {"type": "subscribe", "id": "s", "topics": ["orders"], "value": "schema", "credit": {"records": 1000000000}}""";
 
     private final Semaphore subscribed = new Semaphore(0);

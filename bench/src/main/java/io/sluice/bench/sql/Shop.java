@@ -49,8 +49,7 @@ final class Shop {
                     currency STRING, status STRING, gift BOOLEAN, street STRING, city STRING, note STRING)
                   WITH (kafka_topic = 'orders', partitions = %d, value_format = '%s');
                 CREATE TABLE customers (id STRING PRIMARY KEY, name STRING, country STRING, level INT)
-                  WITH (kafka_topic = 'customers', partitions = %1$d, value_format = 'JSON')"""
-                .formatted(PARTITIONS, avro ? "AVRO" : "JSON");
+                  WITH (kafka_topic = 'customers', partitions = %1$d, value_format = 'JSON')""".formatted(PARTITIONS, avro ? "AVRO" : "JSON");
     }
 
     static KafkaProducer<String, byte[]> producer(String bootstrap) {

@@ -35,8 +35,7 @@ class QueriesIT {
     @Test
     void aJoinOfTopicsWithOtherPartitionsIsSummedOnceAcrossACrash() throws Exception {
         // Given
-        sql.run(
-                """
+        sql.run("""
                 CREATE TABLE shops (id INT PRIMARY KEY, city STRING) WITH (kafka_topic = 'shops', partitions = 2, format = 'AVRO');
                 CREATE STREAM sales (shop INT KEY, amount DECIMAL(6, 2)) WITH (kafka_topic = 'sales', partitions = 3, value_format = 'JSON');
                 INSERT INTO shops (ROWTIME, id, city) VALUES (1, 1, 'Oslo'), (1, 2, 'Lima'), (1, 3, 'Oslo'), (1, 4, 'Pune');
@@ -71,8 +70,7 @@ class QueriesIT {
     @Test
     void aQueryKeepsItsPlaceAndStateWhenItIsPausedAndReplaced() throws Exception {
         // Given
-        sql.run(
-                """
+        sql.run("""
                 CREATE STREAM clicks (page STRING KEY, n INT) WITH (kafka_topic = 'clicks', partitions = 2, value_format = 'JSON');
                 CREATE TABLE visits AS SELECT page, COUNT(*) AS visits FROM clicks WINDOW TUMBLING (SIZE 1 HOUR) GROUP BY page;
                 INSERT INTO clicks (ROWTIME, page, n) VALUES (1000, 'a', 1), (2000, 'ab', 1), (3600000, 'a', 1);
@@ -94,8 +92,7 @@ class QueriesIT {
     @Test
     void anUnreadableRecordCostsOnlyItselfAndADroppedQueryLeavesNothing() throws Exception {
         // Given
-        sql.run(
-                """
+        sql.run("""
                 CREATE STREAM lines (line STRING) WITH (kafka_topic = 'numbers', partitions = 1, value_format = 'KAFKA');
                 CREATE STREAM numbers (n INT) WITH (kafka_topic = 'numbers', value_format = 'JSON');
                 CREATE STREAM doubled AS SELECT 2 * n AS n FROM numbers;
@@ -144,8 +141,7 @@ class QueriesIT {
     @Test
     void aDeletedTopicStaysDeletedWhenTheProducerRenewsItsMetadata() throws Exception {
         // Given
-        String once =
-                """
+        String once = """
                 CREATE STREAM %1$s (n INT) WITH (kafka_topic = '%1$s', partitions = 1, value_format = 'JSON');
                 INSERT INTO %1$s VALUES (1);
                 DROP STREAM %1$s DELETE TOPIC;
@@ -161,8 +157,7 @@ class QueriesIT {
 
     @Test
     void aScriptStopsAtItsFirstMistakeAndTellsWhatHasRun() throws Exception {
-        JsonNode problem = sql.send(
-                """
+        JsonNode problem = sql.send("""
                 DEFINE name = 'pets';
                 CREATE TYPE tag AS STRUCT<label STRING>;
                 CREATE TABLE ${name} (id BIGINT PRIMARY KEY, tag tag) WITH (kafka_topic = '${name}', partitions = 1, value_format = 'JSON_SR');
@@ -177,8 +172,7 @@ class QueriesIT {
                 ASSERT NOT EXISTS SCHEMA SUBJECT 'pets-value';
                 SELECT * FROM pets;
                 CREATE TYPE never AS INT;
-                """,
-                Map.of());
+                """, Map.of());
 
         assertThat(problem.get("detail").asText()).startsWith("There is no stream or table PETS");
         assertThat(List.of(problem.get("line").asInt(), problem.get("column").asInt()))

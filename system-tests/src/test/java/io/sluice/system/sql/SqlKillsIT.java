@@ -62,16 +62,14 @@ class SqlKillsIT {
     void nothingIsLostOrCountedTwice() throws Exception {
         // Given
         cluster = clusters.start(NODES, builder -> builder.set("sluice.sql.java.options", QuickJvm.OPTIONS));
-        on(1).run(
-                        """
+        on(1).run("""
                 CREATE STREAM events (id STRING KEY, n INT, amount INT)
                   WITH (kafka_topic = 'events', partitions = 4, replicas = 3, value_format = 'JSON');
                 CREATE STREAM replies (id STRING KEY, event INT)
                   WITH (kafka_topic = 'replies', partitions = 3, replicas = 3, value_format = 'JSON')""");
         on(2).run("CREATE STREAM large AS SELECT id, n, amount, n % " + GROUPS
                 + " AS part FROM events WHERE amount >= 20");
-        on(3).run(
-                        """
+        on(3).run("""
                 CREATE TABLE sums AS SELECT part, COUNT(*) AS events, SUM(amount) AS total FROM large
                   WINDOW TUMBLING (SIZE 1 SECOND, GRACE PERIOD 1 DAY) GROUP BY part;
                 CREATE STREAM answered AS SELECT e.n, e.amount, r.id AS reply FROM events e
