@@ -4,6 +4,7 @@ package io.sluice.sql.broker;
 import io.sluice.schemas.SchemaException;
 import io.sluice.schemas.client.RegistryClientException;
 import io.sluice.sql.SqlException;
+import io.sluice.sql.type.RowException;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -73,6 +74,7 @@ public final class RequestException extends RuntimeException {
             return Optional.of(Reason.UNAVAILABLE);
         }
         boolean isMistake = cause instanceof SqlException
+                || cause instanceof RowException
                 || cause instanceof SchemaException
                 || cause instanceof RecordTooLargeException
                 || cause instanceof InvalidConfigurationException

@@ -9,11 +9,16 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.sluice.schemas.Json;
+import io.sluice.sql.Limits;
 import io.sluice.sql.Name;
 import io.sluice.sql.Settings;
 import io.sluice.sql.topology.LiveRow;
 import io.sluice.sql.type.Field;
 import io.sluice.sql.type.JsonTrees;
+import io.sluice.sql.type.RowException;
+import java.io.ByteArrayOutputStream;
+import java.io.FilterOutputStream;
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.function.IntPredicate;
@@ -24,13 +29,17 @@ import java.util.function.IntPredicate;
  * @param asWritten whether names are spelled as in their definitions
  * @param forJavaScript whether numbers that a double can't hold are strings
  */
-public record Dialect(boolean asWritten, boolean forJavaScript) {
+public record Dialect(boolean asWritten, boolean forJavaScript, Limits limits) {
     private static final long EXACT_MAX = 1L << 53;
+
+    /** A row may have this many times its bytes as text, with names, escapes and base64. */
+    private static final int TEXT_GROWTH = 4;
+
     private static final ObjectWriter WRITER = Json.MAPPER.writer().with(StreamWriteFeature.WRITE_BIGDECIMAL_AS_PLAIN);
 
-    static Dialect of(boolean isKsqlDb, Settings settings) {
+    static Dialect of(boolean isKsqlDb, Settings settings, Limits limits) {
         return new Dialect(
-                settings.get(Settings.Setting.NAMES).map("as_written"::equals).orElse(!isKsqlDb), !isKsqlDb);
+                settings.get(Settings.Setting.NAMES).map("as_written"::equals).orElse(!isKsqlDb), !isKsqlDb, limits);
     }
 
     String name(Name name) {
@@ -72,7 +81,34 @@ public record Dialect(boolean asWritten, boolean forJavaScript) {
         if (row.key() != null) {
             json.put("key", row.key());
         }
-        return bytes(row.deleted() ? json.put("deleted", true) : json);
+        return rowBytes(row.deleted() ? json.put("deleted", true) : json);
+    }
+
+    /**
+     * JSON repeats the names of fields in each element, so a small row can have any size.
+     *
+     * @throws RowException as soon as it is too large
+     */
+    byte[] rowBytes(JsonNode row) {
+        long greatest = TEXT_GROWTH * limits.getLong(Limits.Limit.ROW_BYTES);
+        ByteArrayOutputStream written = new ByteArrayOutputStream();
+        try {
+            WRITER.writeValue(
+                    new FilterOutputStream(written) {
+                        @Override
+                        public void write(byte[] part, int from, int length) throws IOException {
+                            if (length > greatest - written.size()) {
+                                throw new IOException("too large");
+                            }
+                            written.write(part, from, length);
+                        }
+                    },
+                    row);
+        } catch (IOException tooLarge) {
+            throw new RowException("The row has more than " + greatest + " bytes as JSON, and "
+                    + limits.describe(Limits.Limit.ROW_BYTES));
+        }
+        return written.toByteArray();
     }
 
     public static byte[] bytes(JsonNode json) {

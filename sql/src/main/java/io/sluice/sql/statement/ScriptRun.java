@@ -214,7 +214,7 @@ public final class ScriptRun implements AutoCloseable {
         ArrayNode rows = result.putArray("rows");
         RowErrors errors = new RowErrors(services.resources().rowErrors());
         services.lookups().run(plan, query.limit(), session.caller(), errors, row -> {
-            byte[] values = Dialect.bytes(dialect.values(row, columns));
+            byte[] values = dialect.rowBytes(dialect.values(row, columns));
             count(values.length);
             rows.addRawValue(new RawValue(new String(values, UTF_8)));
         });

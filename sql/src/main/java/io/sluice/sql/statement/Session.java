@@ -108,7 +108,7 @@ public final class Session {
     }
 
     Dialect dialect() {
-        return Dialect.of(request.isKsqlDb(), settings);
+        return Dialect.of(request.isKsqlDb(), settings, services.limits());
     }
 
     void set(String name, Optional<String> value) {
