@@ -6,6 +6,7 @@ import io.sluice.bench.measure.Options;
 import io.sluice.bench.measure.ServerProcess;
 import java.util.LongSummaryStatistics;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
@@ -21,7 +22,7 @@ public final class LargeTable {
             try (KafkaProducer<String, byte[]> producer = Shop.producer(node.bootstrap)) {
                 for (long i = 0; i < keys; i++) {
                     String key = "customer-" + Long.toHexString(i * 0x9E3779B97F4A7C15L); // not in the store's order
-                    producer.send(new ProducerRecord<>("orders", key, Shop.bytes("{\"amount\":1}")));
+                    Future<?> unused = producer.send(new ProducerRecord<>("orders", key, Shop.bytes("{\"amount\":1}")));
                 }
             }
             ServerProcess process = node.sqlProcess();

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.Future;
 import java.util.stream.LongStream;
 import org.apache.avro.Schema;
 import org.apache.avro.SchemaBuilder;
@@ -52,6 +53,7 @@ final class Shop {
                   WITH (kafka_topic = 'customers', partitions = %1$d, value_format = 'JSON')""".formatted(PARTITIONS, avro ? "AVRO" : "JSON");
     }
 
+    /** Nobody waits for its answers: a lost record makes the run fail, because no group reaches the end. */
     static KafkaProducer<String, byte[]> producer(String bootstrap) {
         return new KafkaProducer<>(
                 Map.of("bootstrap.servers", bootstrap, "batch.size", 128 << 10, "linger.ms", 100),
@@ -65,7 +67,8 @@ final class Shop {
         try (KafkaProducer<String, byte[]> producer = producer(bootstrap)) {
             for (int i = 0; i < customers; i++) {
                 String row = "{\"name\":\"Customer %d\",\"country\":\"C%d\",\"level\":%d}".formatted(i, i % 50, i % 5);
-                producer.send(new ProducerRecord<>("customers", null, FIRST_TIME - 1, "customer-" + i, bytes(row)));
+                Future<?> unused = producer.send(
+                        new ProducerRecord<>("customers", null, FIRST_TIME - 1, "customer-" + i, bytes(row)));
             }
             List<byte[]> values = LongStream.range(0, DIFFERENT_ORDERS)
                     .mapToObj(id -> order(id, random))
@@ -74,7 +77,7 @@ final class Shop {
             for (int i = 0; i < orders; i++) {
                 byte[] value = values.get(i % DIFFERENT_ORDERS);
                 String key = "customer-" + random.nextInt(customers);
-                producer.send(new ProducerRecord<>("orders", null, FIRST_TIME + i, key, value));
+                Future<?> unused = producer.send(new ProducerRecord<>("orders", null, FIRST_TIME + i, key, value));
             }
         }
     }

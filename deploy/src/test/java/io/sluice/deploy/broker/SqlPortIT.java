@@ -11,6 +11,7 @@ import io.sluice.testing.NodeSettings;
 import io.sluice.testing.ReservedPorts;
 import io.sluice.testing.TestCertificate;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.URI;
@@ -67,15 +68,15 @@ class SqlPortIT {
 
         try (Broker broker = Broker.start(BrokerSettings.parse(NodeSettings.of(settings)))) {
             await().until(broker.node()::isReady);
-            try (Socket first = new Socket("127.0.0.1", port)) {
+            try (Socket first = new Socket(InetAddress.getLoopbackAddress(), port)) {
                 assertThat(isAnswered(first)).isTrue();
-                try (Socket second = new Socket("127.0.0.1", port)) {
+                try (Socket second = new Socket(InetAddress.getLoopbackAddress(), port)) {
                     assertThat(isAnswered(second)).isFalse();
                 }
             }
 
             await().until(() -> {
-                try (Socket later = new Socket("127.0.0.1", port)) {
+                try (Socket later = new Socket(InetAddress.getLoopbackAddress(), port)) {
                     return isAnswered(later);
                 }
             });
