@@ -55,7 +55,8 @@ def wait(condition):
 
 
 def show(name, times):
-    print(f'{name}: p50 {statistics.median(times):.1f} ms, p99 {sorted(times)[int(len(times) * 0.99)]:.1f} ms, at most {max(times):.0f} ms, {len(times)} times', flush=True)
+    p99 = sorted(times)[int(len(times) * 0.99)]
+    print(f'{name}: p50 {statistics.median(times):.1f} ms, p99 {p99:.1f} ms, at most {max(times):.0f} ms, {len(times)} times', flush=True)
 
 
 def lookups(node, count):

@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.GroupListing;
 
@@ -41,7 +42,8 @@ final class MeasuredNode implements AutoCloseable {
 
     /** Waits until one more group has committed this many records of a topic. It does not disturb the SQL process. */
     void awaitCommit(String topic, long records, Runnable meanwhile) throws ExecutionException, InterruptedException {
-        for (Instant end = Instant.now().plus(PATIENCE); Instant.now().isBefore(end); Thread.sleep(100)) {
+        for (Instant end = Instant.now().plus(PATIENCE); Instant.now().isBefore(end); ) {
+            TimeUnit.MILLISECONDS.sleep(100);
             meanwhile.run();
             for (GroupListing group : admin.listGroups().all().get()) {
                 if (!finished.contains(group.groupId()) && committed(group.groupId(), topic) == records) {
