@@ -49,7 +49,8 @@ class ControllerRelayTest {
             this.cluster = cluster;
             this.id = id;
             this.peers = new Peers(id);
-            ReplicaRouter.start(cluster.system(id), peers, leaderships, (from, key, message) -> {});
+            // With the same table, a late message from the other router would undo what the test puts there.
+            ReplicaRouter.start(cluster.system(id), peers, new Leaderships(), (from, key, message) -> {});
             this.access = ControllerRelay.start(
                     cluster.system(id), new ControllerRelay.Parts(directory, leaderships, peers, METADATA, 2, meters));
         }

@@ -55,7 +55,8 @@ class GroupRelayTest {
         Broker(TestCluster cluster, int id) {
             Leaderships leaderships = new Leaderships();
             peers = new Peers(id);
-            ReplicaRouter.start(cluster.system(id), peers, leaderships, (from, key, message) -> {});
+            // With the same table, a late message from the other router would undo what the test puts there.
+            ReplicaRouter.start(cluster.system(id), peers, new Leaderships(), (from, key, message) -> {});
             leaderships.led(OFFSETS, 0, 1, 1);
             access = new GroupRelay(
                     coordinators,
