@@ -3,7 +3,6 @@ package io.sluice.bench.schemas;
 
 import io.netty.channel.EventLoopGroup;
 import io.sluice.bench.measure.Figures;
-import io.sluice.bench.measure.HttpPort;
 import io.sluice.bench.measure.Options;
 import io.sluice.bench.measure.ServerProcess;
 import io.sluice.bench.security.MeasuredBroker;

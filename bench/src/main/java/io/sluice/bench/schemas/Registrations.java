@@ -4,7 +4,6 @@ package io.sluice.bench.schemas;
 import io.sluice.bench.load.Parallel;
 import io.sluice.bench.measure.Figures;
 import io.sluice.bench.measure.Histogram;
-import io.sluice.bench.measure.HttpPort;
 import io.sluice.bench.measure.Options;
 import java.util.stream.IntStream;
 

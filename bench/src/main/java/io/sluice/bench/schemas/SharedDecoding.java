@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sluice.bench.measure.Figures;
-import io.sluice.bench.measure.HttpPort;
 import io.sluice.bench.measure.Options;
 import io.sluice.bench.ways.Rest;
 import io.sluice.bench.ways.WebSocket;

@@ -2,9 +2,9 @@
 package io.sluice.bench.sql;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.sluice.bench.measure.HttpPort;
 import io.sluice.bench.measure.Options;
 import io.sluice.bench.measure.ServerProcess;
+import io.sluice.bench.schemas.HttpPort;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;

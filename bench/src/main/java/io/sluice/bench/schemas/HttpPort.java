@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.bench.measure;
+package io.sluice.bench.schemas;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.sluice.bench.measure.Options;
 import io.sluice.schemas.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
