@@ -119,6 +119,7 @@ public final class Bodies {
                     if (failure != null) {
                         throw failure(failure);
                     }
+                    exchange.peer().awaitsAnswer();
                     return collected.result();
                 })
                 .thenCompose(use)

@@ -9,4 +9,7 @@ public interface Peer {
      * @return forgets it; for whoever is done before
      */
     Runnable onClose(Runnable action);
+
+    /** The whole request has arrived. Until it is answered the connection is not idle, because it waits for the node. */
+    default void awaitsAnswer() {}
 }

@@ -115,6 +115,7 @@ final class ConnectionStage extends GraphStage<FlowShape<HttpRequest, HttpRespon
             refusal = admission.enter();
             AsyncCallback<Done> finish = createAsyncCallback(done -> finish());
             line.onFinish(() -> finish.invoke(Done.getInstance()));
+            line.keepOpenWhile(guest::isAwaitingAnswer);
         }
 
         private void finish() {
@@ -144,6 +145,9 @@ final class ConnectionStage extends GraphStage<FlowShape<HttpRequest, HttpRespon
                 HttpRequest certified = line.certificate()
                         .map(certificate -> known.addAttribute(ClientCertificate.KEY, certificate))
                         .orElse(known);
+                if (request.entity().isStrict()) {
+                    guest.awaitsAnswer();
+                }
                 handler.apply(guest, certified).thenAccept(answered::invoke);
             }
         }
@@ -157,6 +161,7 @@ final class ConnectionStage extends GraphStage<FlowShape<HttpRequest, HttpRespon
 
         private void send(HttpResponse response) {
             busy = false;
+            guest.answered();
             push(out, finishing ? response.addHeader(Connection.create("close")) : switched(response));
             if (lastRequest) {
                 completeStage();

@@ -14,6 +14,20 @@ final class Guest implements Peer {
 
     private final Set<Farewell> farewells = ConcurrentHashMap.newKeySet();
     private volatile boolean gone;
+    private volatile boolean awaitsAnswer;
+
+    @Override
+    public void awaitsAnswer() {
+        awaitsAnswer = true;
+    }
+
+    void answered() {
+        awaitsAnswer = false;
+    }
+
+    boolean isAwaitingAnswer() {
+        return awaitsAnswer;
+    }
 
     @Override
     public Runnable onClose(Runnable action) {

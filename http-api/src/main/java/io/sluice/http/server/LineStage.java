@@ -23,6 +23,7 @@ import java.net.InetAddress;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -82,6 +83,7 @@ final class LineStage
         private Protocol protocol;
         private Graph<FlowShape<ByteString, ByteString>, ?> next;
         private volatile Runnable finish;
+        private volatile BooleanSupplier waits;
         private volatile int movedAt;
 
         /** For a protocol that has not asked for it yet. */
@@ -117,10 +119,19 @@ final class LineStage
             finish = action;
         }
 
+        @Override
+        public void keepOpenWhile(BooleanSupplier condition) {
+            waits = condition;
+        }
+
         // --- for the server, from any thread
 
         @Override
         public int movedAt() {
+            BooleanSupplier condition = waits;
+            if (condition != null && condition.getAsBoolean()) {
+                moved();
+            }
             return movedAt;
         }
 
@@ -167,6 +178,7 @@ final class LineStage
             Graph<FlowShape<ByteString, ByteString>, ?> after = next;
             next = null;
             finish = null;
+            waits = null;
             protocol = new Protocol();
             before.leave(null);
             protocol.begin(after);

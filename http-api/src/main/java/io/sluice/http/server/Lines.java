@@ -13,7 +13,7 @@ final class Lines {
 
     /** An open connection. */
     interface Open {
-        /** The {@link #now} at which bytes have passed last. */
+        /** The {@link #now} at which bytes have passed last, or the node has owed an answer. */
         int movedAt();
 
         /** To end once the request that is being answered is; what does not speak HTTP any more goes on. */

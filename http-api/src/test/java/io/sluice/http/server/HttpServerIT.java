@@ -20,11 +20,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The server over real sockets, in front of a real node. */
+@Tag("slow")
 class HttpServerIT {
     /** For the tests that neither stop the server, nor count its connections, nor need settings. */
     @RegisterExtension
@@ -242,6 +244,30 @@ class HttpServerIT {
                     .isGreaterThan(6_000_000_000L);
             Awaitility.await().untilAsserted(() -> assertThat(web.metric("sluice.http.connections"))
                     .isZero());
+        }
+    }
+
+    @Test
+    void aConnectionThatWaitsForTheNodeIsNotIdle() throws Exception {
+        // Given
+        try (Web web = Web.start(data, Map.of("sluice.http.idle.timeout.ms", "8000"));
+                Socket withoutBody = connect(web);
+                Socket chunked = connect(web)) {
+            String lease = "{\"topics\": [\"t\"], \"wait\": 12000}";
+            web.send("POST", "/v1/topics", "{\"name\": \"t\"}");
+            // When
+            withoutBody
+                    .getOutputStream()
+                    .write("GET /v1/topics/t/partitions/0/records?wait=12000 HTTP/1.1\r\nHost: x\r\n\r\n"
+                            .getBytes(US_ASCII));
+            String leased = exchange(
+                    chunked,
+                    "POST /v1/queues/q/lease HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\n"
+                            + "Transfer-Encoding: chunked\r\n\r\n" + Integer.toHexString(lease.length()) + "\r\n"
+                            + lease + "\r\n0\r\n\r\n");
+            // Then
+            assertThat(leased).startsWith("HTTP/1.1 200 ");
+            assertThat(exchange(withoutBody, "")).startsWith("HTTP/1.1 200 ");
         }
     }
 
