@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code sluice schemas} and {@code --value schema}, with TLS and a login, on a node without Connect. */
 @Isolated("System.out is where consume writes")
+@Tag("slow")
 class SchemasCommandIT {
     private static final String AVRO = """
             // a comment

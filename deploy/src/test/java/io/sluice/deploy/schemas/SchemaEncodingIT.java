@@ -34,10 +34,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The encoding {@code schema} on every way in and out of a node. */
+@Tag("slow")
 class SchemaEncodingIT {
     private static final String ORDER =
             "{'type':'record','name':'Order','fields':[{'name':'item','type':'string'},{'name':'amount','type':'long'}%s]}";

@@ -36,10 +36,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What clients may do with {@code _schemas}. Each test begins with the topic of another registry. */
+@Tag("slow")
 class TopicOwnerIT {
     private static final String TOPIC = "_schemas";
     private static final String PATH = "/v1/topics/_schemas";

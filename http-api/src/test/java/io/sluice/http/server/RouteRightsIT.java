@@ -32,12 +32,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every route without a login, without each of its rights, with a denial of each, with exactly its rights, and as the super user. */
+@Tag("slow")
 class RouteRightsIT {
     /**
      * Request | status | rights | what the response omits without them, if it is not refused. {@code @} is the name of a topic, a group and a writer that exist.

@@ -24,12 +24,14 @@ import java.util.Map;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A topic as server-sent events, over real sockets. */
 @Timeout(300)
+@Tag("slow")
 class StreamIT {
     @TempDir
     private static Path data;

@@ -23,12 +23,14 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code sluice.js} in Node, against real sockets. */
 @Timeout(300)
+@Tag("slow")
 class SluiceJsIT {
     private static final int PARTITIONS = 2;
     private static final int RECORDS = 5_000;

@@ -18,12 +18,14 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code sluice.js} in Node, against a whole node with groups and tickets. Each test has its own topic and group. */
 @Timeout(300)
+@Tag("slow")
 class SluiceJsNodeIT {
     private static final int RECORDS = 20;
     private static final AtomicInteger NAMES = new AtomicInteger();

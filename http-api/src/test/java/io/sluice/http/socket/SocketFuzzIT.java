@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Frames at random, right and wrong in every way, on many sockets: each is answered or closed with a code, and another socket goes on undisturbed. */
 @Timeout(300)
+@Tag("slow")
 class SocketFuzzIT {
     private static final int FRAMES_A_SOCKET = 50;
     private static final Set<String> TYPES = Set.of("subscribed", "records", "progress", "gap", "error", "bye");

@@ -47,6 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Damaged requests: each is answered or closes its own connection, while a clean client is served all the time. The seed is printed;
  * {@code -Dsluice.seed=} repeats a run.
  */
+@Tag("slow")
 class FuzzIT {
     private static final int SENDERS = 8;
     private static final int MARKER = 0x5AFE;

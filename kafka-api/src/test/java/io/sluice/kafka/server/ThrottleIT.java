@@ -25,10 +25,12 @@ import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceResponseData;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What happens to the connection of a client that is over a quota. The quotas are so low that one request exceeds them. */
+@Tag("slow")
 class ThrottleIT {
     private static SecuredBroker broker;
 

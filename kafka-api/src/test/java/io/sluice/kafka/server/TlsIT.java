@@ -52,6 +52,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** TLS listeners with BoringSSL. {@link JdkTlsIT} runs the same tests with the other engine. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class TlsIT {
     private static final TestCertificate CA = TestCertificate.authority("CN=ca");
     private static final TestCertificate ALICE = CA.issue("CN=Alice,O=Example");

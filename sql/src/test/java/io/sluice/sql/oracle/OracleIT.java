@@ -7,11 +7,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a query has written when its input ends equals the result of a database. */
+@Tag("slow")
 class OracleIT {
     @Test
     @org.junit.jupiter.api.Timeout(3_600)
