@@ -10,6 +10,7 @@ import java.util.Arrays;
 import org.apache.kafka.common.utils.Utils;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.Cache;
+import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
 import org.rocksdb.NativeLibraryLoader;
@@ -31,6 +32,10 @@ import org.slf4j.LoggerFactory;
 public final class StateFolder {
     private static final Logger LOG = LoggerFactory.getLogger(StateFolder.class);
     private static final long WRITE_BUFFER_BYTES = 8 << 20;
+
+    /** A store that has been written to holds at least so much. RocksDB's own is an eighth of the write buffer. */
+    private static final long ARENA_BLOCK_BYTES = 128 << 10;
+
     private static final int OPEN_FILES = 64;
 
     private final Path root;
@@ -70,7 +75,10 @@ public final class StateFolder {
 
     public synchronized void configure(Options options, BlockBasedTableConfig table) {
         table.setBlockCache(cache).setCacheIndexAndFilterBlocks(true);
+        // The whole index or filter of a large file would not fit into a shard of the cache, and be read for each key.
+        table.setIndexType(IndexType.kTwoLevelIndexSearch).setPartitionFilters(true);
         options.setTableFormatConfig(table);
+        options.setArenaBlockSize(ARENA_BLOCK_BYTES);
         options.setWriteBufferManager(buffers);
         options.setWriteBufferSize(WRITE_BUFFER_BYTES);
         options.setMaxOpenFiles(OPEN_FILES);
