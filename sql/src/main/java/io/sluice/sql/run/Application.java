@@ -52,7 +52,7 @@ final class Application {
         }
         folder = Path.of((String) settings.get(StreamsConfig.STATE_DIR_CONFIG), (String)
                 settings.get(StreamsConfig.APPLICATION_ID_CONFIG));
-        streams = new KafkaStreams(topology, new StreamsConfig(settings));
+        streams = new KafkaStreams(topology, new StreamsConfig(settings), new QueryClients());
         streams.setUncaughtExceptionHandler(cause -> {
             failure = RequestException.of(cause);
             return StreamThreadExceptionResponse.SHUTDOWN_CLIENT;
