@@ -57,7 +57,9 @@ final class FilterLexer {
                 return new Token(Token.Kind.SYMBOL, symbol, from + 1);
             }
         }
-        throw new FilterSyntaxException(from + 1, "'" + c + "' does not belong here");
+        String doubled = "" + c + c;
+        throw new FilterSyntaxException(
+                from + 1, "'" + c + "' does not belong here" + (SYMBOLS.contains(doubled) ? ": write " + doubled : ""));
     }
 
     private String string(char quote) throws FilterSyntaxException {

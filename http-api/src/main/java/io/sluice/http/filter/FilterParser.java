@@ -4,10 +4,13 @@ package io.sluice.http.filter;
 import io.sluice.http.filter.Expression.Literal;
 import io.sluice.http.filter.Expression.Operator;
 import java.math.BigDecimal;
+import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * Reads a filter by recursive descent:
@@ -16,7 +19,8 @@ import java.util.Map;
  *  either     = both { "||" both }
  *  both       = single { "&amp;&amp;" single }
  *  single     = "!" single | "(" either ")" | test
- *  test       = field [ compare literal | "in" "[" literal { "," literal } "]" | "startsWith" string | "glob" string | "contains" literal ]
+ *  test       = field [ compare literal | "in" "[" literal { "," literal } "]" | "startsWith" string | "glob" string | "contains" literal
+ *                     | "icontains" string ]
  *  compare    = "==" | "!=" | "&lt;" | "&lt;=" | "&gt;" | "&gt;="
  *  field      = "key" | "value" | "partition" | "headers" ( "." name | "[" string "]" ) | "$" { "." name | "[" string "]" | "[" index "]" }
  *  literal    = string | number | "true" | "false" | "null"
@@ -36,7 +40,7 @@ final class FilterParser {
             ">", Operator.GREATER,
             ">=", Operator.GREATER_OR_EQUAL);
 
-    private static final List<String> TEXT_OPERATORS = List.of("startsWith", "contains", "glob");
+    private static final List<String> TEXT_OPERATORS = List.of("startsWith", "contains", "icontains", "glob");
 
     private final List<Token> tokens;
     private final JsonFields.Builder jsonFields;
@@ -114,6 +118,10 @@ final class FilterParser {
             String prefix = string("startsWith").text();
             return new Expression.StringTest(field, string -> string.startsWith(prefix));
         }
+        if (accept("icontains")) {
+            Predicate<ByteBuffer> test = ignoringCase(string("icontains"));
+            return new Expression.StringTest(field, string -> test.test(StandardCharsets.UTF_8.encode(string)));
+        }
         if (accept("glob")) {
             return new Expression.StringTest(field, new Glob(string("glob").text())::matches);
         }
@@ -123,6 +131,9 @@ final class FilterParser {
     private Expression textTest(Field.Text field) throws FilterSyntaxException {
         if (accept("contains")) {
             return new Expression.TextTest(field, phrase(string("contains"))::isIn);
+        }
+        if (accept("icontains")) {
+            return new Expression.TextTest(field, ignoringCase(string("icontains")));
         }
         if (accept("startsWith")) {
             return new Expression.TextTest(field, phrase(string("startsWith"))::begins);
@@ -240,8 +251,20 @@ final class FilterParser {
         try {
             return new Phrase(string.text());
         } catch (CharacterCodingException e) {
-            throw new FilterSyntaxException(string.position(), "the string has half of a surrogate pair");
+            throw halfOfAPair(string);
         }
+    }
+
+    private static Predicate<ByteBuffer> ignoringCase(Token string) throws FilterSyntaxException {
+        try {
+            return Phrase.ignoringCase(string.text());
+        } catch (CharacterCodingException e) {
+            throw halfOfAPair(string);
+        }
+    }
+
+    private static FilterSyntaxException halfOfAPair(Token string) {
+        return new FilterSyntaxException(string.position(), "the string has half of a surrogate pair");
     }
 
     private Field.Text text() throws FilterSyntaxException {

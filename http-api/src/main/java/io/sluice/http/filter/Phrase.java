@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Predicate;
 
 /**
  * Text of a filter, compared with text that is still UTF-8. In UTF-8 no character begins inside another one, so equal bytes are equal text. Bytes that are
@@ -57,6 +58,32 @@ final class Phrase {
             matched = next(matched, bytes.get(at));
         }
         return matched == text.length;
+    }
+
+    /** Whether bytes have the text, in upper or lower case. */
+    static Predicate<ByteBuffer> ignoringCase(String string) throws CharacterCodingException {
+        Phrase phrase = new Phrase(folded(string));
+        return string.chars().allMatch(c -> c < 0x80)
+                ? phrase::isInFoldedAscii
+                : bytes -> phrase.isIn(StandardCharsets.UTF_8.encode(folded(decoded(bytes))));
+    }
+
+    /** Most searches are ASCII, and need neither decoding nor a copy. */
+    private boolean isInFoldedAscii(ByteBuffer bytes) {
+        int end = bytes.limit();
+        int matched = 0;
+        for (int at = bytes.position(); at < end && matched < text.length; at++) {
+            byte found = bytes.get(at);
+            matched = next(matched, found >= 'A' && found <= 'Z' ? (byte) (found - 'A' + 'a') : found);
+        }
+        return matched == text.length;
+    }
+
+    /** Through upper case, so that both lower forms of the Greek sigma become one. */
+    private static String folded(String string) {
+        StringBuilder folded = new StringBuilder(string.length());
+        string.codePoints().forEach(c -> folded.appendCodePoint(Character.toLowerCase(Character.toUpperCase(c))));
+        return folded.toString();
     }
 
     /** For what needs characters. Bytes that are not UTF-8 become U+FFFD. */

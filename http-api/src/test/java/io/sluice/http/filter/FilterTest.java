@@ -163,6 +163,25 @@ class FilterTest {
         assertThat(matches("key != null && key != \"k\"", record("", "v"))).isTrue();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "cancelled, order CANCELLED, true",
+        "CANCELLED, größe: Cancelled, true",
+        "aAb, AAAB, true",
+        "cancelled, CANCELED, false",
+        "[, {, false",
+        "größe, GRÖßE, true",
+        "größe, GROßE, false",
+        "οδός, ΟΔΌΣ, true",
+        "İstanbul, İSTANBUL, true"
+    })
+    void icontainsFindsUpperAndLowerCase(String sought, String text, boolean found) throws Exception {
+        Record record = record(text, "{\"note\": \"" + text + "\"}");
+
+        assertThat(matches("key icontains '" + sought + "'", record)).isEqualTo(found);
+        assertThat(matches("$.note icontains '" + sought + "'", record)).isEqualTo(found);
+    }
+
     @Test
     void textIsFoundInBytesOfAnyKind() throws Exception {
         // Given
@@ -239,7 +258,7 @@ class FilterTest {
             $.a contains           ~ 13 ~ expected a string, a number, true, false or null, got the end
             partition contains "1" ~ 11 ~ partition is a number, contains is for text
             "PL" == $.a            ~ 1 ~ expected key, value, headers, partition or $, got the string 'PL'
-            $.a = 1                ~ 5 ~ '=' does not belong here
+            $.a = 1                ~ 5 ~ '=' does not belong here: write ==
             $.a ==                 ~ 7 ~ expected a string, a number, true, false or null, got the end
             $.a == $.b             ~ 8 ~ expected a string, a number, true, false or null, got '$'
             $.a == 1 2             ~ 10 ~ expected &&, || or the end, got '2'
@@ -269,7 +288,7 @@ class FilterTest {
             partition == "3"       ~ 14 ~ partition is a number, not the string '3'
             partition < null       ~ 13 ~ partition is a number, not 'null'
             partition glob "1*"    ~ 11 ~ partition is a number, glob is for text
-            key & partition        ~ 5 ~ '&' does not belong here
+            key & partition        ~ 5 ~ '&' does not belong here: write &&
             $.a == 1e99999999999   ~ 8 ~ the number is out of range
             """)
     void whatIsWrongIsToldWithTheCharacter(String filter, int position, String message) {
