@@ -6,9 +6,10 @@ const assert = require('node:assert');
 const { base, PHONE, outcome, complaints, hosts, check, Traffic, launch, open, shot, go } = require('./session.cjs');
 const pages = require('./pages.cjs');
 const records = require('./records.cjs');
+const { views } = require('./views.cjs');
 
 const ROOMS = {
-  cluster: '#/', topics: '#/topics', partitions: '#/topics/orders', records: '#/topics/orders/records', produce: '#/topics/orders/produce', consumers: '#/topics/orders/consumers', settings: '#/topics/orders/settings',
+  cluster: '#/', topics: '#/topics', partitions: '#/topics/orders/partitions', records: '#/topics/orders/records', produce: '#/topics/orders/produce', consumers: '#/topics/orders/consumers', settings: '#/topics/orders/settings',
   groups: '#/groups', group: '#/groups/billing',
 };
 
@@ -68,7 +69,7 @@ async function main() {
     const page = await open(browser, { colorScheme: 'light' });
     await pages.empty(page);
     await traffic.start();
-    for (const part of [pages.words, pages.rooms, pages.illness, pages.create, records.produce, records.tail, records.resting, records.texts, pages.plots, pages.settings, pages.groups, pages.resets]) await part(page);
+    for (const part of [pages.words, pages.rooms, pages.illness, pages.create, records.produce, records.tail, records.resting, records.texts, views, pages.plots, pages.settings, pages.groups, pages.resets]) await part(page);
     await pictures(page, '', Object.keys(ROOMS));
     // it leaves a gap in all plots
     await pages.trouble(page);

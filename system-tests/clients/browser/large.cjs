@@ -59,8 +59,18 @@ async function topics(/** @type {any} */ page) {
   await check('a topic beyond the first page has its partitions, and a missing one is told', async () => {
     await go(page, '#/topics/nosuch');
     await page.getByText('The topic "nosuch" does not exist.').waitFor();
-    await go(page, '#/topics/orders');
+    await go(page, '#/topics/orders/partitions');
     await shows(names(page), ['0', '1']);
+  });
+  await check('many partitions have pages, and a column sorts them all', async () => {
+    await rest('POST', '/v1/topics', { name: 'wide', partitions: PAGE + 1 });
+    await go(page, '#/topics/wide/partitions');
+    await press(page, 'Next');
+    await shows(names(page), [String(PAGE)]);
+    await page.getByRole('button', { name: /^Partition\b/ }).click();
+    await shows(names(page), ['0']);
+    await go(page, '#/');
+    await rest('DELETE', '/v1/topics/wide');
   });
 }
 

@@ -34,7 +34,7 @@ async function rooms(page) {
     for (const node of nodes) {
       const card = page.locator('.node', { hasText: `Node ${node.node}` });
       await card.getByText(`version ${node.version}`).waitFor();
-      assert.match(await card.innerText(), /(just started|up \d+)[\s\S]* of logs\s+[\d.]+ [KMGTP]iB of [\d.]+ [KMGTP]iB free/);
+      assert.match(await card.innerText(), /(just started|up \d+)[\s\S]* of logs\s+[\d.]+ \w+ used otherwise\s+[\d.]+ [KMGTP]iB of [\d.]+ [KMGTP]iB free/);
     }
     const row = page.getByRole('region', { name: 'Settings that differ between nodes' }).locator('tbody tr');
     assert.deepStrictEqual(await row.locator('td').allTextContents(), ['sluice.http.wait.max.ms', '30 seconds', '20 seconds', '30 seconds']);
@@ -107,6 +107,17 @@ async function words(page) {
     }, ['/console/readable.js', settings]);
     assert.deepStrictEqual(shown, ['7 days', 'no limit', '1 hour 30 minutes', '1 GiB', 'about 1 MiB', 'never', '7 %', null, null]);
   });
+  await check('settings typed with units', async () => {
+    const typed = [
+      ['retention.ms', '3 days', '259200000'], ['retention.ms', ' 1H 30min', '5400000'], ['retention.ms', 'Forever', '-1'], ['retention.bytes', '20 GiB', '21474836480'], ['segment.bytes', '1.5 MB', '1500000'],
+      ['retention.ms', '5000'], ['retention.ms', '3 m'], ['retention.ms', '1,5 days'], ['retention.ms', '-2 days'], ['retention.bytes', '3 days'], ['segment.ms', 'forever'], ['cleanup.policy', '3 days'],
+    ];
+    const sent = await page.evaluate(async ([file, all]) => {
+      const { written } = await import(file);
+      return all.map(([name, text]) => written(name, text));
+    }, ['/console/readable.js', typed]);
+    assert.deepStrictEqual(sent, typed.map((each) => each.at(-1)));
+  });
   await check('axes have few, round and different numbers, and show what changes', async () => {
     const shown = await page.evaluate(async (file) => {
       const { axis, RATE, RECORDS, SIZE, TIME } = await import(file);
@@ -123,8 +134,8 @@ async function create(page) {
     await page.keyboard.type('greetings');
     await tabTo(page, '[name=partitions]');
     await page.keyboard.type('2');
-    await tabTo(page, '[name=configs]');
-    await page.keyboard.type('retention.ms=3600000');
+    await tabTo(page, '[name="retention.ms"]');
+    await page.keyboard.type('1 hour');
     await tabTo(page, 'dialog button.main');
     await page.keyboard.press('Enter');
     await heading(page, 'greetings');
@@ -159,7 +170,7 @@ async function plots(page) {
     await page.getByLabel('Topics by name').fill('');
   });
   await check('rates and sizes are plotted, and read by keys', async () => {
-    await go(page, '#/topics/orders');
+    await go(page, '#/topics/orders/partitions');
     await page.waitForFunction((points) => (document.querySelector('.plot path.line')?.getAttribute('d') ?? '').split('L').length >= points, PLOT_POINTS);
     const plot = page.locator('.plot svg').first();
     await plot.focus();
@@ -184,7 +195,7 @@ async function settings(page) {
   });
   await check('a setting is changed, and taken back', async () => {
     await page.getByRole('button', { name: 'Change retention.ms', exact: true }).click();
-    await page.locator('dialog [name=value]').fill('7200000');
+    await page.locator('dialog [name=value]').fill('120 min');
     await page.locator('dialog').getByText('2 hours').waitFor();
     await page.keyboard.press('Enter');
     await page.waitForSelector('dialog', { state: 'detached' });

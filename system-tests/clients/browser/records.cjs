@@ -83,7 +83,7 @@ async function tail(page) {
     const value = page.locator('.inspector section').last();
     assert.strictEqual(await value.locator('pre').innerText(), '{\n  "amount": 120.50,\n  "big": 12345678901234567890\n}');
     await value.getByRole('button', { name: 'Hex' }).click();
-    assert.match(await value.locator('pre').innerText(), /^000000 {2}7b 22 61 6d 6f 75 6e 74 {2}22 3a 20/);
+    assert.match(await value.locator('pre').innerText(), /^000000 {2}7b 22 61 6d 6f 75 6e 74 {2}\{"amount\n000008 {2}22 3a 20/);
     await value.getByRole('button', { name: 'Text' }).click();
     assert.match(await value.locator('pre').innerText(), /^\{"amount": 120\.50/);
   });
@@ -204,7 +204,10 @@ async function resting(page) {
     await rows(page).filter({ hasText: 'again' }).click();
     await page.getByRole('button', { name: 'Send again…' }).click();
     await page.getByText('A copy of partition 1').waitFor();
+    assert.strictEqual(await page.locator('[name=partition]').inputValue(), '1');
     await page.locator('[name=key]').fill('changed');
+    assert.strictEqual(await page.locator('[name=partition]').inputValue(), '', 'another key has its own partition');
+    await page.locator('[name=partition]').fill('1');
     await page.getByRole('button', { name: 'Send' }).click();
     const answer = await told(page.locator('.written a'));
     const { records } = await rest('GET', `/v1/topics/resting/partitions/1/records?offset=${Number(/offset (\d+)/.exec(answer)?.[1])}`);
@@ -239,7 +242,7 @@ async function texts(page) {
     }, '/console/bytes.js');
     assert.deepStrictEqual(shown, {
       line: 'one two', cut: '€'.repeat(10) + '…', cutElsewhere: 'x' + '€'.repeat(9) + '…', pairs: '😀😀…', binary: '00 ff 10', halfACharacter: '61 e2 82', nothing: null,
-      dump: '000000  30 31 32 33 34 35 36 37  38 39 61 62 63 64 65 66   0123456789abcdef\n000010  0a                                                 .',
+      dump: '000000  30 31 32 33 34 35 36 37  01234567\n000008  38 39 61 62 63 64 65 66  89abcdef\n000010  0a                       .',
       laidOut: '{\n  "a": [\n    1.50,\n    {},\n    []\n  ],\n  "b": {\n    "c": null\n  }\n}',
       protobuf: '08 01 12 03 61 62 63', notJson: [null, null, null],
     });
@@ -274,7 +277,9 @@ async function records(page) {
   await page.waitForFunction(() => document.querySelectorAll('.record').length >= 14);
   await page.getByRole('button', { name: 'Pause' }).click();
   await page.waitForTimeout(1_200);
-  if (page.viewportSize().width >= DESK.width) await rows(page).nth(2).click();
+  if (page.viewportSize().width < DESK.width) return;
+  await rows(page).nth(2).click();
+  for (const name of ['order', 'name', 'amount']) await page.getByRole('button', { name: `"${name}"` }).click();
 }
 
 module.exports = { produce, tail, resting, texts, records, recordOnPhone };

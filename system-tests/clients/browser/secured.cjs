@@ -60,7 +60,7 @@ async function fewRights(page, admin) {
     await shows(page.locator('tbody td:first-child'), ['orders']);
     assert.ok(await page.getByRole('button', { name: 'New topic' }).isHidden());
     await go(page, '#/topics/orders/produce');
-    await shows(page.locator('.tabs a:visible'), ['Partitions', 'Records', 'Consumers']);
+    await shows(page.locator('.tabs a:visible'), ['Records', 'Partitions', 'Consumers']);
     await shows(page.locator('.info:visible'), ['You need the right WRITE on this topic.']);
     await go(page, '#/topics/invoices');
     await shows(page.locator('.info:visible'), ['The topic "invoices" does not exist, or you have no rights on it.']);
@@ -90,7 +90,7 @@ async function work(/** @type {any} */ page) {
     assert.strictEqual(leased.length, 6);
     return leased;
   });
-  await rest(page, 'POST', '/v1/queues/billing/acks', { lease: records[0].lease, topic: 'invoices', partition: 0, reject: [[0, 0]], release: [[1, 2]] });
+  await rest(page, 'POST', '/v1/queues/billing/acks', { lease: records[0].lease, topic: 'invoices', partition: 0, reject: [[0, 0], [3, 3]], release: [[1, 2]] });
 }
 
 async function queue(/** @type {any} */ page) {
@@ -99,20 +99,23 @@ async function queue(/** @type {any} */ page) {
     await work(page);
     await go(page, '#/groups');
     await page.locator('tr', { hasText: 'share' }).getByRole('link', { name: 'billing' }).click();
-    await shows(figures, ['8', '3', '2']);
+    await shows(figures, ['8', '2', '2']);
   });
   await check('a dead letter can be inspected; those of other groups are not listed', async () => {
     await rest(page, 'POST', '/v1/topics/dlq.billing/records', [{ value: 'foreign', headers: { '__dlq.errors.group': 'other' } }]);
     await page.reload();
     await page.getByRole('button', { name: 'invoices-0, offset 0' }).click();
     assert.match(await told(page.locator('.inspector')), /4711/);
-    await page.getByText('1 dead letter in').waitFor();
+    await page.getByText('2 dead letters in').waitFor();
   });
-  await check('a dead letter is sent back', async () => {
-    await page.getByRole('button', { name: 'Send back…' }).click();
+  await check('dead letters show their keys and values, and are sent back together', async () => {
+    assert.deepStrictEqual((await page.locator('.letters td.excerpt').allInnerTexts()).sort(), ['eu-0', 'eu-3', '{"invoice":4711,"amount":-120.5}', '{"invoice":4714,"amount":-120.5}']);
+    await page.getByLabel('Choose all shown').check();
+    await page.getByRole('button', { name: 'Send 2 back…' }).click();
     await page.locator('dialog').getByRole('button', { name: 'Send back' }).click();
-    await shows(figures, ['9', '3', '2']);
-    assert.match((await rest(page, 'GET', '/v1/topics/invoices/partitions/0/records?offset=12')).records[0].value, /4711/);
+    await shows(figures, ['10', '2', '2']);
+    const { records } = await rest(page, 'GET', '/v1/topics/invoices/partitions/0/records?offset=12');
+    assert.deepStrictEqual(records.map((/** @type {any} */ record) => record.key).sort(), ['eu-0', 'eu-3']);
     await page.evaluate(() => scrollTo(0, 0));
     await shot(page, 'queue');
   });

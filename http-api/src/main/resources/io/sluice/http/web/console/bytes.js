@@ -7,7 +7,8 @@ const STRICT = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 /** Control characters but tab and line ends: binary formats, such as Protobuf, are often valid UTF-8. */
 // eslint-disable-next-line no-control-regex
 const BINARY = /[\0-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f]/;
-const COLUMNS = 16;
+/** More would not fit into the inspector. */
+const COLUMNS = 8;
 const PREVIEW_BYTES = 24;
 /** More of one value than that is not put into the page. */
 export const SHOWN_MAX = 64 * 1024;
@@ -44,7 +45,7 @@ export function preview(bytes, max) {
   if (bytes == null) return null;
   const isCut = bytes.length > max * 4;
   const found = text(isCut ? bytes.subarray(0, beforeLast(bytes, max * 4)) : bytes);
-  if (!isReadable(found)) return hexOf(bytes.subarray(0, PREVIEW_BYTES)) + (bytes.length > PREVIEW_BYTES ? ' …' : '');
+  if (!isReadable(found)) return hexLine(bytes);
   return found.slice(0, max).replace(/\s+/g, ' ') + (found.length > max ? '…' : '');
 }
 
@@ -67,16 +68,26 @@ export function json(bytes) {
   }
 }
 
-const hexOf = (bytes) => Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join(' ');
+export const hexOf = (bytes) => Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join(' ');
 
-/** Offset, sixteen bytes, and what of them is printable. */
+/** The first bytes. */
+export const hexLine = (bytes) => hexOf(bytes.subarray(0, PREVIEW_BYTES)) + (bytes.length > PREVIEW_BYTES ? ' …' : '');
+
+/** As Kafka's serializers write numbers: signed and big-endian. @param {Uint8Array} bytes @returns {{ integer: string, float?: string } | null} */
+export function numbers(bytes) {
+  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+  if (bytes.length === 2) return { integer: String(view.getInt16(0)) };
+  if (bytes.length === 4) return { integer: String(view.getInt32(0)), float: String(Number(view.getFloat32(0).toPrecision(7))) };
+  return bytes.length === 8 ? { integer: String(view.getBigInt64(0)), float: String(view.getFloat64(0)) } : null;
+}
+
+/** Offset, eight bytes, and what of them is printable. */
 export function hex(bytes) {
   const lines = [];
   for (let at = 0; at < bytes.length; at += COLUMNS) {
     const part = bytes.subarray(at, at + COLUMNS);
     const shown = Array.from(part, (byte) => (byte >= 0x20 && byte < 0x7f ? String.fromCharCode(byte) : '.')).join('');
-    const digits = hexOf(part);
-    lines.push(`${at.toString(16).padStart(6, '0')}  ${`${digits.slice(0, 23)} ${digits.slice(23)}`.padEnd(49)}  ${shown}`);
+    lines.push(`${at.toString(16).padStart(6, '0')}  ${hexOf(part).padEnd(3 * COLUMNS)} ${shown}`);
   }
   return lines.join('\n');
 }

@@ -94,7 +94,7 @@ function shown(details) {
   const part = (size) => Math.round((size / disk.total) * BAR);
   return {
     facts: [uptimeSeconds < 60 ? 'just started' : `up ${duration(Math.floor(uptimeSeconds / 60) * 60_000)}`, `version ${version}`],
-    disk: disk.total ? { logs: bytes(disk.logs), free: bytes(disk.free), total: bytes(disk.total), used: part(disk.total - disk.free), own: part(disk.logs), full: disk.free < disk.total / 10 } : { logs: bytes(disk.logs) },
+    disk: disk.total ? { logs: bytes(disk.logs), other: bytes(Math.max(0, disk.total - disk.free - disk.logs)), free: bytes(disk.free), total: bytes(disk.total), used: part(disk.total - disk.free), own: part(disk.logs), full: disk.free < disk.total / 10 } : { logs: bytes(disk.logs) },
   };
 }
 
@@ -132,10 +132,10 @@ function node(entry) {
 }
 
 /** The logs of the node, whatever else is on the disk, and what is free. */
-function disk({ logs, free, total, used, own, full }) {
+function disk({ logs, other, free, total, used, own, full }) {
   return h('div', { class: 'disk' },
     total && s('svg', { viewBox: `0 0 ${BAR} 1`, preserveAspectRatio: 'none', 'aria-hidden': 'true' }, s('rect', { class: 'used', width: used, height: 1 }), s('rect', { class: 'logs', width: own, height: 1 })),
-    h('p', null, h('span', null, `${logs} of logs`), total && h('span', { class: full && 'bad' }, `${free} of ${total} free`)));
+    h('p', null, h('span', { class: 'of-logs' }, `${logs} of logs`), total && h('span', { class: 'of-others' }, `${other} used otherwise`), total && h('span', { class: full && 'bad' }, `${free} of ${total} free`)));
 }
 
 function legend() {
@@ -163,7 +163,7 @@ function mapOf(ids) {
 
 /** The chips do not show that a partition has no leader. */
 function topicLink(topic, before) {
-  const anchor = link(before, `#/topics/${encodeURIComponent(topic.name)}`, topic.name);
+  const anchor = link(before, `#/topics/${encodeURIComponent(topic.name)}/partitions`, topic.name);
   mark(anchor, 'data-trouble', topic.leaderless > 0 && `${count(topic.leaderless)} without leader`);
   return anchor;
 }

@@ -33,7 +33,7 @@ export function configs(/** @type {string} */ name) {
     h('div', { class: 'tools' }, h('button', { type: 'button', class: 'danger', onclick: () => purgeTopic(name) }, 'Delete records…'), h('button', { type: 'button', class: 'danger', onclick: () => deleteTopic(name) }, 'Delete topic…')));
 
   return {
-    element: h('div', null, settings('topic', topicPath(name), IMPORTANT), growing, deleting),
+    element: h('div', null, h('div', { class: 'topic-actions' }, growing, deleting), settings('topic', topicPath(name), IMPORTANT)),
     update(/** @type {any} */ topic) {
       growing.hidden = !may('ALTER', topic);
       deleting.hidden = !may('DELETE', topic) && !may('DELETE', samples.session);

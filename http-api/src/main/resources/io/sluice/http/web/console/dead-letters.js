@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The newest dead letters of a queue. An operator can inspect one and send it back. */
+/** The newest dead letters of a queue. An operator can inspect them and send them back. */
 import { call, get, queuePath, topicPath } from './api.js';
-import { text } from './bytes.js';
+import { preview, text } from './bytes.js';
 import { encodingToRead } from './decoded.js';
 import { announce, dialog, h, say, Table } from './dom.js';
 import { moment, plural } from './format.js';
@@ -14,6 +14,7 @@ import { samples } from './samples.js';
 /** @typedef {import('./newest.js').TopicRecord} TopicRecord */
 
 const SHOWN = 50;
+const EXCERPT = 120;
 const PREFIX = '__dlq.errors.';
 
 /** @param {TopicRecord} letter @param {string} name */
@@ -25,29 +26,65 @@ function header(letter, name) {
 const keyOf = (/** @type {TopicRecord} */ letter) => `${letter.topic} ${letter.partition} ${letter.offset}`;
 const source = (/** @type {TopicRecord} */ letter) => `${header(letter, 'topic')}-${header(letter, 'partition')}, offset ${header(letter, 'offset')}`;
 
-/** @param {string} group @param {TopicRecord} letter @param {() => void} onSent */
-function sendBack(group, letter, onSent) {
-  dialog('Send the record back?', formOf(async () => {
-    const copy = await call('POST', queuePath(group, '/redrive'), { partition: letter.partition, offset: letter.offset });
-    announce(`The record is back in ${copy.topic}-${copy.partition}, at offset ${copy.offset}.`);
-    onSent();
-  }, [h('p', null, 'This appends a copy of the record to ', h('strong', null, header(letter, 'topic')), '. Every group that reads the topic gets the copy. The dead letter stays in the list.')],
+/**
+ * After a failure the dialog stays open, and its button sends only the rest.
+ * @param {string} group @param {TopicRecord[]} letters @param {(letter: TopicRecord) => void} onSent
+ */
+function sendBack(group, letters, onSent) {
+  const left = [...letters];
+  const topics = [...new Set(letters.map((letter) => header(letter, 'topic')))].join(', ');
+  const progress = h('p', { class: 'note', role: 'status' });
+  dialog(`Send ${plural(letters.length, 'record')} back?`, formOf(async () => {
+    while (left.length && progress.isConnected) {
+      await call('POST', queuePath(group, '/redrive'), { partition: left[0].partition, offset: left[0].offset });
+      onSent(left.shift());
+      say(progress, `${letters.length - left.length} of ${letters.length} sent.`);
+    }
+    announce(`Sent ${plural(letters.length - left.length, 'record')} back to ${topics}.`);
+  }, [h('p', null, 'This appends copies to ', h('strong', null, topics), '. Every group that reads there gets them. The dead letters stay in the list.'), progress],
   h('button', { class: 'main' }, 'Send back')));
 }
 
-/** @param {string} group @param {(letter: TopicRecord) => void} show */
+/** The list, and the buttons that choose letters and send them back. @param {string} group @param {(letter: TopicRecord) => void} show */
 function letterTable(group, show) {
-  const sendButton = (/** @type {TopicRecord} */ letter) => {
-    const button = h('button', { type: 'button', onclick: () => sendBack(group, letter, () => (say(button, 'Sent back').disabled = true)) }, 'Send back…');
-    return h('div', { class: 'buttons' }, button);
+  /** The newest first. @type {TopicRecord[]} */
+  let letters = [];
+  const [ticked, sent] = [new Set(), new Set()];
+  const unsent = () => letters.filter((letter) => !sent.has(keyOf(letter)));
+  const chosen = () => unsent().filter((letter) => ticked.has(keyOf(letter)));
+  const tick = (/** @type {TopicRecord[]} */ some, /** @type {boolean} */ on) => {
+    some.forEach((letter) => ticked[on ? 'add' : 'delete'](keyOf(letter)));
+    update();
   };
-  return new Table([
+  const all = h('input', { type: 'checkbox', onchange: () => tick(letters, all.checked) });
+  const send = h('button', { type: 'button', onclick: () => sendBack(group, chosen().reverse(), (letter) => { sent.add(keyOf(letter)); update(); }) });
+
+  function box(/** @type {TopicRecord} */ letter, /** @type {any} */ before) {
+    if (sent.has(keyOf(letter))) return 'sent';
+    const input = before ?? h('input', { type: 'checkbox', 'aria-label': `Choose ${source(letter)}`, onchange: () => tick([letter], input.checked) });
+    input.checked = ticked.has(keyOf(letter));
+    return input;
+  }
+
+  const table = new Table([
+    { title: 'Send', cell: box },
     { title: 'Record', cell: (letter, before) => before ?? h('button', { type: 'button', class: 'link', onclick: () => show(letter) }, source(letter)) },
+    { title: 'Key', kind: 'wide mono excerpt', cell: (letter) => preview(letter.key, EXCERPT) ?? '–' },
+    { title: 'Value', kind: 'mono excerpt', cell: (letter) => preview(letter.value, EXCERPT) ?? '–' },
     { title: 'Time', kind: 'wide', cell: (letter) => moment(letter.timestamp) },
     { title: 'Deliveries', kind: 'number wide', cell: (letter) => header(letter, 'delivery.count') },
     { title: 'Reason', kind: 'wide', cell: (letter) => header(letter, 'message') },
-    { title: 'Action', cell: (letter, before) => before ?? sendButton(letter) },
   ], { key: keyOf, caption: 'Dead letters', empty: 'No dead letters.' });
+
+  function update(found = letters) {
+    letters = found;
+    table.update(letters);
+    const { length } = chosen();
+    all.checked = length > 0 && length === unsent().length;
+    say(send, length ? `Send ${length} back…` : 'Send back…').disabled = !length;
+  }
+
+  return { update, element: h('div', { class: 'parts letters' }, h('div', { class: 'tools' }, h('label', { class: 'check' }, all, 'Choose all shown'), send), table.element) };
 }
 
 export function deadLetters(/** @type {string} */ group) {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /** Records in the encoding `schema`. The pages get a decoded key or value as the bytes of its JSON, and any other as it is stored. */
 import { get, topicPath } from './api.js';
-import { fromBase64 } from './bytes.js';
+import { fromBase64, numbers } from './bytes.js';
 import { samples } from './samples.js';
 
 /** @typedef {import('./newest.js').TopicRecord} TopicRecord */
@@ -74,8 +74,14 @@ export const isDecoded = (record, part) => record[`${part}Schema`] != null;
 
 /** Null if it names no schema. A small 64-bit number only seems to name the id 0. @param {TopicRecord} record @param {Part} part @returns {string | null} */
 export function whyNotDecoded(record, part) {
-  const reason = record[`${part}Error`];
+  const reason = isDecoded(record, part) ? null : record[`${part}Error`] ?? unknownSchema(record[part]);
   return reason && reason !== NO_SCHEMA && record[part].subarray(0, PREFIX_BYTES).some(Boolean) ? reason : null;
+}
+
+/** A cluster without schemas is not asked to decode. Eight bytes are more likely a number. @param {Uint8Array | null} bytes */
+function unknownSchema(bytes) {
+  if (!bytes || bytes[0] !== 0 || bytes.length <= PREFIX_BYTES || bytes.length === 8) return null;
+  return `It seems to begin with the id ${numbers(bytes.subarray(1, PREFIX_BYTES)).integer} of a schema, but the registry of this cluster has no schemas`;
 }
 
 /**

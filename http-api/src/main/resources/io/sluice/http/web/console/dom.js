@@ -3,6 +3,10 @@
 
 const SVG = 'http://www.w3.org/2000/svg';
 
+/** These would reorder the text behind them: "abc", U+202E, "gpj.exe" would read "abcexe.jpg". */
+const DIRECTIONS = /[\u202a-\u202e\u2066-\u2069]/g;
+const visible = (child) => (typeof child === 'string' ? child.replace(DIRECTIONS, (control) => `⟨U+${control.charCodeAt(0).toString(16).toUpperCase()}⟩`) : child);
+
 /** An element: `h('a', { href: '#/', class: 'brand', onclick: go }, 'Sluice')`. Properties that are null or false are left out. */
 export function h(name, properties, ...children) {
   return furnish(document.createElement(name), properties, children);
@@ -19,13 +23,14 @@ function furnish(element, properties, children) {
     if (name.startsWith('on')) element.addEventListener(name.slice(2), value);
     else element.setAttribute(name, value === true ? '' : value);
   }
-  element.append(...children.flat(2).filter((child) => child != null && child !== false));
+  element.append(...children.flat(2).filter((child) => child != null && child !== false).map(visible));
   return element;
 }
 
 /** Sets the text if it is another one: what is selected stays so. */
 export function say(element, text) {
-  if (element.textContent !== text) element.textContent = text;
+  const shown = visible(text);
+  if (element.textContent !== shown) element.textContent = shown;
   return element;
 }
 
@@ -41,7 +46,7 @@ export function mark(element, name, value) {
  * A column is { title, hint?, kind?, sort?(item), cell(item, before) }; `cell` gives a text or an element, best the one that it gave before.
  */
 export class Table {
-  #columns; #key; #rows = new Map(); #sorted; #heads; #empty; #told; #items = [];
+  #columns; #key; #rows = new Map(); #sorted; #heads; #empty; #told; #items = []; #range = [];
   body = h('tbody');
 
   /**
@@ -68,14 +73,16 @@ export class Table {
   #sortBy(i) {
     const down = this.#sorted?.column === i ? !this.#sorted.down : this.#columns[i].kind === 'number';
     this.#sorted = { column: i, down };
-    this.update(this.#items);
+    this.update(this.#items, this.#range);
   }
 
-  update(items) {
+  /** @param {any[]} items @param {number[]} [range] the start and the end of what is shown, after sorting */
+  update(items, range = []) {
     this.#items = items;
+    this.#range = range;
     const seen = new Set();
     let before = null;
-    for (const item of this.#inOrder(items)) {
+    for (const item of this.#inOrder(items).slice(...range)) {
       const key = this.#key(item);
       seen.add(key);
       let row = this.#rows.get(key);

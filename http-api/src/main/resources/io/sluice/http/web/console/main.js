@@ -28,8 +28,10 @@ const LOADERS = { Connectors: () => import('./connectors.js'), SQL: () => import
 const loaded = {};
 
 function made() {
-  const [, section, name, ...rest] = location.hash.slice(1).split('/').map(unescaped);
-  if (section === 'topics') return name ? topic(name, ...rest) : topics();
+  // the names of groups and subjects may have a question mark, and those of topics may not
+  const [, path, query] = /^(#\/topics\/[^?]*|.*)\??(.*)/s.exec(location.hash);
+  const [, section, name, ...rest] = path.slice(1).split('/').map(unescaped);
+  if (section === 'topics') return name ? topic(name, new URLSearchParams(query), ...rest) : topics();
   if (section === 'groups') return name ? group(name) : groups();
   if (section === 'queues') return name ? queue(name) : groups();
   if (section === 'schemas') return name ? subject(name, ...rest) : subjects();
@@ -66,7 +68,7 @@ function enter(event) {
   document.title = `${room.title} · Sluice`;
   const section = room.section ?? room.title.toLowerCase();
   for (const anchor of /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll('[data-room]'))) mark(anchor, 'aria-current', anchor.dataset.room === section && 'page');
-  room.update();
+  update();
   if (event) {
     scrollTo(0, 0);
     main.focus({ preventScroll: true });
@@ -77,11 +79,17 @@ function changed() {
   showSession();
   const { at } = samples;
   const problem = samples.problem?.status === 401 ? null : samples.problem;
-  say(state, problem ? 'offline' : at ? clock(at) : '');
+  say(state, problem ? 'offline' : at ? clock(at) : 'loading');
   mark(document.body, 'data-offline', Boolean(problem));
   trouble.hidden = !problem;
   if (problem) renew(trouble, [{ what: problem.message, at, others: samples.nodes.filter((node) => node.live && node.http && !node.answers) }], outage);
+  update();
+}
+
+/** What a page reads is known only after it has drawn itself. */
+function update() {
   room.update();
+  mark(document.body, 'data-loading', samples.isLoading);
 }
 
 /** What is on the page is old now: since when, and where the cluster can still be seen. */

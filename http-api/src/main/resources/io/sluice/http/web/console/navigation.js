@@ -12,3 +12,10 @@ export const isShown = (element) => element.isConnected && location.hash === sho
 export function goFrom(element, hash) {
   if (isShown(element)) location.hash = hash;
 }
+
+/** Changes the address of the page that has this element, without opening it again. @param {Element} element @param {string} hash */
+export function rewrite(element, hash) {
+  if (!isShown(element)) return;
+  history.replaceState(null, '', hash);
+  shownAddress = location.hash;
+}

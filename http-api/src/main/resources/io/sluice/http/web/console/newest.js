@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import { topicPath } from './api.js';
 import { fromEvent } from './decoded.js';
+import { count } from './format.js';
 
 /**
  * A record as the pages know it: keys, values and the values of headers are bytes. With the id of a schema, they are those of the decoded JSON.
@@ -34,6 +35,8 @@ export class Newest {
   #depth = 0;
   #bytes = 0;
   #over = false;
+  /** How far a step over many partitions is; empty otherwise. */
+  progress = '';
   #stop = () => {};
 
   /**
@@ -82,7 +85,10 @@ export class Newest {
       const depth = this.#fitting(this.#depth === 0 ? FIRST : this.#depth < wanted ? wanted : this.#depth * GROWTH);
       if (depth <= this.#depth || this.#offsetsWithin(depth) > limit) return;
       const ranges = this.#ranges(depth);
-      for (let i = 0; i < ranges.length && !this.#over; i += PARTITIONS_MAX) await this.#read(ranges.slice(i, i + PARTITIONS_MAX));
+      for (let i = 0; i < ranges.length && !this.#over; i += PARTITIONS_MAX) {
+        this.progress = i ? `${count(i)} of ${count(ranges.length)} partitions` : '';
+        await this.#read(ranges.slice(i, i + PARTITIONS_MAX));
+      }
       this.#depth = depth;
       if (!this.#over) onStep();
     }

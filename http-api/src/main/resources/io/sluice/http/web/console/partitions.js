@@ -3,14 +3,18 @@
 import { RATE, SIZE } from './axis.js';
 import { bytes, count } from './format.js';
 import { h, link, say, Table } from './dom.js';
+import { Pager } from './pager.js';
 import { Plot } from './plot.js';
 import { samples } from './samples.js';
+
+const PAGE = 200;
 
 export function partitions(name) {
   const plots = [
     new Plot('New records', samples.series(`rate ${name}`), RATE),
     new Plot('Size on disk', samples.series(`bytes ${name}`), SIZE),
   ];
+  const pager = new Pager();
   const note = h('p', { class: 'note' });
   const place = (partition, before) => link(before, `#/topics/${encodeURIComponent(name)}/records/${partition.partition}`, String(partition.partition));
   const table = new Table([
@@ -25,11 +29,13 @@ export function partitions(name) {
     { title: 'Size', hint: 'On the disk of the leader', kind: 'number', sort: (partition) => partition.bytes, cell: (partition) => bytes(partition.bytes) },
   ], { key: (partition) => partition.partition, caption: 'Partitions', sorted: { column: 0, down: false } });
   return {
-    element: h('div', null, h('div', { class: 'plots' }, plots.map((plot) => plot.element)), table.element, note),
+    element: h('div', null, h('div', { class: 'plots' }, plots.map((plot) => plot.element)), table.element, h('div', { class: 'line' }, note, pager.element)),
     update(topic) {
       plots.forEach((plot) => plot.update());
       if (!topic) return;
-      table.update(topic.partitions);
+      const start = Number(pager.cursor ?? 0);
+      table.update(topic.partitions, [start, start + PAGE]);
+      pager.update(start + PAGE < topic.partitions.length ? start + PAGE : undefined);
       say(note, topic.unknown ? `The leaders of ${topic.unknown} of ${topic.partitions.length} partitions did not answer: their offsets and sizes are missing.` : '');
     },
     close: () => plots.forEach((plot) => plot.close()),

@@ -76,6 +76,10 @@ export function produce(name) {
     [value.value, valueKind.value] = record.value ? typed(record.value, LINES) : ['', 'none'];
     for (const schema of schemas) schema.fill(shown, record);
     partition.value = String(record.partition);
+    // another key belongs into its own partition, unless the user has chosen one
+    const forget = () => (partition.value = '');
+    key.addEventListener('input', forget);
+    partition.addEventListener('input', () => key.removeEventListener('input', forget));
     for (const [header, content] of record.headers) addPair(header, content);
     say(origin, `A copy of partition ${record.partition}, offset ${count(record.offset)}. Change it as you like.`);
     origin.hidden = false;

@@ -41,3 +41,28 @@ export function readable(name, value) {
   if (number < 1_000 || !(time || bytes)) return null;
   return time ? duration(number) : size(number);
 }
+
+/** Each name of a unit, in lower case, with its factor. @type {Record<string, [RegExp, number][]>} */
+const UNITS = {
+  ms: [[/^(ms|milliseconds?)$/, 1], [/^(s|sec|seconds?)$/, 1_000], [/^(min|minutes?)$/, 60_000], [/^(h|hours?)$/, 3_600_000], [/^(d|days?)$/, 86_400_000], [/^weeks?$/, 7 * 86_400_000], [/^years?$/, 365 * 86_400_000]],
+  bytes: [[/^(b|bytes?)$/, 1], ...[...'kmgtp'].flatMap((prefix, i) => /** @type {[RegExp, number][]} */ ([[RegExp(`^${prefix}ib$`), 1_024 ** (i + 1)], [RegExp(`^${prefix}b$`), 1_000 ** (i + 1)]]))],
+};
+const AMOUNT = /(\d+(?:\.\d+)?) *([a-z]+) */g;
+
+/** What a setting takes besides a number; undefined if nothing. @param {string} name */
+export const unitHint = (name) => ({ ms: 'Such as "3 days" or "1 h 30 min", or milliseconds', bytes: 'Such as "20 GiB" or "500 MB", or bytes' })[name.split('.').at(-1)];
+
+/**
+ * The opposite of `readable`: "3 days" is 259200000. Any other text stays as it is, for the node to judge.
+ * @param {string} name of the setting
+ * @param {string} typed
+ */
+export function written(name, typed) {
+  const units = unitHint(name) && UNITS[name.split('.').at(-1)];
+  const text = typed.trim().toLowerCase();
+  if (!units || !text) return typed;
+  if (['no limit', 'forever'].includes(text) && name.includes('retention.')) return '-1';
+  if (text.replace(AMOUNT, '')) return typed;
+  const sum = [...text.matchAll(AMOUNT)].reduce((total, [, amount, unit]) => total + Number(amount) * (units.find(([names]) => names.test(unit))?.[1] ?? NaN), 0);
+  return Number.isSafeInteger(Math.round(sum)) ? String(Math.round(sum)) : typed;
+}

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-import { isReadable, preview, text } from './bytes.js';
 import { h, mark } from './dom.js';
-import { count, moment, plural } from './format.js';
 import { byTime } from './newest.js';
+import { gapRow, recordRow } from './record-row.js';
 
 /** @typedef {import('./newest.js').TopicRecord} TopicRecord */
 /** Offsets that were not delivered. @typedef {{partition: number, from: number, to: number, reason: string}} Gap */
@@ -11,9 +10,6 @@ import { byTime } from './newest.js';
 export const SHOWN_MAX = 500;
 /** So that a few hundred large records do not fill the browser's memory. */
 const BYTES_MAX = 32 << 20;
-const PREVIEW = 240;
-/** Characters before a text that was searched for, or the end of the column would hide it. */
-const BEFORE = 40;
 
 /** A table of records, the newest or the oldest first. It is drawn once a frame, so a fast topic costs no more than a slow one. */
 export class RecordList {
@@ -25,7 +21,12 @@ export class RecordList {
   #rows = new WeakMap();
   #bytes = 0;
   #newestFirst = true;
-  #sought = '';
+  /** @type {import('./record-row.js').Layout} */
+  #layout;
+  /** @type {TopicRecord | undefined} */
+  #chosen;
+  #head = h('tr');
+  #onRemove;
   /** @type {number | undefined} */
   #frame;
   #body = h('tbody', { class: 'choose' });
@@ -34,21 +35,30 @@ export class RecordList {
   /**
    * @param {string} topic
    * @param {(record: TopicRecord) => void} onChoose
+   * @param {(column: string) => void} onRemove
    */
-  constructor(topic, onChoose) {
+  constructor(topic, onChoose, onRemove) {
+    this.#onRemove = onRemove;
     this.onChoose = onChoose;
     this.#body.addEventListener('click', (/** @type {MouseEvent} */ event) => this.#choose(rowOf(event)));
     this.#body.addEventListener('keydown', (/** @type {KeyboardEvent} */ event) => this.#key(event));
-    const heads = [h('th', { scope: 'col', class: 'number' }, 'Partition'), h('th', { scope: 'col', class: 'number' }, 'Offset'), this.#time, h('th', { scope: 'col' }, 'Key'), h('th', { scope: 'col' }, 'Value')];
-    this.element = h('table', { role: 'grid' }, h('caption', { class: 'hidden' }, `Records of ${topic}`), h('thead', null, h('tr', null, heads)), this.#body);
+    this.element = h('table', { role: 'grid' }, h('caption', { class: 'hidden' }, `Records of ${topic}`), h('thead', null, this.#head), this.#body);
   }
 
-  /**
-   * @param {boolean} newestFirst
-   * @param {string} sought text to be marked
-   */
-  clear(newestFirst, sought) {
-    this.#sought = sought;
+  /** @param {import('./record-row.js').Layout} layout */
+  arrange(layout) {
+    this.#layout = layout;
+    this.#rows = new WeakMap();
+    const head = (/** @type {string | null} */ kind, /** @type {any[]} */ ...content) => h('th', { scope: 'col', class: kind }, content);
+    const column = (/** @type {string} */ path) => head('column',
+      h('button', { type: 'button', class: 'link', 'aria-label': `Hide the column ${path}`, onclick: () => this.#onRemove(path) }, '×'), h('span', { title: path }, lastName(path)));
+    this.#head.replaceChildren(head('number', 'Partition'), head('number', 'Offset'), this.#time, head(null, 'Key'), ...(layout.columns.length ? layout.columns.map(column) : [head(null, 'Value')]));
+    this.element.style.setProperty('--columns', layout.columns.length);
+    this.#draw();
+  }
+
+  /** @param {boolean} newestFirst */
+  clear(newestFirst) {
     this.#past = [];
     this.#live = [];
     this.#bytes = 0;
@@ -129,7 +139,8 @@ export class RecordList {
   /** @param {Entry} entry */
   #row(entry) {
     let row = this.#rows.get(entry);
-    if (!row) this.#rows.set(entry, row = 'gap' in entry ? gapRow(entry.gap) : recordRow(entry, this.#sought));
+    if (!row) this.#rows.set(entry, row = 'gap' in entry ? gapRow(entry.gap, this.#layout) : recordRow(entry, this.#layout));
+    if (entry === this.#chosen) mark(row, 'aria-selected', 'true');
     return row;
   }
 
@@ -142,6 +153,7 @@ export class RecordList {
     }
     mark(row, 'aria-selected', 'true');
     mark(row, 'tabindex', '0');
+    this.#chosen = row.record;
     this.onChoose(row.record);
   }
 
@@ -159,32 +171,11 @@ export class RecordList {
   }
 }
 
+/** A column is too narrow for a whole path. @param {string} path */
+const lastName = (path) => /\.([^."]+)$/.exec(path)?.[1] ?? /\[("(?:[^"\\]|\\.)*")\]$/.exec(path)?.[1] ?? path;
+
 /** @param {Event} event @returns {any} */
 const rowOf = (event) => /** @type {Element} */ (event.target).closest('tr');
 
 /** @param {Entry} entry */
 const size = (entry) => ('gap' in entry ? 0 : (entry.key?.length ?? 0) + (entry.value?.length ?? 0));
-
-/** @param {TopicRecord} record @param {string} sought */
-function recordRow(record, sought) {
-  const { partition, offset, timestamp, key, value } = record;
-  return Object.assign(h('tr', { class: 'record', tabindex: '-1' },
-    h('td', { class: 'number' }, String(partition)), h('td', { class: 'number' }, count(offset)), h('td', { class: 'wide mono cut' }, moment(timestamp)),
-    h('td', { class: 'mono cut' }, key ? line(key, sought) : h('i', null, 'none')), h('td', { class: 'mono cut' }, value ? line(value, sought) : h('i', null, 'tombstone'))), { record });
-}
-
-/** With the text that was searched for in sight. @param {Uint8Array} bytes @param {string} sought */
-function line(bytes, sought) {
-  const found = sought ? text(bytes) : null;
-  const at = found && isReadable(found) ? found.indexOf(sought) : -1;
-  if (!found || at < 0) return preview(bytes, PREVIEW);
-  const from = at < BEFORE ? 0 : at - BEFORE / 2;
-  const end = at + sought.length;
-  return [(from > 0 ? '…' : '') + found.slice(from, at).replace(/\s+/g, ' '), h('mark', null, sought), found.slice(end, end + PREVIEW).replace(/\s+/g, ' ')];
-}
-
-/** @param {Gap} gap */
-function gapRow({ partition, from, to, reason }) {
-  return h('tr', { class: 'gap' }, h('td', { class: 'number' }, String(partition)),
-    h('td', { colspan: '4' }, `${plural(to - from, 'offset')} from ${count(from)} on ${reason === 'dropped' ? 'skipped: the page was too slow' : 'deleted before they could be read'}`));
-}

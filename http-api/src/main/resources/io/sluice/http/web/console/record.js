@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The record inspector: everything about one record, key and value as JSON, text or hex. */
-import { hex, isReadable, json, pretty, SHOWN_MAX, text } from './bytes.js';
+/** The record inspector: everything about one record, key and value as JSON, text, a number or hex. */
+import { hex, hexOf, indented, isReadable, json, numbers, SHOWN_MAX, text } from './bytes.js';
 import { isDecoded, stored, whyNotDecoded } from './decoded.js';
-import { h, say } from './dom.js';
+import { announce, h, say } from './dom.js';
 import { count, bytes as sized, time } from './format.js';
+import { jsonTree } from './json-tree.js';
 import { sendAgain } from './produce.js';
-import { copy, copyRecords, downloadRecords } from './save.js';
+import { copy, copyRecords, download, downloadRecords } from './save.js';
 import { schemaPage } from './schema-api.js';
 
 /** @typedef {import('./newest.js').TopicRecord} TopicRecord */
@@ -13,7 +14,8 @@ import { schemaPage } from './schema-api.js';
 
 const utf8 = new TextEncoder();
 
-export function inspector({ resend = true } = {}) {
+/** @param {{ resend?: boolean, onField?: (path: string) => void }} options `onField` is called when a name in the value is chosen */
+export function inspector({ resend = true, onField }) {
   /** The form that was chosen stays for the next record, if that can be shown so. @type {Record<string, string | null>} */
   const wish = { Key: null, Value: null };
   const element = h('aside', { class: 'inspector', 'aria-label': 'Record', hidden: true });
@@ -29,7 +31,7 @@ export function inspector({ resend = true } = {}) {
         h('dl', { class: 'facts' }, fact('Timestamp', time(record.timestamp)), fact('UTC', new Date(record.timestamp).toISOString()), fact('Key', summary(record, 'key')), fact('Value', summary(record, 'value'))),
         headers(record.headers),
         part('Key', record, wish),
-        part('Value', record, wish));
+        part('Value', record, wish, onField));
     },
   };
 }
@@ -69,36 +71,47 @@ function header(value) {
   return isReadable(found) ? found : hex(bytes);
 }
 
-/** @param {string} title @param {TopicRecord} record @param {Record<string, string | null>} wish */
-function part(title, record, wish) {
+/** @param {string} title @param {TopicRecord} record @param {Record<string, string | null>} wish @param {(path: string) => void} [onField] */
+function part(title, record, wish, onField) {
   const name = /** @type {Part} */ (title.toLowerCase());
   const bytes = record[name];
   const reason = whyNotDecoded(record, name);
   if (bytes == null) return h('section', null, h('h3', null, title), h('p', { class: 'note' }, title === 'Key' ? 'No key.' : 'No value: a tombstone.'));
   const found = text(bytes);
   const laidOut = bytes.length <= SHOWN_MAX ? json(bytes) : null;
+  const number = isDecoded(record, name) ? null : numbers(bytes);
   /** @type {Record<string, boolean>} */
-  const forms = { JSON: laidOut != null, Text: found != null, Hex: true };
+  const forms = { JSON: laidOut != null, Text: found != null, ...(number && { Number: true }), Hex: true };
+  const exact = () => stored([record]).then(([original]) => original[name]);
   const box = h('pre', { tabindex: '0', 'aria-label': title });
   const buttons = Object.keys(forms).map((form) => h('button', { type: 'button', disabled: !forms[form], onclick: () => choose((wish[title] = form)) }, form));
   const note = h('p', { class: 'note' });
-  let [chosen, copied] = ['', ''];
+  let chosen = '';
+  /** What is too long for the page is not too long for the clipboard. */
+  let copied = () => '';
   const choose = async (/** @type {string} */ form) => {
     chosen = form;
     buttons.forEach((button) => button.setAttribute('aria-pressed', String(button.textContent === form)));
-    const shown = form === 'Hex' && isDecoded(record, name) ? await stored([record]).then(([exact]) => exact[name], (error) => error) : bytes;
+    const shown = form === 'Hex' && isDecoded(record, name) ? await exact().catch((error) => error) : bytes;
     if (chosen !== form) return;
-    if (shown instanceof Error) box.replaceChildren(shown.message);
-    else box.replaceChildren(...(form === 'JSON' ? pretty(laidOut) : [form === 'Text' ? found?.slice(0, SHOWN_MAX) : hex(shown.subarray(0, SHOWN_MAX))]));
-    say(note, shown.length > SHOWN_MAX ? `The first ${sized(SHOWN_MAX)} of ${sized(shown.length)}.` : '').hidden = !note.textContent;
-    // text that is too long for the page is not too long for the clipboard
-    copied = (form === 'Text' && found) || box.textContent;
+    const laid = () => ({
+      JSON: () => jsonTree(laidOut, onField),
+      Text: () => found.slice(0, SHOWN_MAX),
+      Number: () => `integer  ${number.integer}${number.float ? `\nfloat    ${number.float}` : ''}`,
+      Hex: () => hex(shown.subarray(0, SHOWN_MAX)),
+    })[form]();
+    box.replaceChildren(h('span', null, shown instanceof Error ? shown.message : laid()));
+    const hint = form === 'JSON' && onField ? 'Choose a name to show its field as a column, or a bracket to fold.' : '';
+    say(note, shown.length > SHOWN_MAX ? `The first ${sized(SHOWN_MAX)} of ${sized(shown.length)}.` : hint).hidden = !note.textContent;
+    copied = { JSON: () => indented(laidOut), Text: () => found, Number: () => number.integer, Hex: () => (shown instanceof Error ? '' : hexOf(shown)) }[form];
   };
   const wished = wish[title];
-  choose(wished && forms[wished] ? wished : laidOut != null ? 'JSON' : isReadable(found) ? 'Text' : 'Hex');
+  choose(wished && forms[wished] ? wished : laidOut != null ? 'JSON' : isReadable(found) ? 'Text' : number ? 'Number' : 'Hex');
+  const save = () => exact().then((content) => download(`${record.topic}-${record.partition}-${record.offset}-${name}.bin`, content, 'application/octet-stream'), (error) => announce(error.message, 'bad'));
   return h('section', null,
     h('div', { class: 'line' }, h('h3', null, title),
-      h('div', { class: 'buttons' }, h('button', { type: 'button', 'aria-label': `Copy the ${name}`, onclick: () => copy(copied, `the ${name}`) }, 'Copy'),
+      h('div', { class: 'buttons' }, h('button', { type: 'button', 'aria-label': `Copy the ${name}`, onclick: () => copy(copied(), `the ${name}`) }, 'Copy'),
+        h('button', { type: 'button', 'aria-label': `Save the bytes of the ${name}`, onclick: save }, 'Save'),
         h('div', { class: 'choice', role: 'group', 'aria-label': `${title} as` }, buttons))),
     reason && h('p', { class: 'info' }, `Not decoded: ${reason}`), box, note);
 }

@@ -95,6 +95,12 @@ class Samples extends EventTarget {
     return this.look();
   }
 
+  /** Whether the page waits for a first answer. */
+  get isLoading() {
+    const isOpen = (answer) => answer && answer.value === undefined && !answer.error;
+    return !this.problem && (this.at === null || [...this.#wanted].some((path) => isOpen(this.#answers.get(path))));
+  }
+
   series(name) {
     if (!this.#series.has(name)) this.#series.set(name, new Series());
     return this.#series.get(name);

@@ -61,10 +61,10 @@ function copyByHand(content) {
 
 /**
  * @param {string} name of the file
- * @param {string} content
+ * @param {string | Uint8Array} content
  */
-function download(name, content) {
-  const address = URL.createObjectURL(new Blob([content], { type: 'application/x-ndjson' }));
+export function download(name, content, type = 'application/x-ndjson') {
+  const address = URL.createObjectURL(new Blob([/** @type {BlobPart} */ (content)], { type }));
   h('a', { href: address, download: name }).click();
   // the browser has begun to read it by the next turn
   setTimeout(() => URL.revokeObjectURL(address));

@@ -3,7 +3,7 @@
 import { call, get } from './api.js';
 import { announce, dialog, field, h, say, Table } from './dom.js';
 import { formOf, problemLine } from './forms.js';
-import { readable } from './readable.js';
+import { readable, unitHint, written } from './readable.js';
 import { may } from './rights.js';
 
 /** @typedef {{ name: string, value: string | null, source: string, meaning: string, effect: string }} Setting */
@@ -61,7 +61,7 @@ export function settings(kind, path, first) {
   }
 
   function show() {
-    const found = known.filter((entry) => entry.name.includes(search.value) && (!own.checked || OWN.includes(entry.source)));
+    const found = known.filter((entry) => entry.name.includes(search.value.trim().toLowerCase()) && (!own.checked || OWN.includes(entry.source)));
     for (const { has, table, element } of groups) {
       const entries = found.filter(has);
       element.hidden = !entries.length;
@@ -90,10 +90,10 @@ export function settings(kind, path, first) {
     const meaning = h('small', { role: 'status' });
     const input = h('input', { type: 'text', value: entry.value ?? '', spellcheck: 'false', autocomplete: 'off', name: 'value', oninput: tell });
     function tell() {
-      say(meaning, readable(entry.name, input.value.trim()) ?? '');
+      say(meaning, readable(entry.name, written(entry.name, input.value).trim()) ?? '');
     }
     tell();
-    dialog(`Change ${entry.name}`, h('p', { class: 'note' }, entry.meaning), formOf(() => set(entry.name, input.value), [h('div', { class: 'field' }, field('Value', input), meaning)], h('button', { class: 'main' }, 'Save')));
+    dialog(`Change ${entry.name}`, h('p', { class: 'note' }, entry.meaning), formOf(() => set(entry.name, written(entry.name, input.value)), [h('div', { class: 'field' }, field('Value', input, unitHint(entry.name)), meaning)], h('button', { class: 'main' }, 'Save')));
     input.select();
   }
 

@@ -2,45 +2,35 @@
 import { subscribe } from '../sluice.js';
 import { get, topicPath } from './api.js';
 import { encodingToRead, ExactSocket, fromSocket } from './decoded.js';
-import { field, h, mark, say } from './dom.js';
+import { h, mark, say } from './dom.js';
 import { count, plural, rate } from './format.js';
+import { rewrite } from './navigation.js';
 import { Newest } from './newest.js';
+import { HOUR_MS, RecordForm } from './record-form.js';
 import { RecordList, SHOWN_MAX } from './record-list.js';
 import { inspector } from './record.js';
 import { samples } from './samples.js';
 import { copyRecords, downloadRecords } from './save.js';
+import { addressOf, savedViews } from './saved-views.js';
 import { behindTransactions, holes } from './unread.js';
 
-const PLACES = { newest: 'the newest, then live', latest: 'new records only', earliest: 'the beginning', hour: 'the last hour', time: 'a date and time', offset: 'an offset' };
 const NEWEST = 50;
 const WINDOW = { records: 500, bytes: 4 << 20 };
-const HOUR_MS = 3_600_000;
-const MINUTE_MS = 60_000;
 const RATE_MS = 1_000;
 /** More partitions are counted, not named. */
 const NAMED_MAX = 5;
 
 /**
  * @param {string} name of the topic
- * @param {string} [partition]
+ * @param {URLSearchParams} view
+ * @param {string} [partition] the path can name a partition, and an offset in it
  * @param {string} [offset]
  */
-export function tail(name, partition, offset) {
-  return new Tail(name, whole(partition), whole(offset));
+export function tail(name, view, partition, offset) {
+  if (partition) view.set('partition', partition);
+  if (offset) Object.entries({ from: 'offset', offset }).forEach(([key, value]) => view.set(key, value));
+  return new Tail(name, view);
 }
-
-/** @param {string} [text] */
-const whole = (text) => (text && /^\d{1,15}$/.test(text) ? text : '');
-
-/** A field of the form, with a class for its place in it. @param {string} name @param {string} label @param {HTMLElement} control */
-function part(name, label, control) {
-  const made = field(label, control);
-  made.classList.add(name);
-  return made;
-}
-
-/** As a field for date and time has it. @param {number} ms */
-const local = (ms) => new Date(ms - new Date(ms).getTimezoneOffset() * MINUTE_MS).toISOString().slice(0, 19);
 
 /**
  * The records of a topic. Live ones come on top, over the broker's own WebSocket, and the newest that were there before stand below them. From any other place records are read forward, a
@@ -74,7 +64,8 @@ class Tail {
   #started;
   #timer;
 
-  #inspector = inspector();
+  #form;
+  #inspector = inspector({ onField: (path) => this.#form.toggleColumn(path) });
   #list;
   #empty = h('p', { class: 'empty' });
   #more = h('button', { type: 'button', hidden: true, onclick: () => this.#goOn() });
@@ -82,79 +73,36 @@ class Tail {
   #note = h('p', { class: 'info', role: 'status', hidden: true });
   #holes = h('p', { class: 'info', role: 'status', hidden: true });
   #held = h('span');
-  #transactions = h('p', { class: 'info', hidden: true }, this.#held, ' ', h('button', { type: 'button', class: 'link', onclick: () => this.#uncommitted.click() }, 'Show them'));
+  #transactions = h('p', { class: 'info', hidden: true }, this.#held, ' ', h('button', { type: 'button', class: 'link', onclick: () => this.#form.uncommitted.click() }, 'Show them'));
   #state = h('span', { role: 'status' });
   #figures = h('span');
   #status = h('p', { class: 'note' }, this.#state, this.#figures);
   #pause = h('button', { type: 'button', 'aria-keyshortcuts': 'p', onclick: () => this.#toggle() }, 'Pause');
 
-  #from = h('select', null, Object.entries(PLACES).map(([value, text]) => h('option', { value }, text)));
-  #time = h('input', { type: 'datetime-local', step: '1', value: local(Date.now() - HOUR_MS) });
-  #offset = h('input', { type: 'number', min: '0', value: '0' });
-  #partition = h('select', null, h('option', { value: '' }, 'all'));
-  #policy = h('select', null, h('option', { value: 'pause' }, 'pause the stream'), h('option', { value: 'drop' }, 'skip to the newest'));
-  #uncommitted = h('input', { type: 'checkbox', onchange: () => this.#start() });
-  #text = h('input', { type: 'text', spellcheck: 'false', autocomplete: 'off', 'data-search': true, placeholder: 'text in keys and values', title: 'Upper and lower case are different' });
-  #filter = h('input', { type: 'text', spellcheck: 'false', autocomplete: 'off', placeholder: '$.amount > 100 && key startsWith "eu-"' });
-
-  /**
-   * @param {string} name
-   * @param {string} partition
-   * @param {string} offset
-   */
-  constructor(name, partition, offset) {
+  /** @param {string} name @param {URLSearchParams} view */
+  constructor(name, view) {
     this.#name = name;
-    this.#list = new RecordList(name, (record) => this.#inspector.show(record));
-    if (partition) this.#partition.append(h('option', { value: partition, selected: true }, partition));
-    if (offset) {
-      this.#from.value = 'offset';
-      this.#offset.value = offset;
-    }
+    this.#form = new RecordForm(view, () => this.#start(), () => this.#arrange(), savedViews(name, () => this.#form.view));
+    this.#list = new RecordList(name, (record) => this.#inspector.show(record), (path) => this.#form.toggleColumn(path));
     const list = h('div', { class: 'scroll records' }, this.#list.element, this.#empty, h('div', { class: 'more' }, this.#more));
-    this.element = h('div', null, this.#form(), h('div', { class: 'line' }, this.#status, this.#tools()), this.#problem, this.#note, this.#holes, this.#transactions,
+    this.element = h('div', null, this.#form.element, h('div', { class: 'line' }, this.#status, this.#tools()), this.#problem, this.#note, this.#holes, this.#transactions,
       h('div', { class: 'beside' }, list, this.#inspector.element));
     this.keys = { p: () => this.#toggle(), Escape: () => this.#hide() };
     this.#timer = setInterval(() => this.#measure(), RATE_MS);
     this.#start();
   }
 
-  #form() {
-    const time = part('time', 'Date and time', this.#time);
-    const offset = part('offset', 'Offset', this.#offset);
-    const policy = part('policy', "If the page can't keep up", this.#policy);
-    const choose = () => {
-      time.hidden = this.#from.value !== 'time';
-      offset.hidden = this.#from.value !== 'offset';
-      policy.hidden = !this.#isLive;
-    };
-    choose();
-    this.#from.addEventListener('change', choose);
-    for (const control of [this.#from, this.#partition, this.#policy]) control.addEventListener('change', () => this.#start());
-    return h('form', { class: 'tools reading', onsubmit: (/** @type {Event} */ event) => { event.preventDefault(); this.#start(); } },
-      part('start', 'Start at', this.#from), time, offset, part('partition', 'Partition', this.#partition), part('search', 'Search', this.#text), part('filter', 'Filter', this.#filter), policy,
-      h('button', { class: 'main' }, 'Read'));
-  }
-
   #tools() {
     const shown = () => this.#list.records;
-    const uncommitted = h('label', { class: 'check', title: 'Also show the records of open and aborted transactions' }, this.#uncommitted, 'read_uncommitted');
+    const uncommitted = h('label', { class: 'check', title: 'Also show the records of open and aborted transactions' }, this.#form.uncommitted, 'read_uncommitted');
     return h('div', { class: 'buttons reading-tools' }, this.#pause, h('button', { type: 'button', onclick: () => this.#clear() }, 'Clear'),
       h('button', { type: 'button', title: 'Copy the records shown, as lines of JSON', onclick: () => copyRecords(shown(), plural(shown().length, 'record')) }, 'Copy'),
       h('button', { type: 'button', title: 'Download the records shown, as lines of JSON', onclick: () => downloadRecords(shown(), `${this.#name}.jsonl`) }, 'Download'), uncommitted);
   }
 
-  /** Whether new records come on top. */
-  get #isLive() {
-    return ['newest', 'latest'].includes(this.#from.value);
-  }
-
-  /** The filter and the text as one expression. */
-  #expression() {
-    const text = this.#text.value && `"${this.#text.value.replace(/["\\]/g, '\\$&')}"`;
-    const filter = this.#filter.value.trim();
-    if (!text) return filter;
-    // the filter comes first, so that the broker names the right character if it is wrong
-    return (filter && (filter.includes('||') ? `(${filter}) && ` : `${filter} && `)) + `(key contains ${text} || value contains ${text})`;
+  #arrange() {
+    this.#list.arrange(this.#form.layout);
+    rewrite(this.element, addressOf(this.#name, this.#form.view));
   }
 
   /** @param {any} topic */
@@ -167,10 +115,7 @@ class Tail {
     const isOffered = this.#partitions.length === topic.partitions.length;
     this.#partitions = topic.partitions;
     this.#show();
-    if (isOffered) return;
-    const chosen = this.#partition.value;
-    this.#partition.replaceChildren(h('option', { value: '' }, 'all'), ...topic.partitions.map((/** @type {any} */ { partition }) => h('option', { value: String(partition) }, String(partition))));
-    this.#partition.value = chosen;
+    if (!isOffered) this.#form.offer(topic.partitions.length);
   }
 
   close() {
@@ -195,11 +140,12 @@ class Tail {
     this.#since = { at: performance.now(), read: 0 };
     this.#wanted = NEWEST;
     this.#problem.hidden = this.#note.hidden = true;
-    this.#list.clear(this.#isLive, this.#text.value);
-    this.#query = this.#expression();
+    this.#list.clear(this.#form.isLive);
+    this.#arrange();
+    this.#query = this.#form.expression;
     const started = this.#started = {};
     // until the subscription says where the newest are
-    this.#searching = this.#from.value === 'newest';
+    this.#searching = this.#form.from.value === 'newest';
     this.#show();
     try {
       this.#encoding ??= await encodingToRead();
@@ -211,19 +157,19 @@ class Tail {
   }
 
   async #place() {
-    switch (this.#from.value) {
+    switch (this.#form.from.value) {
       case 'newest': return 'latest';
       case 'hour': return { timestamp: Date.now() - HOUR_MS };
-      case 'time': return { timestamp: Math.max(0, new Date(this.#time.value).getTime() || 0) };
-      case 'offset': return { offsets: { [this.#name]: await this.#offsets(Number(this.#offset.value) || 0) }, otherwise: 'latest' };
-      default: return this.#from.value;
+      case 'time': return { timestamp: this.#form.timestamp };
+      case 'offset': return { offsets: { [this.#name]: await this.#offsets(Number(this.#form.offset.value) || 0) }, otherwise: 'latest' };
+      default: return this.#form.from.value;
     }
   }
 
   /** A partition that ends before the offset is read from its end on. @param {number} wanted */
   async #offsets(wanted) {
     const { partitions } = await get(topicPath(this.#name, '?offsets=all'));
-    const known = partitions.filter((/** @type {any} */ { partition, offsets }) => offsets && ['', String(partition)].includes(this.#partition.value));
+    const known = partitions.filter((/** @type {any} */ { partition, offsets }) => offsets && ['', String(partition)].includes(this.#form.partition.value));
     const short = known.filter((/** @type {any} */ { offsets }) => offsets.highWatermark < wanted).map((/** @type {any} */ { partition }) => partition);
     if (short.length) {
       const which = short.length > NAMED_MAX ? `${short.length} partitions end` : short.length > 1 ? `Partitions ${short.join(', ')} end` : `Partition ${short[0]} ends`;
@@ -234,13 +180,13 @@ class Tail {
 
   /** @param {any} from */
   #follow(from) {
-    const partition = this.#partition.value;
+    const partition = this.#form.partition.value;
     const filter = this.#query || undefined;
-    const isolation = this.#uncommitted.checked ? 'read_uncommitted' : 'read_committed';
-    let isFirst = this.#from.value === 'newest';
+    const isolation = this.#form.uncommitted.checked ? 'read_uncommitted' : 'read_committed';
+    let isFirst = this.#form.from.value === 'newest';
     const subscription = this.#subscription = subscribe(new URL('v1/subscribe', location.href).href, {
       topics: [partition === '' ? this.#name : { topic: this.#name, partitions: [Number(partition)] }],
-      from, filter, isolation, policy: this.#policy.value, key: this.#encoding, value: this.#encoding, WebSocket: ExactSocket, window: WINDOW,
+      from, filter, isolation, policy: this.#form.policy.value, key: this.#encoding, value: this.#encoding, WebSocket: ExactSocket, window: WINDOW,
       onGap: (gap) => {
         if (gap.reason === 'dropped') this.#skipped += gap.to - gap.from;
         this.#list.add({ gap });
@@ -267,7 +213,7 @@ class Tail {
         if (this.#subscription !== subscription) return;
         this.#read++;
         this.#list.add(fromSocket(record));
-        if (!this.#isLive && this.#list.isFull) this.#fill();
+        if (!this.#form.isLive && this.#list.isFull) this.#fill();
         if (this.#full || !this.#empty.hidden) this.#show();
       }
     } catch (error) {
@@ -328,7 +274,7 @@ class Tail {
     this.#paused = !this.#paused;
     if (!this.#paused) {
       if (this.#full) {
-        this.#list.clear(false, this.#text.value);
+        this.#list.clear(false);
         this.#note.hidden = true;
       }
       this.#full = false;
@@ -344,7 +290,7 @@ class Tail {
     this.#searching = false;
     this.#skipped = 0;
     if (this.#full) this.#toggle();
-    else this.#list.clear(this.#isLive, this.#text.value);
+    else this.#list.clear(this.#form.isLive);
     this.#show();
   }
 
@@ -362,11 +308,11 @@ class Tail {
   }
 
   #showUnread() {
-    const chosen = this.#partitions.filter(({ partition }) => ['', String(partition)].includes(this.#partition.value));
-    const held = this.#uncommitted.checked ? null : behindTransactions(chosen);
+    const chosen = this.#partitions.filter(({ partition }) => ['', String(partition)].includes(this.#form.partition.value));
+    const held = this.#form.uncommitted.checked ? null : behindTransactions(chosen);
     this.#transactions.hidden = !held;
     say(this.#held, held ?? '');
-    const end = this.#uncommitted.checked ? 'highWatermark' : 'lastStable';
+    const end = this.#form.uncommitted.checked ? 'highWatermark' : 'lastStable';
     const unfinished = chosen.filter(({ partition, offsets }) => !offsets || (this.#behindPage[partition] ?? 0) < offsets[end]);
     const missing = this.#full ? holes(this.#list.records, unfinished.map(({ partition }) => partition)) : null;
     say(this.#holes, missing ?? '').hidden = !missing;
@@ -395,6 +341,7 @@ class Tail {
     mark(this.#status, 'data-state', state.split(':')[0]);
     const figures = [plural(this.#list.length, 'record')];
     if (this.#started && !this.#paused) figures.push(rate(this.#rate));
+    if (this.#searching && this.#past?.progress) figures.push(this.#past.progress);
     if (this.#skipped > 0) figures.push(`${count(this.#skipped)} skipped`);
     if (this.#query && this.#past && !this.#past.isComplete) figures.push(`searched the newest ${count(this.#past.depth)} of each partition`);
     say(this.#figures, figures.map((part) => ` · ${part}`).join(''));

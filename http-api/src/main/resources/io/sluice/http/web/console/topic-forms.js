@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 /** Dialogs that create and delete topics, and delete records. */
 import { call, topicPath } from './api.js';
-import { announce, dialog, field, h, say } from './dom.js';
+import { announce, choice, dialog, field, h, say } from './dom.js';
 import { confirmed, formOf, problemLine } from './forms.js';
 import { count, plural } from './format.js';
+import { written } from './readable.js';
 import { samples } from './samples.js';
 
 /** `key=value` lines. */
@@ -22,13 +23,16 @@ export function createTopic() {
   const name = h('input', { type: 'text', required: true, maxlength: '249', spellcheck: 'false', autocomplete: 'off', name: 'name' });
   const partitions = h('input', { type: 'number', min: '1', placeholder: 'default', name: 'partitions' });
   const replicas = h('input', { type: 'number', min: '1', placeholder: 'default', name: 'replicas' });
-  const configs = h('textarea', { rows: '3', spellcheck: 'false', placeholder: 'retention.ms=86400000', name: 'configs' });
+  const [time, size] = ['retention.ms', 'retention.bytes'].map((setting) => h('input', { type: 'text', autocomplete: 'off', placeholder: 'default', name: setting }));
+  const policy = choice('cleanup.policy', { '': 'default', delete: 'delete old records', compact: 'keep the newest value of each key', 'compact,delete': 'both' });
+  const configs = h('textarea', { rows: '2', spellcheck: 'false', placeholder: 'max.message.bytes=5 MiB', name: 'configs' });
   dialog('New topic', formOf(async (go) => {
+    const typed = [...[time, size, policy].filter(({ value }) => value.trim()).map((control) => [control.name, control.value.trim()]), ...Object.entries(parsed(configs.value))];
     await call('POST', 'v1/topics', {
       name: name.value,
       partitions: partitions.value ? Number(partitions.value) : undefined,
       replicas: replicas.value ? Number(replicas.value) : undefined,
-      configs: configs.value.trim() ? parsed(configs.value) : undefined,
+      configs: typed.length ? Object.fromEntries(typed.map(([setting, value]) => [setting, written(setting, value)])) : undefined,
     });
     announce(`${name.value} was created.`);
     await samples.look();
@@ -36,7 +40,9 @@ export function createTopic() {
   }, [
     field('Name', name, 'Letters, digits, dots, underscores and hyphens'),
     h('div', { class: 'two' }, field('Partitions', partitions), field('Replicas', replicas)),
-    field('Settings', configs, 'One key=value per line'),
+    h('div', { class: 'two' }, field('Keep for', time, 'Such as "3 days" or "forever"'), field('Keep in each partition', size, 'Such as "20 GiB"')),
+    field('Cleanup', policy),
+    field('More settings', configs, 'One key=value per line'),
   ], h('button', { class: 'main' }, 'Create topic')));
 }
 

@@ -3,6 +3,7 @@
 import { bytes, plural, rate } from './format.js';
 import { h, mark, renew, say } from './dom.js';
 import { failureLine } from './forms.js';
+import { isShown } from './navigation.js';
 import { may, notFound } from './rights.js';
 import { samples } from './samples.js';
 import { subjectPage, subjectsOf } from './schema-api.js';
@@ -12,18 +13,21 @@ import { partitions } from './partitions.js';
 import { produce } from './produce.js';
 import { tail } from './tail.js';
 
-/** With the rights of which a tab needs one. @type {[string, string, (name: string, ...rest: string[]) => any, ...string[]][]} */
+/** With the rights of which a tab needs one. @type {[string, string, (name: string, view: URLSearchParams, ...rest: string[]) => any, ...string[]][]} */
 const TABS = [
-  ['partitions', 'Partitions', partitions, 'DESCRIBE'],
   ['records', 'Records', tail, 'READ'],
+  ['partitions', 'Partitions', partitions, 'DESCRIBE'],
   ['produce', 'Produce', produce, 'WRITE'],
   ['consumers', 'Consumers', consumers, 'DESCRIBE'],
   ['settings', 'Settings', configs, 'DESCRIBE_CONFIGS', 'ALTER', 'DELETE'],
 ];
 
-export function topic(name, tab = 'partitions', ...rest) {
-  const [chosen, , make, ...needs] = TABS.find(([id]) => id === tab) ?? TABS[0];
-  const inside = make(name, ...rest);
+/** Stands in until the topic is known, and with it the first tab that the user may see. */
+const undecided = () => ({ element: h('div'), update() {}, close() {} });
+
+export function topic(name, view, tab, ...rest) {
+  const [chosen, , make, ...needs] = TABS.find(([id]) => id === tab) ?? [null, '', undecided, 'DESCRIBE'];
+  const inside = make(name, view, ...rest);
   const facts = h('p', { class: 'note' });
   const links = h('span');
   const schemas = h('p', { class: 'note subjects', hidden: true }, 'Schemas:', links);
@@ -45,6 +49,7 @@ export function topic(name, tab = 'partitions', ...rest) {
       const { value: entry, error } = samples.topic(name);
       failure.tell(error);
       const allowed = (rights) => rights.some((right) => may(right, entry));
+      if (entry && !chosen && isShown(gone)) location.replace(`${base}/${may('READ', entry) ? 'records' : 'partitions'}`);
       TABS.forEach(([, , , ...rights], i) => (tabs[i].hidden = !allowed(rights)));
       gone.hidden = entry ? allowed(needs) : entry === undefined;
       say(gone, entry ? `You need the right ${needs[0]} on this topic.` : notFound('topic', name));
