@@ -150,7 +150,8 @@ class SocketIT {
                             "{\"type\":\"error\",\"id\":\"bad\",\"code\":\"UNKNOWN_TOPIC\",\"message\":\"topic 'nothing' does not exist\",\"fatal\":true}");
             assertThat(nonsense.get("message").asText()).startsWith("type: expected one of ack,");
             assertThat(noJson.get("message").asText()).isEqualTo("a frame is an object, not an array");
-            assertThat(filter.get("message").asText()).isEqualTo("filter, character 5: '=' does not belong here");
+            assertThat(filter.get("message").asText())
+                    .isEqualTo("filter, character 5: '=' does not belong here: write ==");
             assertThat(socket.expect("records").get("records").size()).isEqualTo(5);
         }
     }
