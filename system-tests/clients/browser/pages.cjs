@@ -110,6 +110,7 @@ async function words(page) {
   await check('settings typed with units', async () => {
     const typed = [
       ['retention.ms', '3 days', '259200000'], ['retention.ms', ' 1H 30min', '5400000'], ['retention.ms', 'Forever', '-1'], ['retention.bytes', '20 GiB', '21474836480'], ['segment.bytes', '1.5 MB', '1500000'],
+      ['retention.ms', '1 year 1 week 1 s 1 ms', '32140801001'], ['retention.bytes', '1 PiB 1 kB', '1125899906843624'],
       ['retention.ms', '5000'], ['retention.ms', '3 m'], ['retention.ms', '1,5 days'], ['retention.ms', '-2 days'], ['retention.bytes', '3 days'], ['segment.ms', 'forever'], ['cleanup.policy', '3 days'],
     ];
     const sent = await page.evaluate(async ([file, all]) => {

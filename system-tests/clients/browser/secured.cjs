@@ -5,6 +5,7 @@
 const assert = require('node:assert');
 const { base, PHONE, outcome, complaints, check, eventually, expecting, launch, open, shot, go, heading, told } = require('./session.cjs');
 
+const UNKNOWN_USER = /401|HTTP Authentication failed/;
 const PASSWORD = 'correct horse';
 
 /** REST with the cookie of a page. @param {any} page @param {string} method @param {string} path @param {unknown} [data] */
@@ -112,8 +113,14 @@ async function queue(/** @type {any} */ page) {
     assert.deepStrictEqual((await page.locator('.letters td.excerpt').allInnerTexts()).sort(), ['eu-0', 'eu-3', '{"invoice":4711,"amount":-120.5}', '{"invoice":4714,"amount":-120.5}']);
     await page.getByLabel('Choose all shown').check();
     await page.getByRole('button', { name: 'Send 2 back…' }).click();
+    let requests = 0;
+    expecting(new RegExp(`${UNKNOWN_USER.source}|status of 403`));
+    await page.route('**/redrive', (/** @type {any} */ route) => (++requests === 2 ? route.fulfill({ status: 403, json: { detail: 'Not now.' } }) : route.continue()));
+    await page.locator('dialog').getByRole('button', { name: 'Send back' }).click();
+    await shows(page.locator('dialog :is([role=status], .problem)'), ['1 of 2 sent.', 'Not now.']);
     await page.locator('dialog').getByRole('button', { name: 'Send back' }).click();
     await shows(figures, ['10', '2', '2']);
+    expecting(UNKNOWN_USER);
     const { records } = await rest(page, 'GET', '/v1/topics/invoices/partitions/0/records?offset=12');
     assert.deepStrictEqual(records.map((/** @type {any} */ record) => record.key).sort(), ['eu-0', 'eu-3']);
     await page.evaluate(() => scrollTo(0, 0));
@@ -130,7 +137,7 @@ async function queue(/** @type {any} */ page) {
 async function main() {
   const browser = await launch();
   try {
-    expecting(/401|HTTP Authentication failed/);
+    expecting(UNKNOWN_USER);
     // the test's own authority has signed the node's certificate
     const admin = await open(browser, { ignoreHTTPSErrors: true });
     await login(admin);

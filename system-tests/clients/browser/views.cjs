@@ -95,6 +95,24 @@ async function views(page) {
     await page.keyboard.press('Enter');
     assert.match(await told(page.getByRole('alert').filter({ hasText: 'filter' })), /write ==/);
   });
+  await check('a topic that may not be read opens on its partitions', async () => {
+    await page.route(/\/v1\/topics\?/, async (/** @type {any} */ route) => {
+      const json = await (await route.fetch()).json();
+      json.topics.forEach((/** @type {any} */ topic) => (topic.operations = ['DESCRIBE']));
+      await route.fulfill({ json });
+    });
+    await page.getByRole('link', { name: 'Records', exact: true }).waitFor({ state: 'hidden' });
+    await go(page, '#/topics/sales');
+    await page.waitForURL(/sales\/partitions$/);
+    await page.unrouteAll({ behavior: 'wait' });
+  });
+  await check('numbers of each length', async () => {
+    const read = await page.evaluate(async (/** @type {string} */ file) => {
+      const { numbers } = await import(file);
+      return [[255, 254], [63, 192, 0, 0], [191, 248, 0, 0, 0, 0, 0, 0], [1, 2, 3]].map((bytes) => numbers(new Uint8Array(bytes)));
+    }, '/console/bytes.js');
+    assert.deepStrictEqual(read, [{ integer: '-2' }, { integer: '1069547520', float: '1.5' }, { integer: '-4613937818241073152', float: '-1.5' }, null]);
+  });
   await check('a page shows that it is loading', async () => {
     let answer = () => {};
     const allowed = new Promise((resolve) => (answer = () => resolve(undefined)));
