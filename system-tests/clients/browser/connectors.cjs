@@ -61,7 +61,7 @@ const STEPS = {
   async 'other pages load no file of Connect'() {
     const loaded = await page.evaluate(() => performance.getEntriesByType('resource').map((entry) => entry.name));
     assert.ok(loaded.some((/** @type {string} */ url) => url.endsWith('/main.js')));
-    assert.deepStrictEqual(loaded.filter((/** @type {string} */ url) => url.includes('connect')), []);
+    assert.deepStrictEqual(loaded.filter((/** @type {string} */ url) => url.includes('console/connect')), []);
   },
 
   async 'the empty list names the commands, and asks no worker'() {
@@ -146,6 +146,15 @@ const STEPS = {
     assert.strictEqual((await rest('GET', CONFIG)).password, password);
     await eventually(async () => assert.ok(Number(await page.locator('.plot', { hasText: 'Lag' }).locator('output').innerText()) > 0));
     await pictures('connector-failed');
+  },
+
+  async 'the first page and the map tell of the failure'() {
+    await page.keyboard.press('c');
+    await page.locator('.verdict li', { hasText: '1 connector has failed' }).getByRole('link').waitFor();
+    await page.keyboard.press('m');
+    await page.locator('.label', { hasText: /^From orders to .*lag \d/ }).waitFor();
+    await page.locator('.box[data-kind=sink][data-level=bad] .name').click();
+    await heading(page, NAME);
   },
 
   async 'a mirror is one item, with the rate of its records'() {

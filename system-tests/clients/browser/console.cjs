@@ -3,15 +3,12 @@
 // The cluster is empty; a group may read orders. The topics orders, page-views and payments are made and written to all the time; IMAGES gets the screenshots. One line a check; exit code 1 if one fails.
 'use strict';
 const assert = require('node:assert');
-const { base, PHONE, outcome, complaints, hosts, check, Traffic, launch, open, shot, go } = require('./session.cjs');
+const { base, PHONE, outcome, complaints, hosts, check, rest, Traffic, launch, open, shot } = require('./session.cjs');
+const health = require('./health.cjs');
+const { tour } = require('./tour.cjs');
 const pages = require('./pages.cjs');
 const records = require('./records.cjs');
 const { views } = require('./views.cjs');
-
-const ROOMS = {
-  cluster: '#/', topics: '#/topics', partitions: '#/topics/orders/partitions', records: '#/topics/orders/records', produce: '#/topics/orders/produce', consumers: '#/topics/orders/consumers', settings: '#/topics/orders/settings',
-  groups: '#/groups', group: '#/groups/billing',
-};
 
 /** Numbers that the edge of their table cuts, in the page: half a number is a wrong number. */
 function cutNumbers() {
@@ -24,24 +21,17 @@ function cutNumbers() {
   });
 }
 
-/** Each room, some of them as a picture; on a phone nothing is wider than the screen. */
-async function pictures(page, suffix, kept) {
-  for (const [name, hash] of Object.entries(ROOMS)) {
-    await check(`room ${name}${suffix}`, async () => {
-      await go(page, hash);
-      await page.waitForTimeout(500);
-      if (name === 'records') await records.records(page);
-      if (name === 'produce') {
-        await page.locator('[name=key]').fill('eu-42');
-        await page.locator('[name=value]').fill('{\n  "order": 4711,\n  "amount": 120.50\n}');
-        await page.locator('[name=kind]').selectOption('json');
-      }
-      if (kept.includes(name)) await shot(page, name + suffix);
-      assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), 'wider than the screen');
-      assert.deepStrictEqual(await page.evaluate(cutNumbers), []);
-    });
+/** Every page, as a picture. */
+const pictures = (page, suffix) => check(`all pages${suffix}`, () => tour(page, health.NAMES, async (name) => {
+  if (name === 'records') await records.records(page);
+  if (name === 'produce') {
+    await page.locator('[name=key]').fill('eu-42');
+    await page.locator('[name=value]').fill('{\n  "order": 4711,\n  "amount": 120.50\n}');
+    await page.locator('[name=kind]').selectOption('json');
   }
-}
+  await shot(page, name + suffix);
+  assert.deepStrictEqual(await page.evaluate(cutNumbers), [], name);
+}));
 
 /** Text on its ground: WCAG AA wants 4.5. */
 async function contrast(page, theme) {
@@ -69,19 +59,22 @@ async function main() {
     const page = await open(browser, { colorScheme: 'light' });
     await pages.empty(page);
     await traffic.start();
-    for (const part of [pages.words, pages.rooms, pages.illness, pages.create, records.produce, records.tail, records.resting, records.texts, views, pages.plots, pages.settings, pages.groups, pages.resets]) await part(page);
-    await pictures(page, '', Object.keys(ROOMS));
+    for (const part of [pages.words, pages.rooms, pages.illness, pages.create, records.produce, records.tail, records.resting, records.texts, views, pages.plots, pages.settings, pages.groups, pages.resets, health.verdict, health.map]) await part(page);
+    await rest('POST', '/v1/groups/accounting/offsets', { topic: 'invoices', to: 'latest' });
+    await pictures(page, '');
     // it leaves a gap in all plots
     await pages.trouble(page);
     await contrast(page, 'light');
     const dark = await open(browser, { colorScheme: 'dark' });
-    await dark.waitForTimeout(pages.PLOT_POINTS * 2_000);
-    await pictures(dark, '-dark', ['cluster', 'partitions', 'records', 'group']);
+    await pictures(dark, '-dark');
     await contrast(dark, 'dark');
+    await dark.close();
     const phone = await open(browser, { viewport: PHONE, isMobile: true, hasTouch: true, deviceScaleFactor: 2 });
-    await phone.waitForTimeout(pages.PLOT_POINTS * 2_000);
-    await pictures(phone, '-phone', ['cluster', 'partitions', 'records']);
+    await pictures(phone, '-phone');
     await records.recordOnPhone(phone);
+    await phone.close();
+    await traffic.stop();
+    await health.nodeGone(page);
     await check('nothing was asked of another host', () => assert.deepStrictEqual([...hosts], [new URL(base).host]));
     await check('the browser had nothing to complain of', () => assert.deepStrictEqual(complaints, []));
   } finally {

@@ -40,7 +40,7 @@ async function cluster(/** @type {any} */ page) {
     await press(page, 'Next');
     await shows(names(page).first(), ['app.124']);
     await press(page, 'Next');
-    await shows(names(page), ['emails', 'ledger', 'orders']);
+    await shows(names(page).first(), ['app.143']);
     await page.unrouteAll({ behavior: 'wait' });
   });
 }
@@ -50,9 +50,15 @@ async function topics(/** @type {any} */ page) {
     await go(page, '#/topics');
     await heading(page, 'Topics');
     await press(page, 'Next');
+    await page.getByText('101 to 200 of 203 topics.').waitFor();
+    await press(page, 'Next');
     await shows(names(page), ['emails', 'ledger', 'orders']);
-    await press(page, 'Previous');
-    await shows(names(page).first(), ['app.0']);
+    await page.getByRole('button', { name: /^Records/ }).click();
+    await page.reload();
+    await shows(names(page).first(), ['emails']);
+    await page.getByLabel('Internal topics').check();
+    await page.getByLabel('Topics by name').fill('__consumer');
+    await shows(names(page), ['__consumer_offsets']);
     await page.getByLabel('Topics by name').fill('Orders');
     await shows(names(page), ['orders']);
   });
@@ -158,11 +164,31 @@ async function queues(/** @type {any} */ page) {
   });
 }
 
+async function overview(/** @type {any} */ page) {
+  await check('the map of many topics shows the neighbours of one, and finds the others', async () => {
+    await go(page, '#/map');
+    await page.getByText('The neighbours of app.0').waitFor();
+    await page.locator('.box', { hasText: 'and 191 more' }).waitFor();
+    await page.getByLabel('Find on the map').fill('REPORTS');
+    await page.locator('.chips a', { hasText: 'reports' }).click();
+    await shows(page.locator('.box[aria-current] .name, .box[data-kind=topic] .name'), ['orders', 'reports']);
+  });
+  await check('an open transaction is listed, and aborted', async () => {
+    await go(page, '#/transactions');
+    const row = page.locator('tbody tr', { hasText: 'ledger 1' });
+    await row.getByRole('button', { name: 'Abort…' }).click();
+    await press(page, 'Abort');
+    await page.getByText('No transaction is open.').waitFor();
+    await go(page, '#/topics/ledger/records');
+    await shows(page.locator('.record td:last-child'), ['held back']);
+  });
+}
+
 async function main() {
   const [browser, address] = await Promise.all([launch(), proxy(), fill()]);
   try {
     const page = await open(browser, {}, address);
-    for (const part of [cluster, topics, records, groups, queues]) await part(page);
+    for (const part of [cluster, topics, records, groups, queues, overview]) await part(page);
     await check('the browser had nothing to complain of', () => assert.deepStrictEqual(complaints, []));
   } finally {
     await browser.close();

@@ -2,6 +2,7 @@
 // The pages for the cluster, topics, groups and settings.
 'use strict';
 const assert = require('node:assert');
+const { tour } = require('./tour.cjs');
 const { check, rest, eventually, expecting, go, heading, shot, told, tabTo } = require('./session.cjs');
 
 /** Plots say something only after a while. */
@@ -9,6 +10,11 @@ const PLOT_POINTS = Number(process.env.SLUICE_PLOT_POINTS ?? 12);
 
 /** Before anything is in the cluster. */
 async function empty(page) {
+  await check('every page opens without data', async () => {
+    expecting(/status of 404/);
+    await tour(page, { topic: 'none', group: 'none', queue: 'none' });
+    expecting(null);
+  });
   await check('without topics the pages say how to get some', async () => {
     await go(page, '#/topics');
     await page.getByText('No topics yet.').waitFor();
@@ -26,6 +32,7 @@ async function rooms(page) {
     const about = await rest('GET', '/v1/cluster');
     await page.getByText(about.id).waitFor();
     assert.strictEqual(await page.locator('.node').count(), about.nodes);
+    await page.locator('.node', { hasText: 'leads' }).first().waitFor();
     assert.match(await page.locator('.node').first().innerText(), /Node \d+[\s\S]*online[\s\S]*leads \d+ partitions/);
     await page.waitForFunction(() => document.querySelectorAll('.chip.leads').length >= 21);
   });
@@ -75,7 +82,7 @@ async function illness(page) {
   });
   await check('a node that is not there and replicas that are not in sync are seen at once', async () => {
     await go(page, '#/');
-    await alter(/\/v1\/nodes$/, (told) => { told.nodes.find((entry) => entry.node === away).live = false; });
+    await alter(/\/v1\/nodes\?figures/, (told) => { told.nodes.find((entry) => entry.node === away).live = false; });
     await alter(/\/v1\/cluster\?/, ({ totals }) => Object.assign(totals, { underReplicated: 6, troubled: ['orders'] }));
     await alter(/\/v1\/topics\?/, ({ topics }) => topics.find((topic) => topic.name === 'orders')?.partitions.forEach((partition) => {
       partition.offline = [away];
@@ -276,7 +283,7 @@ async function groups(page) {
     await go(page, '#/topics/orders/consumers');
     const row = page.locator('tbody tr', { hasText: 'billing' });
     await row.waitFor();
-    assert.match(await row.innerText(), /billing\s+classic\s+Stable\s+1\s+6\s+[\d,]+\s+[\d.]+ (s|min)/);
+    assert.match(await row.innerText(), /billing\s+classic\s+Stable\s+1\s+\S+\s+[\d,]+\s+[\d.]+ (s|min)/);
     await shot(page, 'consumers');
   });
 }

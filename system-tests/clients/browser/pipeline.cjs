@@ -4,7 +4,7 @@
 'use strict';
 const assert = require('node:assert');
 const { execFileSync } = require('node:child_process');
-const { outcome, complaints, check, rest, eventually, launch, open, go } = require('./session.cjs');
+const { outcome, complaints, check, rest, eventually, launch, open, go, shot } = require('./session.cjs');
 
 const SCRIPT = `
 CREATE SOURCE CONNECTOR shop WITH (
@@ -42,6 +42,18 @@ async function main() {
     await check('a changed row changes the total on the open page', async () => {
       execFileSync('psql', ['--username=postgres', '--command=UPDATE invoices SET amount = 100.10 WHERE id = 1']);
       await shows(/Norway\s+102\.35/);
+    });
+    await check('the map shows the way from the connector through the query to a group', async () => {
+      const { queries } = await rest('GET', '/v1/sql/queries');
+      const { id, sinkTopic } = queries.find((/** @type {any} */ query) => /^totals$/i.test(query.sink));
+      await rest('POST', '/v1/groups/dashboard/offsets', { topic: sinkTopic, to: 'earliest' });
+      await page.setViewportSize({ width: 1280, height: 600 });
+      await go(page, '#/map');
+      for (const hasText of ['From shop to shop.public.invoices', `From shop.public.invoices to ${id}`, `From shop.public.customers to ${id}`, `From ${id} to ${sinkTopic}`, `From ${sinkTopic} to dashboard`]) {
+        await page.locator('.label', { hasText }).waitFor();
+      }
+      await page.locator('.label', { hasText: `From shop.public.invoices to ${id}` }).getByText(/^lag \d/).waitFor();
+      await shot(page, 'pipeline');
     });
     await check('the browser reported no other errors', () => assert.deepStrictEqual(complaints, []));
   } finally {

@@ -4,6 +4,7 @@
 'use strict';
 const assert = require('node:assert');
 const { base, outcome, complaints, check, expecting, launch, open, go } = require('./session.cjs');
+const { tour } = require('./tour.cjs');
 
 /** Runs in the page. @param {string} node @returns {Promise<string>} the value that was read */
 async function roundTrip(node) {
@@ -41,6 +42,13 @@ async function checks(page) {
     await page.getByText('from sluice.js').waitFor();
     await page.request.post(`${base}/v1/topics/orders/records`, { data: { value: 'written meanwhile' } });
     await page.getByText('written meanwhile').waitFor();
+  });
+  await check('every page opens', async () => {
+    expecting(/401|HTTP Authentication failed|status of 404/);
+    const outside = [];
+    page.on('request', (/** @type {any} */ request) => request.url().startsWith(`${base}/`) || outside.push(request.url()));
+    await tour(page, { topic: 'orders', group: 'none', queue: 'none' });
+    assert.deepStrictEqual(outside, []);
   });
   await check('a logout ends copies of the cookies', async () => {
     const copies = await page.context().cookies();

@@ -4,6 +4,8 @@
 'use strict';
 const assert = require('node:assert');
 const { base, PHONE, outcome, complaints, check, eventually, expecting, launch, open, shot, go, heading, told } = require('./session.cjs');
+const { access, hostileNames } = require('./access.cjs');
+const { tour } = require('./tour.cjs');
 
 const UNKNOWN_USER = /401|HTTP Authentication failed/;
 const PASSWORD = 'correct horse';
@@ -65,6 +67,11 @@ async function fewRights(page, admin) {
     await shows(page.locator('.info:visible'), ['You need the right WRITE on this topic.']);
     await go(page, '#/topics/invoices');
     await shows(page.locator('.info:visible'), ['The topic "invoices" does not exist, or you have no rights on it.']);
+  });
+  await check('a reader can open every page, and is told which right is missing', async () => {
+    expecting(new RegExp(`${UNKNOWN_USER.source}|status of 403`));
+    await tour(page, { topic: 'orders', group: 'billing', queue: 'billing' }, (name) => name === 'acls' && shows(page.locator('.info:visible'), ['You need the right DESCRIBE on the cluster to see this.']));
+    await shows(page.locator('.verdict h2'), ['All that you may see is healthy']);
   });
   await check('when the session expires, a new login continues with the live records', async () => {
     await eventually(async () => rest(page, 'POST', '/v1/session', { token: await (await fetch(process.env.TOKENS)).text() }));
@@ -142,7 +149,15 @@ async function main() {
     const admin = await open(browser, { ignoreHTTPSErrors: true });
     await login(admin);
     await fewRights(await open(browser, { ignoreHTTPSErrors: true, colorScheme: 'dark', viewport: PHONE }), admin);
+    const client = await browser.newContext({ ignoreHTTPSErrors: true });
+    await access(admin, client);
     await queue(admin);
+    await check('markup, overrides and long words stay visible text on every page, also on a phone', async () => {
+      const names = await hostileNames((method, path, body) => rest(admin, method, path, body), client);
+      await go(admin, '#/groups?search=img');
+      await admin.getByText('2 groups.').waitFor();
+      await tour(admin, names, (name) => ['map', 'groups', 'users', 'acls', 'quotas', 'denials', 'cluster'].includes(name) && admin.locator('main').getByText('<img src=x>⟨U+202E⟩www').first().waitFor());
+    });
     await check('the browser reported no other errors', () => assert.deepStrictEqual(complaints, []));
   } finally {
     await browser.close();

@@ -8,7 +8,8 @@ const { chromium } = require('playwright-core');
 const [base, images, executablePath = '/usr/bin/chromium'] = process.argv.slice(2);
 const DESK = { width: 1280, height: 860 };
 const PHONE = { width: 390, height: 844 };
-const PATIENCE = 90_000;
+/** A lower one makes a failure quick while you write a test. */
+const PATIENCE = Number(process.env.SLUICE_PATIENCE_MS ?? 90_000);
 const POLL_MS = 100;
 const TRAFFIC_MS = 400;
 

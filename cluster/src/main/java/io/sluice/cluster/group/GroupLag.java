@@ -9,8 +9,9 @@ package io.sluice.cluster.group;
  * @param sinceMs the time of the first of those records, by that of its batch, in ms since the epoch; {@link Backlog#NOTHING} if there is none, {@link #UNKNOWN} if nobody
  *     could tell
  */
-record GroupLag(String group, String topic, int partition, long toHighWatermark, long toLastStable, long sinceMs) {
-    static final long UNKNOWN = Long.MIN_VALUE;
+public record GroupLag(
+        String group, String topic, int partition, long toHighWatermark, long toLastStable, long sinceMs) {
+    public static final long UNKNOWN = Long.MIN_VALUE;
 
     /** Whose lag. */
     record Key(String group, String topic, int partition) {}

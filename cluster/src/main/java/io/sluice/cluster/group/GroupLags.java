@@ -4,21 +4,17 @@ package io.sluice.cluster.group;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.sluice.actors.group.GroupCoordinators;
 import io.sluice.actors.group.GroupRequest.FetchOffsets;
-import io.sluice.actors.group.GroupRequest.PartitionKey;
 import io.sluice.actors.group.GroupResponse.FetchedOffsets;
 import io.sluice.actors.group.GroupResponse.Listed;
 import io.sluice.actors.group.GroupResponse.ListedGroup;
 import io.sluice.actors.group.GroupType;
 import io.sluice.cluster.config.BrokerSettings;
-import io.sluice.cluster.group.Backlogs.Ends;
+import io.sluice.cluster.group.LagReader.Position;
 import io.sluice.log.ErrorCode;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -41,7 +37,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class GroupLags {
     private static final Logger LOG = LoggerFactory.getLogger(GroupLags.class);
-    private static final Comparator<Committed> IN_ORDER = Comparator.comparing(Committed::group)
+    private static final Comparator<Position> IN_ORDER = Comparator.comparing(Position::group)
             .thenComparing(committed -> committed.partition().topic())
             .thenComparing(committed -> committed.partition().partition());
 
@@ -65,24 +61,12 @@ public final class GroupLags {
                 .filter(interval -> !interval.isZero());
     }
 
-    private record Committed(String group, PartitionKey partition, long offset) {
-        Spot spot(Ends ends) {
-            return new Spot(partition, offset, ends.lastStable());
-        }
-    }
-
-    /** A place in a log. Its time changes only if a transaction is aborted, and that moves the last stable offset. */
-    private record Spot(PartitionKey partition, long offset, long lastStable) {}
-
     private final GroupCoordinators coordinators;
-    private final Backlogs backlogs;
+    private final LagReader reader;
     private final GroupLagMeters meters;
     private final Limits limits;
     private final AtomicBoolean looking = new AtomicBoolean();
     private volatile boolean omissionSaid;
-
-    /** Since when there was something, where the last look found something. */
-    private volatile Map<Spot, Long> times = Map.of();
 
     /** @param clock tells what time it is when the gauges are read */
     public GroupLags(
@@ -92,7 +76,7 @@ public final class GroupLags {
             InstantSource clock,
             Limits limits) {
         this.coordinators = coordinators;
-        this.backlogs = backlogs;
+        this.reader = new LagReader(backlogs);
         this.meters = new GroupLagMeters(registry, clock);
         this.limits = limits;
     }
@@ -124,14 +108,14 @@ public final class GroupLags {
     }
 
     /** What was found. */
-    private record Found(List<Committed> offsets, long omitted) {}
+    private record Found(List<Position> offsets, long omitted) {}
 
     private CompletableFuture<Found> offsets(List<String> groups) {
         List<String> asked = groups.subList(0, Math.min(groups.size(), limits.partitionsMax()));
-        List<CompletableFuture<List<Committed>>> answers =
+        List<CompletableFuture<List<Position>>> answers =
                 asked.stream().map(this::offsets).toList();
         return all(answers).thenApply(lists -> {
-            List<Committed> all =
+            List<Position> all =
                     lists.stream().flatMap(List::stream).sorted(IN_ORDER).toList();
             int kept = Math.min(all.size(), limits.partitionsMax());
             // a group that was not asked has a partition, or more
@@ -139,72 +123,20 @@ public final class GroupLags {
         });
     }
 
-    private CompletableFuture<List<Committed>> offsets(String group) {
+    private CompletableFuture<List<Position>> offsets(String group) {
         CompletableFuture<FetchedOffsets> fetched = new CompletableFuture<>();
         coordinators.submit(new FetchOffsets(group, null), fetched::complete);
         return fetched.thenApply(answer -> answer.offsets().entrySet().stream()
                 .map(entry ->
-                        new Committed(group, entry.getKey(), entry.getValue().offset()))
+                        new Position(group, entry.getKey(), entry.getValue().offset()))
                 .toList());
     }
 
     private CompletableFuture<Void> show(Found found) {
-        Map<PartitionKey, CompletableFuture<Ends>> ends = new HashMap<>();
-        found.offsets()
-                .forEach(committed -> ends.computeIfAbsent(
-                        committed.partition(), partition -> backlogs.ends(partition.topic(), partition.partition())));
-        return all(List.copyOf(ends.values()))
-                .thenCompose(known -> times(found, ends))
-                .thenAccept(since -> {
-                    List<GroupLag> lags = new ArrayList<>();
-                    for (Committed committed : found.offsets()) {
-                        Ends of = ends.get(committed.partition()).join();
-                        if (of != null) {
-                            lags.add(lag(committed, of, since));
-                        }
-                    }
-                    times = since;
-                    meters.show(lags, found.omitted());
-                    sayOnce(found.omitted());
-                });
-    }
-
-    private static GroupLag lag(Committed committed, Ends of, Map<Spot, Long> since) {
-        long from = Math.max(of.start(), committed.offset());
-        long behind = Math.max(0, of.highWatermark() - from);
-        return new GroupLag(
-                committed.group(),
-                committed.partition().topic(),
-                committed.partition().partition(),
-                behind,
-                Math.max(0, of.lastStable() - from),
-                behind == 0 ? Backlog.NOTHING : since.getOrDefault(committed.spot(of), GroupLag.UNKNOWN));
-    }
-
-    /** Since when each lag is there. Looked up where a group is behind and it or the log has moved since the last look, so that an idle one costs nothing. */
-    private CompletableFuture<Map<Spot, Long>> times(Found found, Map<PartitionKey, CompletableFuture<Ends>> ends) {
-        Map<Spot, Long> before = times;
-        Map<Spot, CompletableFuture<Long>> asked = new HashMap<>();
-        for (Committed committed : found.offsets()) {
-            Ends of = ends.get(committed.partition()).join();
-            if (of != null && committed.offset() < of.highWatermark()) {
-                // what the log has lost since can't be the first any more
-                Long known = committed.offset() >= of.start() ? before.get(committed.spot(of)) : null;
-                asked.computeIfAbsent(
-                        committed.spot(of),
-                        spot -> known == null || known < 0 ? since(spot) : CompletableFuture.completedFuture(known));
-            }
-        }
-        return all(List.copyOf(asked.values())).thenApply(done -> {
-            Map<Spot, Long> since = new HashMap<>();
-            asked.forEach((spot, time) -> since.put(spot, time.join()));
-            return since;
+        return reader.read(found.offsets()).thenAccept(lags -> {
+            meters.show(lags, found.omitted());
+            sayOnce(found.omitted());
         });
-    }
-
-    private CompletableFuture<Long> since(Spot spot) {
-        return backlogs.from(spot.partition().topic(), spot.partition().partition(), spot.offset())
-                .thenApply(backlog -> backlog == null ? GroupLag.UNKNOWN : backlog.sinceMs());
     }
 
     private void sayOnce(long omitted) {

@@ -2,6 +2,8 @@
 package io.sluice.cluster.security;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import io.sluice.cluster.security.acl.Operation;
+import io.sluice.cluster.security.acl.Resource;
 import java.net.InetAddress;
 import java.security.cert.CertificateException;
 import java.time.InstantSource;
@@ -29,9 +31,12 @@ public final class AuditLog {
 
     private final MeterRegistry meters;
     private final AuditLimit limit;
+    private final InstantSource clock;
+    private final RecentDenials denials = new RecentDenials();
 
     public AuditLog(MeterRegistry meters, InstantSource clock) {
         this.meters = meters;
+        this.clock = clock;
         this.limit = new AuditLimit(
                 clock, CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Runnable::run), this::suppressed);
     }
@@ -47,7 +52,14 @@ public final class AuditLog {
                 .increment();
         if (limit.admits(session)) {
             LOG.info("{}{}", head("denied", session, action), decision(resource, operation, decidedBy));
+            if (resource instanceof Resource named && operation instanceof Operation right) {
+                denials.add(session, action, right, named, clock.millis());
+            }
         }
+    }
+
+    public RecentDenials denials() {
+        return denials;
     }
 
     /** Whether {@link #allowed} writes anything. */

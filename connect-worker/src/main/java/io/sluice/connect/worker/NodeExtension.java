@@ -37,6 +37,7 @@ public final class NodeExtension implements ConnectRestExtension {
         context.configurable().register(new TokenFilter(child), Priorities.AUTHENTICATION);
         context.configurable().register(secrets.responseFilter());
         context.configurable().register(TaskTotals.class);
+        context.configurable().register(ActiveTopics.class);
         context.configurable().register(DamagedPlugins.class);
         context.configurable().register(MirrorAge.class);
         context.configurable().register(RebalanceConflict.class);

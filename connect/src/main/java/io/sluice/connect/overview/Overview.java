@@ -28,6 +28,8 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -36,11 +38,12 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * {@code /v1/connectors} and {@code /v1/connector-plugins}. The node asks all others with the same route, and each
- * answers only for itself. Neither route starts a worker or keeps one running, so a page may poll them.
+ * {@code /v1/connectors}, {@code /v1/connector-topics} and {@code /v1/connector-plugins}. The node asks all others with the same route, and each
+ * answers only for itself. None of them starts a worker or keeps one running, so a page may poll them.
  */
 public final class Overview {
     private static final long ANSWER_SECONDS = 5;
@@ -71,6 +74,60 @@ public final class Overview {
                     stored.isEmpty() ? completedFuture(Map.of()) : askAll("/v1/connectors", this::ownReport);
             return reports.thenCompose(all -> list(exchange.caller(), stored.values(), all));
         });
+    }
+
+    /** Every worker knows the topics of all connectors. Without one, only the settings of sinks tell. */
+    public CompletionStage<HttpResponse> topics(Exchange exchange) {
+        if (OtherNodes.isForwarded(exchange)) {
+            return ownTopics().thenApply(Answers::json);
+        }
+        return connect.stored().latest().thenCompose(stored -> {
+            CompletionStage<JsonNode> report = stored.isEmpty()
+                    ? completedFuture(Json.MAPPER.createObjectNode())
+                    : limited(this::ownTopics)
+                            .thenCompose(own -> own.has("topics")
+                                    ? completedFuture(own)
+                                    : askAll("/v1/connector-topics", () -> completedFuture(own))
+                                            .thenApply(all -> all.values().stream()
+                                                    .filter(other -> other.has("topics"))
+                                                    .findFirst()
+                                                    .orElse(own)));
+            return report.thenApply(found -> Answers.json(Map.of(
+                    "connectors",
+                    stored.values().stream()
+                            .map(connector -> topics(
+                                    exchange.caller(),
+                                    connector,
+                                    found.path("topics").path(connector.name())))
+                            .toList())));
+        });
+    }
+
+    private Map<String, Object> topics(Caller caller, StoredConnector connector, JsonNode active) {
+        boolean isSink = ConnectorList.readsTopics(connector);
+        List<String> named = isSink ? SinkLag.topics(connector.config(), Set.of()) : null;
+        Predicate<String> shown = topic ->
+                node.metadata().topic(topic).isPresent() && caller.may(Operation.DESCRIBE, Resource.topic(topic));
+        Map<String, Object> entry = new LinkedHashMap<>();
+        entry.put("name", connector.name());
+        entry.put(
+                "topics",
+                (named == null ? active.valueStream().map(JsonNode::asText) : named.stream())
+                        .filter(shown)
+                        .sorted()
+                        .toList());
+        entry.put("group", isSink ? SinkLag.group(connector.name(), connector.config()) : null);
+        entry.put(
+                "deadLetterTopic",
+                Optional.ofNullable(connector.config().get("errors.deadletterqueue.topic.name"))
+                        .filter(shown)
+                        .orElse(null));
+        return entry;
+    }
+
+    private CompletionStage<JsonNode> ownTopics() {
+        return ofWorker("/sluice/topics")
+                .thenApply(topics -> Json.MAPPER.createObjectNode().<JsonNode>set("topics", topics));
     }
 
     public CompletionStage<HttpResponse> plugins(Exchange exchange) {

@@ -32,9 +32,8 @@ final class SinkLag {
         if (node.metadata().topic(GroupCoordinators.TOPIC).isEmpty()) {
             return CompletableFuture.completedFuture(null);
         }
-        String group = settings.getOrDefault("consumer.override.group.id", "connect-" + connector);
         return node.groupAccess()
-                .ask(new FetchOffsets(group, null), TIMEOUT_MS)
+                .ask(new FetchOffsets(group(connector, settings), null), TIMEOUT_MS)
                 .thenCompose(fetched -> {
                     List<String> topics = topics(settings, fetched.offsets().keySet());
                     return fetched.error() == ErrorCode.NONE && topics != null
@@ -42,6 +41,10 @@ final class SinkLag {
                             : CompletableFuture.completedFuture(null);
                 })
                 .exceptionally(unknown -> null);
+    }
+
+    static String group(String connector, Map<String, String> settings) {
+        return settings.getOrDefault("consumer.override.group.id", "connect-" + connector);
     }
 
     /**

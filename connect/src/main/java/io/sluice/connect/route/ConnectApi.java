@@ -25,6 +25,11 @@ public final class ConnectApi implements HttpApi {
         List<Endpoint> all = new ArrayList<>(new ConnectRoutes(http, connect, rights).endpoints());
         all.add(Endpoint.of(
                 HttpMethods.GET, "/v1/connectors", describe.and(ConnectRights.FOR_ERRORS), overview::connectors));
+        all.add(Endpoint.of(
+                HttpMethods.GET,
+                "/v1/connector-topics",
+                rights.toRead(Operation.DESCRIBE_CONFIGS).and(Right.inHandler("shows the topics with DESCRIBE")),
+                overview::topics));
         all.add(Endpoint.of(HttpMethods.GET, "/v1/connector-plugins", describe, overview::plugins));
         return () -> all;
     }

@@ -15,6 +15,7 @@ import io.sluice.cluster.metadata.Racks;
 import io.sluice.cluster.security.acl.Operation;
 import io.sluice.cluster.security.acl.Resource;
 import io.sluice.http.forward.OtherNodes;
+import io.sluice.http.query.QueryCatalog;
 import io.sluice.http.record.SchemaCodec;
 import io.sluice.http.route.Answers;
 import io.sluice.http.route.Caller;
@@ -69,7 +70,7 @@ public final class ClusterRoutes implements Routes {
                                         Right.inHandler(
                                                 "DESCRIBE on the cluster for figures and details, also DESCRIBE_CONFIGS for settings")),
                                 this::nodesAnswer)
-                        .with("details"));
+                        .with("details", "figures"));
     }
 
     private CompletionStage<HttpResponse> clusterAnswer(Exchange exchange) {
@@ -110,8 +111,10 @@ public final class ClusterRoutes implements Routes {
 
     private CompletionStage<HttpResponse> nodesAnswer(Exchange exchange) {
         Caller caller = exchange.caller();
-        boolean figures = caller.may(Operation.DESCRIBE, Resource.CLUSTER);
-        boolean detailed = exchange.query("details", false) && figures;
+        boolean describes = caller.may(Operation.DESCRIBE, Resource.CLUSTER);
+        // The asking node has counted for all nodes.
+        boolean figures = exchange.query("figures", true) && describes && !OtherNodes.isForwarded(exchange);
+        boolean detailed = exchange.query("details", false) && describes;
         CompletableFuture<Map<Integer, Map<String, Object>>> nodes =
                 CompletableFuture.supplyAsync(() -> nodes(figures, detailed), caller.timed(executor));
         // a node that was asked by another one answers for itself alone
@@ -138,6 +141,11 @@ public final class ClusterRoutes implements Routes {
                 node.findService(SchemaCodec.class)
                         .filter(SchemaCodec::hasSchemas)
                         .isPresent());
+        cluster.put(
+                "hasQueries",
+                node.findService(QueryCatalog.class)
+                        .filter(QueryCatalog::hasQueries)
+                        .isPresent());
         if (!caller.may(Operation.DESCRIBE, Resource.CLUSTER)) {
             return cluster;
         }
@@ -163,7 +171,7 @@ public final class ClusterRoutes implements Routes {
     /** A description of each node, by its number. */
     private Map<Integer, Map<String, Object>> nodes(boolean figures, boolean detailed) {
         MetadataImage image = node.metadata();
-        Map<Integer, Load> loads = loads(image);
+        Map<Integer, Load> loads = figures ? loads(image) : Map.of();
         Set<Integer> live = node.liveBrokers();
         Set<Integer> draining = image.draining();
         Map<Integer, Map<String, Object>> nodes = new TreeMap<>();

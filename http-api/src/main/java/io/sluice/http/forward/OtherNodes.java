@@ -58,6 +58,7 @@ public final class OtherNodes {
     private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(6);
 
     private static final int STRICT_BYTES_MAX = 1 << 20;
+    private static final int REPORT_BYTES_MAX = 64 << 20;
     private static final Duration STRICT_TIMEOUT = Duration.ofSeconds(10);
 
     /** Headers that go on to the other node, and those that come back; the rest is between two neighbours. */
@@ -197,6 +198,19 @@ public final class OtherNodes {
     /** The same on behalf of a client: the other node applies the client's rights. */
     public CompletionStage<JsonNode> json(int broker, Caller caller, HttpRequest request) {
         return send(broker, caller, request).thenCompose(response -> read(broker, response));
+    }
+
+    /** Like {@link #get}, for an answer that grows with the cluster. The caller parses it on a thread of its own. */
+    CompletionStage<byte[]> report(int broker, String path) {
+        return send(broker, null, HttpRequest.GET(path)).thenCompose(response -> response.entity()
+                .withSizeLimit(REPORT_BYTES_MAX)
+                .toStrict(STRICT_TIMEOUT.toMillis(), REPORT_BYTES_MAX, materializer)
+                .thenApply(entity -> {
+                    if (response.status().isFailure()) {
+                        throw unreachable(broker, "it has answered " + response.status());
+                    }
+                    return entity.getData().toArray();
+                }));
     }
 
     private CompletionStage<JsonNode> read(int broker, HttpResponse response) {

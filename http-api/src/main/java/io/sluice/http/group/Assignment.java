@@ -16,11 +16,11 @@ import java.util.TreeMap;
  *   int16 version | int32 topics, then each: int16 length, name in UTF-8, int32 partitions, then each: int32 | ...
  * </pre>
  */
-final class Assignment {
+public final class Assignment {
     private Assignment() {}
 
     /** Partitions by topic; empty if the bytes are something else: members need not be consumers. */
-    static Map<String, List<Integer>> parse(byte[] bytes) {
+    public static Map<String, List<Integer>> parse(byte[] bytes) {
         Map<String, List<Integer>> topics = new TreeMap<>();
         ByteBuffer in = ByteBuffer.wrap(bytes);
         try {

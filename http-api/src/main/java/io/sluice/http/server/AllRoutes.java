@@ -11,11 +11,13 @@ import io.sluice.cluster.share.queue.Queues;
 import io.sluice.http.auth.SessionRoutes;
 import io.sluice.http.auth.TicketRoutes;
 import io.sluice.http.cluster.ClusterRoutes;
+import io.sluice.http.cluster.NodeConfigRoutes;
 import io.sluice.http.forward.OtherNodes;
 import io.sluice.http.group.GroupRoutes;
 import io.sluice.http.openapi.OpenApiRoutes;
 import io.sluice.http.operate.HealthRoutes;
 import io.sluice.http.operate.MetricsRoutes;
+import io.sluice.http.overview.OverviewRoutes;
 import io.sluice.http.query.QueryEvent;
 import io.sluice.http.query.QuerySource;
 import io.sluice.http.record.BatchRoutes;
@@ -29,12 +31,16 @@ import io.sluice.http.route.Endpoint;
 import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemKind;
 import io.sluice.http.route.Routes;
+import io.sluice.http.security.AclRoutes;
+import io.sluice.http.security.QuotaRoutes;
+import io.sluice.http.security.UserRoutes;
 import io.sluice.http.service.HttpApi;
 import io.sluice.http.service.HttpServices;
 import io.sluice.http.socket.SocketHandshake;
 import io.sluice.http.socket.WebSocketRoute;
 import io.sluice.http.stream.StreamRoutes;
 import io.sluice.http.topic.TopicRoutes;
+import io.sluice.http.transaction.OpenTransactionRoutes;
 import io.sluice.http.transaction.TransactionRoutes;
 import io.sluice.http.web.ConsoleRoutes;
 import io.sluice.http.web.ScriptRoutes;
@@ -46,9 +52,9 @@ import java.util.stream.Stream;
 final class AllRoutes {
     private AllRoutes() {}
 
-    static List<Endpoint> of(HttpServices services, List<HttpApi> apis) {
-        Stream<Endpoint> served =
-                Stream.concat(served(services), apis.stream().flatMap(api -> endpoints(api.routes(services))));
+    static List<Endpoint> of(HttpServices services, OverviewRoutes overview, List<HttpApi> apis) {
+        Stream<Endpoint> served = Stream.concat(
+                served(services, overview), apis.stream().flatMap(api -> endpoints(api.routes(services))));
         return Stream.concat(always(services, apis), served.map(endpoint -> whenReady(services.node(), endpoint)))
                 .toList();
     }
@@ -69,7 +75,7 @@ final class AllRoutes {
                 new ConsoleRoutes());
     }
 
-    private static Stream<Endpoint> served(HttpServices services) {
+    private static Stream<Endpoint> served(HttpServices services, OverviewRoutes overview) {
         Node node = services.node();
         OtherNodes others = services.others();
         PartitionFinder finder = new PartitionFinder(node, others);
@@ -98,6 +104,12 @@ final class AllRoutes {
                         subscriptions, schemas, others, services.system(), services.heartbeat(), services.streams()),
                 new GroupRoutes(node, finder, others, ends, services.bodies(), services.clock()),
                 new ClusterRoutes(node, others, services.blocking(), services.clock()),
+                new NodeConfigRoutes(node, others),
+                overview,
+                new OpenTransactionRoutes(services),
+                new UserRoutes(services),
+                new AclRoutes(services),
+                new QuotaRoutes(services),
                 new WebSocketRoute(
                         handshake,
                         services.sockets(),

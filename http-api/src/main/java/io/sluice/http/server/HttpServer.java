@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.server;
 
+import akka.actor.Cancellable;
 import akka.actor.typed.ActorSystem;
 import akka.http.javadsl.ServerBinding;
 import akka.http.javadsl.model.HttpRequest;
@@ -24,6 +25,7 @@ import io.sluice.http.auth.OriginRule;
 import io.sluice.http.auth.Proxies;
 import io.sluice.http.auth.Tickets;
 import io.sluice.http.forward.OtherNodes;
+import io.sluice.http.overview.OverviewRoutes;
 import io.sluice.http.record.OlderLeaders;
 import io.sluice.http.record.Waits;
 import io.sluice.http.route.Bodies;
@@ -85,6 +87,7 @@ public final class HttpServer implements Protocol.Server {
     private final Sockets sockets;
     private final Supplier<List<String>> others;
     private final HttpListener listener;
+    private final Cancellable history;
     private volatile Optional<ServerBinding> http2 = Optional.empty();
 
     private HttpServer(
@@ -94,7 +97,8 @@ public final class HttpServer implements Protocol.Server {
             SharedKillSwitch streams,
             Sockets sockets,
             Supplier<List<String>> others,
-            HttpListener listener) {
+            HttpListener listener,
+            Cancellable history) {
         this.system = system;
         this.waits = waits;
         this.streams = streams;
@@ -102,6 +106,7 @@ public final class HttpServer implements Protocol.Server {
         this.others = others;
         this.blocking = blocking;
         this.listener = listener;
+        this.history = history;
     }
 
     /**
@@ -145,9 +150,7 @@ public final class HttpServer implements Protocol.Server {
         bind(memory, waits, options.meters());
         Materializer materializer = SystemMaterializer.get(system).materializer();
         Bodies bodies = new Bodies(materializer, memory, limits.requestBytesMax(), limits.requestTimeout());
-        OriginRule origins =
-                OriginRule.at(address.getAddress(), options.sockets().allowedOrigins(), () -> node.lastHttpAddresses()
-                        .values());
+        OriginRule origins = origins(node, address, options);
         ForeignPages pages = new ForeignPages(origins);
         Proxies proxies = new Proxies(node.settings());
         Tickets tickets = new Tickets(node.security(), limits.ticketsMax(), limits.ticketLifetime(), options.clock());
@@ -171,7 +174,8 @@ public final class HttpServer implements Protocol.Server {
                     blocking,
                     options.clock(),
                     options.meters());
-            List<Endpoint> all = AllRoutes.of(services, options.apis());
+            OverviewRoutes overview = new OverviewRoutes(services);
+            List<Endpoint> all = AllRoutes.of(services, overview, options.apis());
             Function<List<Endpoint>, BiFunction<Peer, HttpRequest, CompletionStage<HttpResponse>>> serve = routes -> {
                 Router router = new Router(routes, metrics, hosts(node), pages, logins, bodies::discard);
                 return (peer, request) -> router.handle(peer, proxies.resolve(request));
@@ -188,7 +192,15 @@ public final class HttpServer implements Protocol.Server {
                             https(node, options))
                     .toCompletableFuture();
             HttpListener bound = awaitBound(listener, system, new HostPort(options.host(), options.port()));
-            return new HttpServer(system, blocking, waits, streams, sockets, () -> others(node), bound)
+            return new HttpServer(
+                            system,
+                            blocking,
+                            waits,
+                            streams,
+                            sockets,
+                            () -> others(node),
+                            bound,
+                            overview.keepHistory(system))
                     .withHttp2(node, options, admission, serve.apply(options.http2Routes(all)));
         } catch (IOException | RuntimeException e) {
             ThreadPools.stop(blocking, FINISH_MAX);
@@ -235,6 +247,11 @@ public final class HttpServer implements Protocol.Server {
             }
             throw new IllegalStateException("could not start HTTP: " + root.getMessage(), e);
         }
+    }
+
+    private static OriginRule origins(Node node, InetSocketAddress address, HttpOptions options) {
+        return OriginRule.at(address.getAddress(), options.sockets().allowedOrigins(), () -> node.lastHttpAddresses()
+                .values());
     }
 
     private static HostRule hosts(Node node) {
@@ -351,6 +368,7 @@ public final class HttpServer implements Protocol.Server {
     /** Stops listening, lets requests that are being answered end, closes all connections, and waits until that is done. */
     @Override
     public void close() {
+        history.cancel();
         waits.close();
         streams.shutdown();
         CompletableFuture<?> saidBye =

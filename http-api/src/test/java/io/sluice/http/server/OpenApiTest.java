@@ -10,6 +10,7 @@ import io.sluice.cluster.Node;
 import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.share.queue.QueueService;
 import io.sluice.http.openapi.OpenApiRoutes;
+import io.sluice.http.overview.OverviewRoutes;
 import io.sluice.http.route.Endpoint;
 import io.sluice.http.route.Json;
 import io.sluice.http.route.MemoryBudget;
@@ -47,25 +48,24 @@ class OpenApiTest {
             });
 
     static List<Endpoint> endpoints() {
-        return AllRoutes.of(
-                new HttpServices(
-                        NODE,
-                        null,
-                        null,
-                        null,
-                        new MemoryBudget(1),
-                        new Sockets(SocketOptions.DEFAULTS, new PrometheusMeterRegistry(PrometheusConfig.DEFAULT)),
-                        null,
-                        null,
-                        null,
-                        null,
-                        null,
-                        null,
-                        null,
-                        Runnable::run,
-                        InstantSource.system(),
-                        new PrometheusMeterRegistry(PrometheusConfig.DEFAULT)),
-                Web.APIS);
+        HttpServices services = new HttpServices(
+                NODE,
+                null,
+                null,
+                null,
+                new MemoryBudget(1),
+                new Sockets(SocketOptions.DEFAULTS, new PrometheusMeterRegistry(PrometheusConfig.DEFAULT)),
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                Runnable::run,
+                InstantSource.system(),
+                new PrometheusMeterRegistry(PrometheusConfig.DEFAULT));
+        return AllRoutes.of(services, new OverviewRoutes(services), Web.APIS);
     }
 
     private static JsonNode file() throws IOException {

@@ -8,6 +8,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import akka.util.ByteString;
+import io.sluice.actors.partition.TopicPartition;
+import io.sluice.actors.transaction.TransactionAccess;
+import io.sluice.actors.transaction.TransactionRequest;
 import io.sluice.cluster.security.Principal;
 import io.sluice.cluster.security.acl.Acl;
 import io.sluice.cluster.security.acl.Operation;
@@ -18,6 +21,7 @@ import io.sluice.cluster.security.acl.ResourcePattern;
 import io.sluice.cluster.security.acl.ResourceType;
 import io.sluice.http.route.Endpoint;
 import io.sluice.http.testing.SecureWeb;
+import io.sluice.log.ErrorCode;
 import io.sluice.log.batch.BatchBuilder;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -65,6 +69,28 @@ class RouteRightsIT {
             GET /v1/nodes | 200 | DESCRIBE CLUSTER | leads
             GET /v1/nodes?details=true | 200 | DESCRIBE CLUSTER | disk
             GET /v1/nodes?details=true | 200 | DESCRIBE CLUSTER, DESCRIBE_CONFIGS CLUSTER | super.users
+            GET /v1/nodes/1/configs | 200 | DESCRIBE_CONFIGS CLUSTER
+            GET /v1/overview/topics?search=@ | 200 | DESCRIBE TOPIC | @
+            GET /v1/overview/topics?search=@ | 200 | DESCRIBE TOPIC, DESCRIBE_CONFIGS TOPIC | retentionMs
+            GET /v1/overview/groups | 200 | DESCRIBE GROUP | @
+            GET /v1/overview/groups?name=@ | 200 | DESCRIBE GROUP, DESCRIBE TOPIC | "topic"
+            GET /v1/history | 200 | DESCRIBE CLUSTER
+            GET /v1/history?topic=@ | 200 | DESCRIBE TOPIC
+            GET /v1/history?group=@ | 200 | DESCRIBE GROUP
+            GET /v1/transactions | 200 | DESCRIBE TRANSACTIONAL_ID | @
+            GET /v1/transactions | 200 | DESCRIBE TRANSACTIONAL_ID, DESCRIBE TOPIC | [0]
+            POST /v1/transactions/abort {'transactionalId': '@'} | 409 | WRITE TRANSACTIONAL_ID
+            POST /v1/transactions/abort-hanging {'topic': '@', 'partition': 0, 'startOffset': 0} | 409 | ALTER CLUSTER
+            GET /v1/users | 200 | DESCRIBE CLUSTER
+            PUT /v1/users/@ {'password': 'p'} | 204 | ALTER CLUSTER
+            DELETE /v1/users/@ | 404 | ALTER CLUSTER
+            GET /v1/acls | 200 | DESCRIBE CLUSTER
+            POST /v1/acls {'acls': [{'principal': 'User:@', 'operation': 'READ', 'resourceType': 'TOPIC', 'name': '@'}]} | 204 | ALTER CLUSTER
+            DELETE /v1/acls?principal=User:@&operation=READ&resourceType=CLUSTER | 404 | ALTER CLUSTER
+            GET /v1/acls/check?principal=User:@&operation=READ&resourceType=CLUSTER | 200 | ALTER CLUSTER
+            GET /v1/denials | 200 | ALTER CLUSTER
+            GET /v1/quotas | 200 | DESCRIBE_CONFIGS CLUSTER
+            PATCH /v1/quotas {'user': '@', 'rates': {'producer_byte_rate': 1}} | 204 | ALTER_CONFIGS CLUSTER
             GET /v1/topics | 200 | DESCRIBE TOPIC | @
             GET /v1/topics?details=true&offsets=all&limit=1000 | 200 | DESCRIBE TOPIC, DESCRIBE_CONFIGS TOPIC | configs
             POST /v1/topics {'name': '@'} | 409 | CREATE TOPIC
@@ -112,6 +138,22 @@ class RouteRightsIT {
     static void start(@TempDir Path folder) throws Exception {
         node = new SecureWeb(folder, Map.of());
         onlyRead = createResources(false);
+        openTransaction(onlyRead);
+    }
+
+    private static void openTransaction(String name) throws Exception {
+        json(node.retry(node.asRoot("POST /v1/writers {'name': '" + name + "'}")), 200);
+        TransactionAccess coordinators = node.web.node.transactionAccess();
+        var producer = coordinators
+                .ask(new TransactionRequest.Init(name, 900_000, -1, (short) -1), 90_000)
+                .join();
+        var partition = new TopicPartition(
+                node.web.node.metadata().topic(name).orElseThrow().id(), name, 0);
+        var add = new TransactionRequest.Add(
+                name, producer.producerId(), producer.producerEpoch(), List.of(partition), false);
+        assertThat(coordinators.ask(add, 90_000).join().error()).isEqualTo(ErrorCode.NONE);
+        await().until(() ->
+                node.send(node.asRoot("GET /v1/overview/groups")).body().contains("\"topic\""));
     }
 
     @AfterAll

@@ -22,6 +22,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 
@@ -37,14 +38,22 @@ public final class Web implements AutoCloseable {
             .connectTimeout(Patience.WITHIN)
             .build();
 
-    private Web(Path data, Map<String, String> settings) throws Exception {
+    private Web(Path data, Map<String, String> settings, InstantSource clock) throws Exception {
         node = Nodes.start(Nodes.options(data, settings).withMetrics(meters));
         server = HttpServer.start(
-                node, HttpOptions.of(node.settings(), "127.0.0.1", 0, meters).withApis(APIS));
+                node,
+                HttpOptions.of(node.settings(), "127.0.0.1", 0, meters)
+                        .withApis(APIS)
+                        .withClock(clock));
     }
 
     public static Web start(Path data, Map<String, String> settings) throws Exception {
-        return new Web(data, settings);
+        return start(data, settings, InstantSource.system());
+    }
+
+    /** @param clock of the routes alone */
+    public static Web start(Path data, Map<String, String> settings, InstantSource clock) throws Exception {
+        return new Web(data, settings, clock);
     }
 
     /** {@code http://HOST:PORT} and a path. */

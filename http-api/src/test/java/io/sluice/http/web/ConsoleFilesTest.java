@@ -71,6 +71,20 @@ class ConsoleFilesTest {
     }
 
     @Test
+    void thePagePreloadsWhatItsFirstScriptImports() {
+        List<String> needed = new ArrayList<>(List.of("main.js"));
+        for (int i = 0; i < needed.size(); i++) {
+            found(IMPORT, read(needed.get(i))).stream()
+                    .map(path -> path.substring("./".length()))
+                    .filter(name -> !needed.contains(name))
+                    .forEach(needed::add);
+        }
+
+        assertThat(found(Pattern.compile("console/([a-z-]+\\.js)"), read(ConsoleRoutes.PAGE)))
+                .containsExactlyInAnyOrderElementsOf(needed);
+    }
+
+    @Test
     void noAddressLeavesThePathPrefixOfAProxy() {
         assertThat(ConsoleRoutes.FILES)
                 .allSatisfy(name -> assertThat(found(FROM_THE_ROOT, read(name).replaceAll("(?s)/\\*\\*.*?\\*/", "")))

@@ -4,19 +4,17 @@ package io.sluice.kafka.quota;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.quota.QuotaChange;
 import io.sluice.cluster.quota.QuotaEntity;
-import io.sluice.cluster.quota.QuotaType;
 import io.sluice.kafka.api.ApiHandler;
 import io.sluice.kafka.api.RequestContext;
 import io.sluice.log.ErrorCode;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.kafka.common.message.AlterClientQuotasRequestData;
 import org.apache.kafka.common.message.AlterClientQuotasRequestData.OpData;
 import org.apache.kafka.common.message.AlterClientQuotasResponseData;
@@ -91,29 +89,17 @@ record AlterClientQuotasHandler(Node node)
     }
 
     private static List<QuotaChange> changes(QuotaEntity entity, List<OpData> ops) throws InvalidQuotaException {
-        List<QuotaType> allowed = Stream.of(QuotaType.values())
-                .filter(type -> (type == QuotaType.CONNECTION) == (entity.ip() != null))
-                .toList();
-        Map<QuotaType, QuotaChange> changes = new EnumMap<>(QuotaType.class);
-        for (OpData op : ops) {
-            QuotaType type = QuotaType.of(op.key())
-                    .filter(allowed::contains)
-                    .orElseThrow(() -> new InvalidQuotaException("Unknown quota: this entity can have "
-                            + allowed.stream().map(QuotaType::key).collect(Collectors.joining(", ")) + "."));
-            double value = op.remove() ? QuotaChange.REMOVED : checked(type, op.value());
-            if (changes.put(type, new QuotaChange(entity, type.key(), value)) != null) {
-                throw new InvalidQuotaException(type.key() + " is given twice.");
+        Map<String, QuotaChange> changes = new LinkedHashMap<>();
+        try {
+            for (OpData op : ops) {
+                if (changes.put(op.key(), QuotaChange.checked(entity, op.key(), op.remove() ? null : op.value()))
+                        != null) {
+                    throw new InvalidQuotaException(op.key() + " is given twice.");
+                }
             }
+        } catch (IllegalArgumentException e) {
+            throw new InvalidQuotaException(e.getMessage());
         }
         return List.copyOf(changes.values());
-    }
-
-    private static double checked(QuotaType type, double value) throws InvalidQuotaException {
-        boolean whole = type != QuotaType.REQUEST && type != QuotaType.MUTATION;
-        if (!Double.isFinite(value) || value <= 0 || (whole && value != Math.rint(value))) {
-            throw new InvalidQuotaException(
-                    type.key() + " must be a " + (whole ? "whole " : "") + "number above 0, not " + value + ".");
-        }
-        return value;
     }
 }

@@ -2,10 +2,7 @@
 package io.sluice.kafka.quota;
 
 import io.sluice.cluster.quota.QuotaEntity;
-import io.sluice.cluster.security.acl.AddressBlock;
 import io.sluice.log.ErrorCode;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.util.Set;
 
 /** The parts of a quota's entity, as the protocol names them. */
@@ -13,8 +10,6 @@ enum EntityType {
     USER("user"),
     CLIENT_ID("client-id"),
     IP("ip");
-
-    private static final int NAME_MAX = 1024;
 
     final String wireName;
 
@@ -54,22 +49,10 @@ enum EntityType {
         if (name == null) {
             return QuotaEntity.DEFAULT;
         }
-        if (name.isEmpty() || name.length() > NAME_MAX) {
-            throw new InvalidQuotaException("The name of an entity must have 1 to " + NAME_MAX + " characters.");
-        }
-        return this == IP ? address(name) : name;
-    }
-
-    private static String address(String name) throws InvalidQuotaException {
-        String problem = name + " is not an IP address. Host names and address blocks cannot have a quota.";
-        // Only a literal may reach getByName, which would look up anything else.
-        if (name.contains("/") || name.equals("*") || AddressBlock.parse(name).isEmpty()) {
-            throw new InvalidQuotaException(problem);
-        }
         try {
-            return QuotaEntity.address(InetAddress.getAllByName(name)[0]).ip();
-        } catch (UnknownHostException e) {
-            throw new InvalidQuotaException(problem);
+            return this == IP ? QuotaEntity.checkedIp(name) : QuotaEntity.checkedName(name);
+        } catch (IllegalArgumentException e) {
+            throw new InvalidQuotaException(e.getMessage());
         }
     }
 }

@@ -10,6 +10,7 @@ import io.sluice.engine.node.TopicFollower;
 import io.sluice.engine.supervisor.Engine;
 import io.sluice.engine.supervisor.EngineState;
 import io.sluice.engine.supervisor.Timing;
+import io.sluice.http.query.QueryCatalog;
 import io.sluice.sql.node.process.ProcessClient;
 import io.sluice.sql.node.process.ProcessMetrics;
 import io.sluice.sql.node.process.SqlProgram;
@@ -23,7 +24,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * SQL on one node. It keeps the process running while the catalog has a query. Until the first statement in a cluster has
  * created the catalog, it has no timer, no subscription and no file. Thread-safe.
  */
-public final class SqlService implements Service.Instance {
+public final class SqlService implements Service.Instance, QueryCatalog {
     public static final Service SERVICE = new Service() {
         /** An engine claims its topics when it first starts; see {@link EngineResources}. */
         @Override
@@ -63,6 +64,11 @@ public final class SqlService implements Service.Instance {
     @Override
     public List<?> parts() {
         return List.of(this, process);
+    }
+
+    @Override
+    public boolean hasQueries() {
+        return !queries.isEmpty();
     }
 
     @Override

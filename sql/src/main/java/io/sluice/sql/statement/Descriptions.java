@@ -100,6 +100,7 @@ public final class Descriptions {
                 .put("errors", run.map(here -> here.errors().errors()).orElse(0L))
                 .put("overflows", run.map(here -> here.errors().overflows()).orElse(0L))
                 .put("stateBytes", run.map(Run::stateBytes).orElse(0L))
+                .put("group", Names.application(query.job()))
                 .put("errorTopic", Names.errors(query.job()));
     }
 

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A node with logins behind the manual's nginx, which ends TLS, has another port and adds a path prefix. */
 @Tag("browser")
 class BehindNginxIT {
-    private static final int BROWSER_CHECKS = 6;
+    private static final int BROWSER_CHECKS = 7;
     private static final TestCertificate AUTHORITY = TestCertificate.authority("CN=ca");
     private static final TokenIssuer ISSUER = new TokenIssuer();
     private static final HttpClient CLIENT =

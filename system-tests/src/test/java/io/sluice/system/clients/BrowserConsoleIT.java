@@ -103,6 +103,7 @@ class BrowserConsoleIT {
                     .option("--akka", "127.0.0.1:" + ports.get(i))
                     .option("--seeds", seeds)
                     .option("--voters", "1,2,3")
+                    .option("-D", "sluice.history.interval.ms=5000")
                     // a setting that differs, for the page to tell
                     .option("-D", "sluice.http.wait.max.ms=" + (i == 1 ? 20_000 : 30_000))
                     .launch());
@@ -134,8 +135,9 @@ class BrowserConsoleIT {
             SlowReader reader = new SlowReader(brokers.get(0).bootstrap());
 
             // When
-            Command.Result result =
-                    browser("console.cjs", brokers.get(0).http(), images).tryRun("");
+            Command.Result result = browser("console.cjs", brokers.get(0).http(), images)
+                    .withEnvironment("NODE_3_PID", Long.toString(brokers.get(2).pid()))
+                    .tryRun("");
             reader.stop();
 
             // Then

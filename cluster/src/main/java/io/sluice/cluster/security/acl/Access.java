@@ -103,6 +103,29 @@ public final class Access {
                 + (resource.equals(Resource.CLUSTER) ? "" : " " + UserText.quoted(resource.name())) + ".";
     }
 
+    /** Why an operation is allowed or denied, as a sentence for an administrator. It does not write the audit log. */
+    public String explain(Operation operation, Resource resource) {
+        Rights byAcls = authorizer.rights(session, resource);
+        boolean allowed = allows(operation, resource);
+        if (allowed != byAcls.allows(operation)) {
+            return allowed
+                    ? "The " + resource + " belongs to " + session.principal() + "."
+                    : denial(operation, resource);
+        } else if (unrestricted) {
+            return authorizer.enabled()
+                    ? session.principal() + " is a super user."
+                    : "No authorizer is configured, so no ACL applies.";
+        }
+        return byAcls.decidedBy(operation)
+                .map(acl ->
+                        (allowed ? "This ACL allows it: " : "This ACL denies it, whatever others allow: ") + acl + ".")
+                .orElse(
+                        allowed
+                                ? "No ACL names the " + resource.type().label()
+                                        + ", and allow.everyone.if.no.acl.found is true."
+                                : "No ACL allows it. " + denial(operation, resource));
+    }
+
     /** Like {@link #check}, but the same right on the cluster is also sufficient. This is the rule for creating and deleting topics. */
     public boolean checkOrCluster(String action, Operation operation, Resource resource) {
         return check(action, operation, orCluster(operation, resource));

@@ -45,6 +45,18 @@ public record AddressBlock(BigInteger network, int prefixBits, int addressBits) 
                 : Optional.of(new AddressBlock(new BigInteger(1, address).shiftRight(hostBits), bits - hostBits, bits));
     }
 
+    /** Empty if the text is not one address. Host names are never resolved. */
+    public static Optional<InetAddress> address(String text) {
+        try {
+            // Only a literal may reach getAllByName, which would look up anything else.
+            return text.contains("/") || parse(text).isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(InetAddress.getAllByName(text)[0]);
+        } catch (UnknownHostException e) {
+            return Optional.empty();
+        }
+    }
+
     public boolean contains(InetAddress address) {
         byte[] bytes = address.getAddress();
         return bytes.length * Byte.SIZE == addressBits

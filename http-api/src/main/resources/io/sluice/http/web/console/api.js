@@ -61,8 +61,14 @@ export function segment(name, command) {
   return encodeURIComponent(name);
 }
 
-/** The path of a list with details. Empty parameters are left out. @param {'topics' | 'groups'} kind @param {Record<string, any>} query */
-export const listPath = (kind, query) => `v1/${kind}?${new URLSearchParams(Object.entries({ details: 'true', ...query }).filter(([, value]) => value))}`;
+/** Empty parameters are left out. @param {string} path @param {Record<string, any>} query */
+export function withQuery(path, query) {
+  const text = String(new URLSearchParams(Object.entries(query).filter(([, value]) => value)));
+  return text ? `${path}?${text}` : path;
+}
+
+/** The path of a list with details. @param {'topics' | 'groups'} kind @param {Record<string, any>} query */
+export const listPath = (kind, query) => withQuery(`v1/${kind}`, { details: 'true', ...query });
 
 /** All pages of a list, as one. @param {'topics' | 'groups'} kind @param {string} path */
 export async function allPages(kind, path) {

@@ -3,14 +3,15 @@
 import { consoleOf } from './api.js';
 import { RATE, SIZE } from './axis.js';
 import { bytes, count, plural } from './format.js';
-import { h, link, mark, renew, s, say, Table } from './dom.js';
+import { h, link, mark, renew, s, say, Table, tabsOf } from './dom.js';
 import { failureLine } from './forms.js';
-import { NodeDetails } from './node-details.js';
+import { differing, nodeDetails } from './node-details.js';
 import { Pager } from './pager.js';
 import { Plot } from './plot.js';
 import { duration, readable } from './readable.js';
 import { isRestricted, may } from './rights.js';
 import { samples } from './samples.js';
+import { verdict } from './verdict.js';
 
 const CHIPS_MAX = 256;
 /** Topics in trouble on one page of the map. Their names must fit into an address (`sluice.http.uri.max.bytes`). */
@@ -19,18 +20,19 @@ const TROUBLED_PAGE = 25;
 const TROUBLED_MAX = 1_000;
 const BAR = 100;
 
-const details = new NodeDetails();
+/** Topics on one page of the map. */
+const PAGE = 50;
+export const TABS = [['#/', 'Overview'], ['#/transactions', 'Transactions']];
 
 export function cluster() {
   const facts = h('dl', { class: 'facts' });
   const nodes = h('div', { class: 'nodes' });
-  const plots = [
-    new Plot('New records in all topics', samples.series('rate'), RATE),
-    new Plot('Size of all topics, leaders only', samples.series('bytes'), SIZE),
-  ];
+  const health = verdict();
+  const series = { rate: samples.series('rate'), bytes: samples.series('bytes') };
+  const plots = [new Plot('New records in all topics', series.rate, RATE), new Plot('Size of all topics, leaders only', series.bytes, SIZE)];
   const map = h('div');
   const differences = h('div');
-  const differing = h('section', { hidden: true }, h('h2', null, 'Settings that differ between nodes'), differences);
+  const different = h('section', { hidden: true }, h('h2', null, 'Settings that differ between nodes'), differences);
   const note = h('p', { class: 'note' });
   const pager = new Pager();
   const failure = failureLine();
@@ -38,13 +40,21 @@ export function cluster() {
   let columns = '';
   const room = {
     title: 'Cluster',
-    element: h('div', null, h('h1', null, 'Cluster'), facts, h('section', null, h('h2', null, 'Nodes'), nodes), h('div', { class: 'plots' }, plots.map((plot) => plot.element)),
-      h('section', null, h('div', { class: 'line' }, h('h2', null, 'Leaders and replicas'), legend()), failure.element, map, h('div', { class: 'line' }, note, pager.element)), differing),
+    element: h('div', null, h('h1', null, 'Cluster'), tabsOf('Cluster', TABS, '#/'), health.element, facts, h('div', { class: 'plots' }, plots.map((plot) => plot.element)),
+      h('section', null, h('h2', null, 'Nodes'), nodes),
+      h('section', null, h('div', { class: 'line' }, h('h2', null, 'Leaders and replicas'), legend()), failure.element, map, h('div', { class: 'line' }, note, pager.element)), different),
     update() {
       if (!samples.cluster) return;
-      details.refresh(() => samples.redraw());
-      showFacts(facts);
-      renew(nodes, samples.nodes.map((entry) => ({ ...entry, details: shown(details.nodes.get(entry.node)), controls: entry.node === samples.cluster.controller })), node);
+      const describes = may('DESCRIBE', samples.session);
+      const known = { totals: samples.totals(), nodeDetails: describes && nodeDetails(), history: describes && samples.history({}, series) };
+      health.update(known);
+      const totals = known.totals.value;
+      const details = (known.nodeDetails && known.nodeDetails.value?.nodes) || [];
+      if (totals) showFacts(facts, totals);
+      renew(nodes, samples.nodes.map((entry) => {
+        const told = details.find((each) => each.node === entry.node);
+        return { ...entry, leads: told?.leads, replicas: told?.replicas, details: shown(told), controls: entry.node === samples.cluster.controller };
+      }), node);
       plots.forEach((plot) => plot.update());
       const ids = samples.nodes.map((entry) => entry.node);
       if (columns !== ids.join()) {
@@ -53,16 +63,16 @@ export function cluster() {
         map.replaceChildren(tables.map.element);
         differences.replaceChildren(tables.differences.element);
       }
-      const { value: page, error } = mapPage(pager.cursor);
+      const { value: page, error } = totals ? mapPage(totals, pager.cursor) : samples.topics({ limit: PAGE });
       failure.tell(error);
-      if (page) {
+      if (page && totals) {
         tables.map.update(page.topics);
         pager.update(page.next);
       }
-      tables.differences.update(details.differing);
-      differing.hidden = !details.differing.length;
+      tables.differences.update(differing(details));
+      different.hidden = !differing(details).length;
       say(note, [isRestricted() && `${may('DESCRIBE', samples.session) ? 'The map' : 'This page'} covers only the topics on which you have rights.`,
-        samples.cluster.totals.troubled.length >= TROUBLED_MAX && `Only ${count(TROUBLED_MAX)} of the topics in trouble come first; the others are in their place by name.`].filter(Boolean).join(' '));
+        totals?.troubled.length >= TROUBLED_MAX && `Only ${count(TROUBLED_MAX)} of the topics in trouble come first; the others are in their place by name.`].filter(Boolean).join(' '));
     },
     close: () => plots.forEach((plot) => plot.close()),
   };
@@ -71,17 +81,17 @@ export function cluster() {
 
 /**
  * The map has the topics in trouble first, and then all topics by name.
+ * @param {{ troubled: string[] }} totals
  * @param {string | number} [cursor] the place among the topics in trouble, or the name behind which the page begins
  * @returns {import('./samples.js').Answer}
  */
-function mapPage(cursor = 0) {
-  if (typeof cursor === 'string') return samples.topics({ after: cursor });
-  const { troubled } = samples.cluster.totals;
+function mapPage({ troubled }, cursor = 0) {
+  if (typeof cursor === 'string') return samples.topics({ after: cursor, limit: PAGE });
   const end = cursor + TROUBLED_PAGE;
   const names = troubled.slice(cursor, end);
-  if (!names.length) return samples.topics();
+  if (!names.length) return samples.topics({ limit: PAGE });
   const first = samples.topicsNamed(names);
-  const rest = end < troubled.length ? { value: { topics: [], next: end } } : samples.topics();
+  const rest = end < troubled.length ? { value: { topics: [], next: end } } : samples.topics({ limit: PAGE });
   if (!first.value || !rest.value) return { error: first.error ?? rest.error };
   const worstFirst = names.flatMap((name) => first.value.topics.filter((topic) => topic.name === name));
   return { value: { topics: [...worstFirst, ...rest.value.topics.filter((topic) => !names.includes(topic.name))], next: rest.value.next }, error: first.error ?? rest.error };
@@ -99,14 +109,11 @@ function shown(details) {
 }
 
 /** Topics and partitions as the other pages show them, and the internal ones beside them: nodes count both. */
-function showFacts(facts) {
+function showFacts(facts, totals) {
   const { cluster: about, nodes } = samples;
-  const { totals } = about;
   const live = nodes.filter((node) => node.live).length;
   const withInternal = (own, total) => (total > own ? `${count(own)} + ${count(total - own)} internal` : count(own));
   const entries = [
-    ['Cluster', about.id],
-    ['Controller', about.controller == null ? 'none' : `node ${about.controller}`, about.controller == null && 'bad'],
     ['Nodes', live === nodes.length ? count(live) : `${live} of ${nodes.length}`, live < nodes.length && 'bad'],
     ['Topics', withInternal(totals.topics, about.topics)],
     ['Partitions', withInternal(totals.partitions, about.partitions)],
@@ -114,6 +121,7 @@ function showFacts(facts) {
     ['Without leader', count(totals.leaderless), totals.leaderless > 0 && 'bad'],
     ['Under-replicated', count(totals.underReplicated), totals.underReplicated > 0 && 'warn'],
     ...(about.partitionsSharingRacks ? [['Sharing racks', count(about.partitionsSharingRacks), 'warn']] : []),
+    ['Cluster id', about.id],
   ];
   renew(facts, entries, ([name, value, kind]) => h('div', null, h('dt', null, name), h('dd', { class: kind }, value)));
 }
@@ -122,6 +130,7 @@ function node(entry) {
   const state = !entry.live ? ['bad', 'offline'] : entry.draining ? ['warn', 'draining'] : ['good', 'online'];
   const address = [h('span', { class: 'mono' }, entry.kafka), entry.rack && ` · rack ${entry.rack}`];
   if (entry.live && entry.http && !entry.answers) address.push(' · ', h('a', { href: consoleOf(entry) }, 'console'));
+  if (entry.live && may('DESCRIBE_CONFIGS', samples.session)) address.push(' · ', h('a', { href: `#/nodes/${entry.node}`, 'aria-label': `Settings of node ${entry.node}` }, 'settings'));
   return h('article', { class: 'node' },
     h('h3', null, h('span', { class: `dot ${state[0]}`, 'aria-hidden': 'true' }), `Node ${entry.node}`, entry.controls && h('span', { class: 'tag' }, 'controller'),
       entry.answers && h('span', { class: 'tag' }, 'this node')),
@@ -156,7 +165,7 @@ function differencesOf(ids) {
 /** A row a topic, a column a node, in each the partitions that the node has. */
 function mapOf(ids) {
   return new Table([
-    { title: 'Topic', sort: (topic) => topic.name, cell: topicLink },
+    { title: 'Topic', kind: 'named', cell: topicLink },
     ...ids.map((id) => ({ title: `Node ${id}`, kind: 'chips', cell: (topic, before) => chips(topic, id, before) })),
   ], { key: (topic) => topic.name, caption: 'Leaders and replicas of all partitions', empty: () => (isRestricted() ? 'You have no rights on any topic.' : 'No topics yet.') });
 }

@@ -55,7 +55,7 @@ export const allowed = (operation) => may(operation, samples.session);
 export const needs = (operation, purpose) => `You need the right ${operation} on the cluster to ${purpose}.`;
 
 /** Like `samples.read`. @returns {{ value?: Overview, error?: Error }} */
-export const overview = () => (allowed('DESCRIBE') ? samples.read('v1/connectors', load) : { error: new Error(needs('DESCRIBE', 'see connectors')) });
+export const overview = () => (allowed('DESCRIBE') ? samples.read('connectors with rates', () => load('v1/connectors')) : { error: new Error(needs('DESCRIBE', 'see connectors')) });
 
 /** @param {string} path @returns {Promise<Overview>} */
 async function load(path) {

@@ -43,17 +43,19 @@ export function mark(element, name, value) {
 /**
  * A table whose rows are kept by key, so that an update moves neither focus nor scrolling. Where it is wider than the screen, the edge behind which there is more fades.
  * `stacked`: on a phone the cells of a row stand below each other. `empty` is a text or a function that gives one, or an element, when there are no rows.
- * A column is { title, hint?, kind?, sort?(item), cell(item, before) }; `cell` gives a text or an element, best the one that it gave before.
+ * A column is { title, hint?, kind?, sort?(item), by?, cell(item, before) }; `cell` gives a text or an element, best the one that it gave before.
+ * A column with `by` is sorted by the node: the table only tells `onsort`.
  */
 export class Table {
-  #columns; #key; #rows = new Map(); #sorted; #heads; #empty; #told; #items = []; #range = [];
+  #columns; #key; #rows = new Map(); #sorted; #heads; #empty; #told; #onsort; #items = []; #range = [];
   body = h('tbody');
 
   /**
    * @param {any[]} columns
-   * @param {{ key: (item: any) => any, caption: string, sorted?: { column: number, down: boolean }, empty?: any, stacked?: boolean }} options
+   * @param {{ key: (item: any) => any, caption: string, sorted?: { column: number, down: boolean }, empty?: any, stacked?: boolean, onsort?: (by: string, down: boolean) => void }} options
    */
-  constructor(columns, { key, caption, sorted, empty = 'Nothing here.', stacked = false }) {
+  constructor(columns, { key, caption, sorted, empty = 'Nothing here.', stacked = false, onsort }) {
+    this.#onsort = onsort;
     this.#columns = columns;
     this.#key = key;
     this.#sorted = sorted;
@@ -67,13 +69,14 @@ export class Table {
 
   #head(column, i) {
     const title = h('span', { class: column.hint && 'hint', title: column.hint }, column.title);
-    return h('th', { scope: 'col', class: column.kind }, column.sort ? h('button', { type: 'button', class: 'sort', onclick: () => this.#sortBy(i) }, title) : title);
+    return h('th', { scope: 'col', class: column.kind }, column.sort || column.by ? h('button', { type: 'button', class: 'sort', onclick: () => this.#sortBy(i) }, title) : title);
   }
 
   #sortBy(i) {
-    const down = this.#sorted?.column === i ? !this.#sorted.down : this.#columns[i].kind === 'number';
+    const down = this.#sorted?.column === i ? !this.#sorted.down : Boolean(this.#columns[i].kind?.includes('number'));
     this.#sorted = { column: i, down };
     this.update(this.#items, this.#range);
+    this.#onsort?.(this.#columns[i].by, down);
   }
 
   /** @param {any[]} items @param {number[]} [range] the start and the end of what is shown, after sorting */
@@ -110,6 +113,8 @@ export class Table {
       if (content instanceof Node) {
         if (cell.firstChild !== content) cell.replaceChildren(content);
       } else {
+        // an element without text, such as a plot, would stay
+        cell.firstElementChild?.remove();
         say(cell, content == null ? '' : String(content));
       }
     });
@@ -162,6 +167,9 @@ export function link(before, href, text) {
   mark(anchor, 'href', href);
   return say(anchor, text);
 }
+
+/** Tabs that are links. @param {string} label @param {string[][]} tabs the address and the text of each @param {string} current an address */
+export const tabsOf = (label, tabs, current) => h('nav', { class: 'tabs', 'aria-label': label }, tabs.map(([href, text]) => h('a', { href, 'aria-current': href === current && 'page' }, text)));
 
 /** A label above its control, and a hint below. */
 export function field(label, control, hint) {

@@ -57,6 +57,13 @@ export function formOf(work, children, button) {
   }, children, problem.element, h('div', { class: 'line' }, button, h('button', { type: 'button', onclick: close }, 'Cancel')));
 }
 
+/** A dialog for a change that takes one click to confirm. @param {string} title @param {string} action @param {string} consequence @param {Work} work */
+export const asked = (title, action, consequence, work) => dialog(title, formOf(work, [h('p', { class: 'named' }, consequence)], h('button', { class: 'danger' }, action)));
+
+/** The buttons of a row, made once. Each gets the item that the row shows when it is pressed. @param {Element | null} before @param {Record<string, (item: any) => void>} actions by text */
+export const rowButtons = (before, actions) => before ?? h('div', { class: 'buttons' }, Object.entries(actions).map(([text, act]) =>
+  h('button', { type: 'button', onclick: (/** @type {any} */ event) => act(event.target.closest('tr').item) }, text)));
+
 /**
  * A dialog for what can't be undone: the name has to be typed.
  * @param {string} title

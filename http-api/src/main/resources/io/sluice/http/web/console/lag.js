@@ -2,6 +2,12 @@
 /** How far behind a group is, as far as it is known. */
 import { count } from './format.js';
 
+/** A group whose oldest unread record is older has fallen behind. */
+export const LATE_SECONDS = 15 * 60;
+
+/** A share group is shown as a queue. @param {{ group: string, type?: string }} entry */
+export const pageOf = (entry) => `#/${entry.type === 'share' ? 'queues' : 'groups'}/${encodeURIComponent(entry.group)}`;
+
 /** @typedef {{ topic: string, partition: number, offset: number, lag: number | null, lagSeconds: number | null }} Offset */
 /** A consumer group has offsets, and a queue has a backlog. @typedef {{ offsets?: Offset[], backlog?: { waiting: number | null }[] }} Progress */
 

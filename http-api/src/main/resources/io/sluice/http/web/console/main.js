@@ -4,51 +4,53 @@ import { consoleOf } from './api.js';
 import { cluster } from './cluster.js';
 import { dialog, h, mark, renew, say } from './dom.js';
 import { clock } from './format.js';
-import { group, groups } from './groups.js';
-import { queue } from './queue.js';
 import { samples } from './samples.js';
 import { isLoggedOut, showSession } from './session.js';
-import { newSubject, schemaById, subject } from './subject.js';
-import { subjects } from './subjects.js';
-import { topic } from './topic.js';
-import { topics } from './topics.js';
 
 const KEYS = [
-  ['c', 'Cluster'], ['t', 'Topics'], ['g', 'Groups'], ['s', 'Schemas'], ['o', 'Connectors'], ['q', 'SQL'], ['/', 'search or filter'], ['n', 'new topic, subject or connector (in their lists)'],
+  ['c', 'Cluster'], ['m', 'Map'], ['t', 'Topics'], ['g', 'Groups'], ['s', 'Schemas'], ['o', 'Connectors'], ['q', 'SQL'], ['a', 'Access'], ['/', 'search or filter'], ['n', 'new entry (in a list)'],
   ['p', 'pause or resume (in Records)'], ['↑ ↓', 'previous or next record'], ['Enter', 'open the record'], ['Esc', 'close it'], ['← →', 'read the values of a plot'], ['?', 'this list'],
 ];
-const HOMES = { c: '#/', t: '#/topics', g: '#/groups', s: '#/schemas', o: '#/connectors', q: '#/sql' };
+const HOMES = { c: '#/', m: '#/map', t: '#/topics', g: '#/groups', s: '#/schemas', o: '#/connectors', q: '#/sql', a: '#/access' };
 const main = document.getElementById('room');
 const state = document.getElementById('state');
 const trouble = document.getElementById('trouble');
 let room;
-/** Many clusters use neither connectors nor SQL, so these pages are loaded when one is opened. */
-const LOADERS = { Connectors: () => import('./connectors.js'), SQL: () => import('./sql.js') };
-/** By title. @type {Record<string, { page: (section: string, ...rest: string[]) => any }>} */
+/** The first page does not wait for the files of the others. These follow it at once, and the rest when their page is opened. */
+const usual = ['topics.js', 'topic.js', 'group-list.js', 'groups.js', 'queue.js', 'subjects.js', 'subject.js'];
+/** By file. @type {Record<string, any>} */
 const loaded = {};
+const load = async (/** @type {string} */ file) => (loaded[file] = await import(`./${file}`));
 
 function made() {
   // the names of groups and subjects may have a question mark, and those of topics may not
-  const [, path, query] = /^(#\/topics\/[^?]*|.*)\??(.*)/s.exec(location.hash);
+  const [, path, query] = /^(#\/(?:topics|access|transactions)[^?]*|#\/groups(?=\?)|.*)\??(.*)/s.exec(location.hash);
   const [, section, name, ...rest] = path.slice(1).split('/').map(unescaped);
-  if (section === 'topics') return name ? topic(name, new URLSearchParams(query), ...rest) : topics();
-  if (section === 'groups') return name ? group(name) : groups();
-  if (section === 'queues') return name ? queue(name) : groups();
-  if (section === 'schemas') return name ? subject(name, ...rest) : subjects();
-  if (section === 'schema-ids') return schemaById(name, rest[0]);
-  if (section === 'new-subject') return newSubject();
-  if (['connectors', 'mirrors', 'new-connector'].includes(section)) return loaded.Connectors?.page(section, name, ...rest) ?? loading('Connectors');
-  if (section === 'sql') return loaded.SQL?.page(section, name) ?? loading('SQL');
+  const address = new URLSearchParams(query);
+  if (section === 'topics') return name ? from('topic.js', ({ topic }) => topic(name, address, ...rest)) : from('topics.js', ({ topics }) => topics(address));
+  if (['groups', 'queues'].includes(section) && !name) return from('group-list.js', ({ groups }) => groups(address));
+  if (section === 'groups') return from('groups.js', ({ group }) => group(name));
+  if (section === 'queues') return from('queue.js', ({ queue }) => queue(name));
+  if (section === 'transactions') return from('transactions.js', ({ transactions }) => transactions(address));
+  if (section === 'nodes' && name) return from('node.js', ({ node }) => node(name));
+  if (section === 'map') return from('map.js', ({ page }) => page(name, rest[0]));
+  if (section === 'access') return from('access.js', ({ page }) => page(name, address));
+  if (section === 'schemas') return name ? from('subject.js', ({ subject }) => subject(name, ...rest)) : from('subjects.js', ({ subjects }) => subjects());
+  if (section === 'schema-ids') return from('subject.js', ({ schemaById }) => schemaById(name, rest[0]));
+  if (section === 'new-subject') return from('subject.js', ({ newSubject }) => newSubject());
+  if (['connectors', 'mirrors', 'new-connector'].includes(section)) return from('connectors.js', ({ page }) => page(section, name, ...rest));
+  if (section === 'sql') return from('sql.js', ({ page }) => page(section, name));
   return cluster();
 }
 
-/** @param {keyof typeof LOADERS} title */
-function loading(title) {
-  const waiting = { title, element: h('div'), update() {}, close() {} };
-  LOADERS[title]().then((/** @type {any} */ pages) => {
-    loaded[title] = pages;
-    if (room === waiting) enter(true);
-  }, () => waiting.element.append(h('p', { class: 'problem', role: 'alert' }, 'This page could not be loaded. Reload it when the node answers.')));
+/** A page, or an empty one until its file has arrived. @param {string} file @param {(exported: any) => any} make */
+function from(file, make) {
+  if (loaded[file]) return make(loaded[file]);
+  const waiting = { title: 'Loading', isWaiting: true, element: h('div'), update() {}, close() {} };
+  load(file).then(() => room === waiting && enter(true), () => {
+    waiting.isWaiting = false;
+    waiting.element.append(h('p', { class: 'problem', role: 'alert' }, 'This page could not be loaded. Reload it when the node answers.'));
+  });
   return waiting;
 }
 
@@ -68,6 +70,7 @@ function enter(event) {
   document.title = `${room.title} · Sluice`;
   const section = room.section ?? room.title.toLowerCase();
   for (const anchor of /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll('[data-room]'))) mark(anchor, 'aria-current', anchor.dataset.room === section && 'page');
+  document.querySelector('.top [aria-current]')?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
   update();
   if (event) {
     scrollTo(0, 0);
@@ -89,7 +92,10 @@ function changed() {
 /** What a page reads is known only after it has drawn itself. */
 function update() {
   room.update();
-  mark(document.body, 'data-loading', samples.isLoading);
+  const isLoading = room.isWaiting || samples.isLoading;
+  mark(document.body, 'data-loading', isLoading);
+  // a failure is told when the page is opened
+  if (!isLoading && !samples.problem) usual.splice(0).forEach((file) => load(file).catch(() => {}));
 }
 
 /** What is on the page is old now: since when, and where the cluster can still be seen. */

@@ -1,5 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 /** Changes of the page that follow a request. The user may have left meanwhile, and must not be pulled back. */
+import { h } from './dom.js';
+
+/** @param {'topic' | 'group' | 'connector' | 'query'} kind @param {string} name */
+export const mapPage = (kind, name) => `#/map/${kind}/${encodeURIComponent(name)}`;
+
+/** @param {'topic' | 'group'} kind @param {string} name */
+export const mapLink = (kind, name) => h('a', { href: mapPage(kind, name) }, 'Show on the map');
 
 /** The address changes a moment before the page does. */
 let shownAddress = location.hash;

@@ -1,14 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The place in a list that the node serves a page at a time, and the search in that list. */
+/** The place in a list that the node serves a page at a time. */
 import { h, say } from './dom.js';
 import { samples } from './samples.js';
 
-/** Typing is sent to the node after this pause. */
-const TYPING_MS = 150;
-
 export class Pager {
-  /** What the names must contain. */
-  search = '';
   /** Where each page after the first begins, up to the current one. @type {(string | number)[]} */
   #cursors = [];
   /** @type {string | number | undefined} */
@@ -23,24 +18,9 @@ export class Pager {
     return this.#cursors.at(-1);
   }
 
-  /** The parameters that ask for the current page. */
-  get query() {
-    return { search: this.search, after: this.cursor };
-  }
-
-  /** @param {string} label */
-  searchBox(label) {
-    let timer;
-    const search = () => {
-      this.search = box.value.trim();
-      this.#go([]);
-    };
-    const oninput = () => {
-      clearTimeout(timer);
-      timer = setTimeout(search, TYPING_MS);
-    };
-    const box = h('input', { type: 'search', placeholder: 'Name', 'aria-label': label, 'data-search': true, oninput });
-    return box;
+  /** Goes back to the first page. */
+  restart() {
+    this.#go([]);
   }
 
   /** The current page has arrived. @param {string | number} [following] where the next one begins */

@@ -10,10 +10,8 @@ import { samples } from './samples.js';
 const PAGE = 200;
 
 export function partitions(name) {
-  const plots = [
-    new Plot('New records', samples.series(`rate ${name}`), RATE),
-    new Plot('Size on disk', samples.series(`bytes ${name}`), SIZE),
-  ];
+  const series = { rate: samples.series(`rate ${name}`), bytes: samples.series(`bytes ${name}`) };
+  const plots = [new Plot('New records', series.rate, RATE), new Plot('Size on disk', series.bytes, SIZE)];
   const pager = new Pager();
   const note = h('p', { class: 'note' });
   const place = (partition, before) => link(before, `#/topics/${encodeURIComponent(name)}/records/${partition.partition}`, String(partition.partition));
@@ -31,8 +29,9 @@ export function partitions(name) {
   return {
     element: h('div', null, h('div', { class: 'plots' }, plots.map((plot) => plot.element)), table.element, h('div', { class: 'line' }, note, pager.element)),
     update(topic) {
-      plots.forEach((plot) => plot.update());
       if (!topic) return;
+      samples.history({ topic: name }, series);
+      plots.forEach((plot) => plot.update());
       const start = Number(pager.cursor ?? 0);
       table.update(topic.partitions, [start, start + PAGE]);
       pager.update(start + PAGE < topic.partitions.length ? start + PAGE : undefined);

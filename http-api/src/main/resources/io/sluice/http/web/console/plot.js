@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Small plots of a series, as SVG. They grow from left to right. */
+/** Small plots of a series, as SVG. The newest value is at the right edge. */
 import { axis } from './axis.js';
 import { clock } from './format.js';
 import { h, mark, s, say } from './dom.js';
@@ -14,6 +14,8 @@ const ROOM = { left: 60, right: 8, top: 8, bottom: 18 };
 const SHORTEST_MS = 30_000;
 /** Beyond this the axis has no seconds. */
 const MINUTES_MS = 5 * 60_000;
+/** The points of the node's history move a little with each answer. */
+const SAME_MS = 400;
 
 /** Runs of known values. */
 function runs(/** @type {Point[]} */ points) {
@@ -44,11 +46,17 @@ function paths(points, x, y, floor) {
   return { line, area };
 }
 
-/** From the first known point to the last, or longer. */
+/** From the first known point, or earlier, to the last. */
 function span(/** @type {Point[]} */ points) {
-  const begin = (points.find((point) => point.value != null) ?? points[0])?.at ?? Date.now();
-  return [begin, Math.max(points[points.length - 1]?.at ?? begin, begin + SHORTEST_MS)];
+  const end = points.at(-1)?.at ?? Date.now();
+  return [Math.min(points.find((point) => point.value != null)?.at ?? end, end - SHORTEST_MS), end];
 }
+
+/**
+ * The node's history of a row. It has none if all values were 0, which a flat line would say no better.
+ * @param {Element | null} before @param {number[]} times @param {(number | null)[] | null} values @param {Scale} scale @param {string} label
+ */
+export const trend = (before, times, values, scale, label) => values && spark(before, { points: times.map((at, i) => ({ at, value: values[i] })), last: null }, scale, label);
 
 /**
  * A line without axes, for the row of a table. Only what begins at zero is filled: the area below anything else means nothing.
@@ -140,7 +148,7 @@ export class Plot {
     const known = this.#known;
     if (!step || !known.length) return;
     event.preventDefault();
-    const at = this.#chosen ? known.indexOf(this.#chosen) : known.length;
+    const at = this.#chosen ? known.filter((point) => point.at < this.#chosen.at - SAME_MS).length : known.length;
     this.#choose(known[Math.max(0, Math.min(known.length - 1, at + step))]);
   }
 

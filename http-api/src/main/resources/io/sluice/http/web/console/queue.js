@@ -7,6 +7,7 @@ import { h, link, renew, say, Table } from './dom.js';
 import { count, plural, seconds } from './format.js';
 import { deleteGroup } from './group-forms.js';
 import { memberTable } from './groups.js';
+import { mapLink } from './navigation.js';
 import { Plot } from './plot.js';
 import { may } from './rights.js';
 import { samples } from './samples.js';
@@ -61,10 +62,11 @@ export function queue(/** @type {string} */ name) {
   return {
     title: name,
     section: 'groups',
-    element: h('div', null, h('p', { class: 'crumbs' }, h('a', { href: '#/groups' }, 'Groups'), ' /'), h('div', { class: 'line' }, h('h1', { class: 'mono' }, name), about), problem, inside),
+    element: h('div', null, h('p', { class: 'crumbs' }, h('a', { href: '#/groups' }, 'Groups'), ' /'), h('div', { class: 'line' }, h('h1', { class: 'mono' }, name), h('div', { class: 'line' }, about, mapLink('group', name))), problem, inside),
     async update() {
       if (samples.problem || !samples.cluster) return;
       const group = samples.group(name).value;
+      if (group?.members) samples.history({ group: name }, { lag: plotted[0].series, inDelivery: plotted[1].series });
       members.update(group?.members ?? []);
       remove.hidden = !may('DELETE', group);
       if (asking) return;

@@ -1,45 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
-/**
- * What the page knows of the cluster. Nothing is kept on the server for it: the page asks every two seconds, as long as somebody looks, and remembers a
- * quarter of an hour. Where asking takes long it asks less often.
- */
-import { allPages, get, listPath } from './api.js';
+/** What the page knows of the cluster. It asks every two seconds, as long as somebody looks. Where asking takes long it asks less often. */
+import { allPages, get, listPath, withQuery } from './api.js';
 import { lagOf } from './lag.js';
+import { KEPT_MS, Series, SHORTEST_MS } from './series.js';
 
 const EVERY_MS = 2_000;
-const KEPT_MS = 15 * 60_000;
-/** A look right after another, because something was changed, is too short for a rate and adds no point. */
-const SHORTEST_MS = EVERY_MS / 2;
-/** Groups that the node checks in one request, the most that it allows. */
-const CHECKED_MAX = 1_000;
+/** An older answer would give the average of a time in which nobody looked. */
+const LONGEST_MS = 60_000;
 /** At most a fifth of the time is spent on asking. */
 const PAUSE = 4;
 /** A look does not wait longer for a list. */
 const SLOW_MS = 1_000;
 
-/** Values over time. A null is a gap: nobody looked, or nobody knew. */
-export class Series {
-  points = [];
-
-  add(at, value) {
-    const last = this.points.at(-1);
-    if (last && at - last.at < SHORTEST_MS) return;
-    if (last && at - last.at > 4 * EVERY_MS && at - last.at > 3 * (last.step ?? EVERY_MS)) this.points.push({ at: at - 1, value: null });
-    this.points.push({ at, value: value ?? null, step: last ? at - last.at : EVERY_MS });
-    while (this.points[0].at < at - KEPT_MS) this.points.shift();
-  }
-
-  get last() {
-    return this.points.at(-1)?.value ?? null;
-  }
-}
-
-/** The last answer to a request, and why the last attempt failed. Both are missing until the node has answered. @typedef {{ value?: any, error?: any }} Answer */
+/** The last answer to a request, and why the last attempt failed. Both are missing until the node has answered. @typedef {{ value?: any, error?: any, at?: number }} Answer */
 
 /** An answer that is asked for again and again. A slow one is asked for less often, and tells when it has arrived. */
 class Polled {
   value;
   error;
+  at;
   #load;
   #onLate;
   #due = 0;
@@ -57,6 +36,7 @@ class Polled {
     this.#due = Infinity;
     try {
       this.value = await this.#load();
+      this.at = Date.now();
       this.error = undefined;
     } catch (error) {
       this.error = error;
@@ -67,10 +47,7 @@ class Polled {
   }
 }
 
-/**
- * Tells `change` after each look. A look asks for the totals of the cluster and for the first page of topics and of groups, so that these have a history when their page is opened.
- * It also asks for whatever the current page has read since the last `change`.
- */
+/** Tells `change` after each look. A look asks for the nodes, and for whatever the current page has read since the last `change`. */
 class Samples extends EventTarget {
   session = null;
   cluster = null;
@@ -103,12 +80,31 @@ class Samples extends EventTarget {
 
   series(name) {
     if (!this.#series.has(name)) this.#series.set(name, new Series());
-    return this.#series.get(name);
+    return Object.assign(this.#series.get(name), { used: Date.now() });
+  }
+
+  /**
+   * Begins some series with the node's history.
+   * @param {{ topic?: string, group?: string }} subject empty for the cluster
+   * @param {Record<string, Series>} series by figure
+   * @returns {Answer}
+   */
+  history(subject, series) {
+    const answer = this.read(withQuery('v1/history', subject));
+    // the clock of the node may differ from that of the browser
+    const times = answer.value?.times.map((/** @type {number} */ at) => at - answer.value.time + answer.at);
+    for (const [figure, each] of Object.entries(times ? series : {})) each.remember(times, answer.value[figure]);
+    return answer;
+  }
+
+  /** The sums over all partitions. Each node goes through all that it leads for them. */
+  totals() {
+    return this.read('v1/cluster?totals=true', async (path) => this.#plotTotals({ ...(await get(path)).totals, at: Date.now() }));
   }
 
   /**
    * The last answer to a request. The request is sent at once if it is new, and again with each look for as long as the page reads it.
-   * @param {string} path
+   * @param {string} path it also names the answer, so all its readers must pass the same `load`
    * @param {(path: string) => Promise<any>} [load]
    * @returns {Answer}
    */
@@ -130,24 +126,15 @@ class Samples extends EventTarget {
 
   /** The value is null if there is no such topic. @param {string} name @returns {Answer} */
   topic(name) {
-    return one(this.topics(), () => this.topicsNamed([name]), (page) => page.topics.find((topic) => topic.name === name));
-  }
-
-  /** A page of groups as REST describes them. */
-  groups(query = {}) {
-    return this.read(listPath('groups', query), this.#loadGroups);
+    const { value, error } = this.topicsNamed([name]);
+    return { value: value && (value.topics.find((topic) => topic.name === name) ?? null), error };
   }
 
   /** The value is null if there is no such group. @param {string} name @returns {Answer} */
   group(name) {
-    const answer = one(this.groups(), () => this.groups({ name }), (page) => page.groups.find((group) => group.group === name));
-    const missing = answer.value === null ? this.groups({ name }).value.missing : [];
-    return missing.length ? { error: new Error(`The group "${name}" was not found, but node ${missing.join(', ')} did not answer.`) } : answer;
-  }
-
-  /** All groups that read a topic, with their offsets in it. @param {string} topic */
-  readersOf(topic) {
-    return this.read(listPath('groups', { topic, limit: CHECKED_MAX }), (path) => allPages('groups', path));
+    const { value, error } = this.read(listPath('groups', { name }), this.#loadGroups);
+    if (value?.missing.length && !value.groups.length) return { error: new Error(`The group "${name}" was not found, but node ${value.missing.join(', ')} did not answer.`) };
+    return { value: value && (value.groups[0] ?? null), error };
   }
 
   /** Lets the page draw itself, and so say again what it reads. */
@@ -183,15 +170,13 @@ class Samples extends EventTarget {
 
   async #ask() {
     this.session = await get('v1/session');
-    const always = [this.#add(topicsPath({}), this.#loadTopics), this.#add(listPath('groups', {}), this.#loadGroups)];
-    for (const [path, answer] of this.#answers) {
-      if (!this.#wanted.has(path) && !always.includes(answer)) this.#answers.delete(path);
+    for (const path of this.#answers.keys()) {
+      if (!this.#wanted.has(path)) this.#answers.delete(path);
     }
     const refreshed = [...this.#answers.values()].map((answer) => answer.refresh());
-    const [cluster, { nodes }] = await Promise.all([get('v1/cluster?totals=true'), get('v1/nodes')]);
+    const [cluster, { nodes }] = await Promise.all([get('v1/cluster'), get('v1/nodes?figures=false')]);
     const at = Date.now();
     Object.assign(this, { cluster, nodes, at });
-    this.#plotTotals({ ...cluster.totals, at });
     // a partition without a leader can hold up a list, and must not hold up the news of it
     await Promise.race([Promise.all(refreshed), new Promise((resolve) => setTimeout(resolve, SLOW_MS))]);
     this.#forget(at - KEPT_MS);
@@ -220,10 +205,11 @@ class Samples extends EventTarget {
   }
 
   #plotTotals(totals) {
-    if (this.#totals && totals.at - this.#totals.at < SHORTEST_MS) return;
+    if (this.#totals && totals.at - this.#totals.at < SHORTEST_MS) return totals;
     this.series('rate').add(totals.at, totalRate(totals, this.#totals));
-    this.series('bytes').add(totals.at, totals.counted ? totals.bytes : null);
+    this.series('bytes').add(totals.at, totals.counted === totals.partitions ? totals.bytes : null);
     this.#totals = totals;
+    return totals;
   }
 
   #loadGroups = async (path) => {
@@ -240,7 +226,7 @@ class Samples extends EventTarget {
   /** What nobody has looked at since then. */
   #forget(since) {
     for (const [name, series] of this.#series) {
-      if (series.points.at(-1)?.at < since) this.#series.delete(name);
+      if (series.used < since) this.#series.delete(name);
     }
     for (const [name, topic] of this.#counted) {
       if (topic.at < since) this.#counted.delete(name);
@@ -250,21 +236,9 @@ class Samples extends EventTarget {
 
 const topicsPath = (query) => listPath('topics', { offsets: 'all', ...query });
 
-/**
- * One entry of a list: from its first page, or else from a request for it alone.
- * @param {Answer} first
- * @param {() => Answer} ask
- * @param {(page: any) => any} find
- * @returns {Answer}
- */
-function one(first, ask, find) {
-  const { value, error } = first.value && find(first.value) ? first : ask();
-  return { value: value && (find(value) ?? null), error };
-}
-
 /** Records a second in the whole cluster. Null if the two sums are not of the same partitions, apart from new ones, which begin at 0. */
 function totalRate(now, before) {
-  if (!before || !now.counted || now.partitions < before.partitions || now.partitions - now.counted !== before.partitions - before.counted || now.written < before.written) return null;
+  if (!before || now.at - before.at > LONGEST_MS || !now.counted || now.partitions < before.partitions || now.partitions - now.counted !== before.partitions - before.counted || now.written < before.written) return null;
   return ((now.written - before.written) * 1_000) / (now.at - before.at);
 }
 
@@ -284,7 +258,7 @@ function sums(topic, at) {
 
 /** Records a second since an earlier look, over those partitions that were known at both; a topic made anew begins anew. */
 function rate(topic, at, before) {
-  if (!before || before.id !== topic.id || at <= before.at) return null;
+  if (!before || before.id !== topic.id || at <= before.at || at - before.at > LONGEST_MS) return null;
   const gains = topic.partitions.flatMap((partition, i) => {
     const earlier = before.partitions[i]?.offsets;
     return partition.offsets && earlier ? [Math.max(0, partition.offsets.highWatermark - earlier.highWatermark)] : [];

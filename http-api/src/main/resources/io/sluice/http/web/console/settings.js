@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The settings of a topic or a queue, the important ones first. */
+/** The settings of a topic, a queue or a node, the important ones first. */
 import { call, get } from './api.js';
 import { announce, dialog, field, h, say, Table } from './dom.js';
 import { formOf, problemLine } from './forms.js';
@@ -16,12 +16,13 @@ const SOURCES = {
 const acts = (/** @type {Setting} */ entry) => entry.effect === 'acts';
 
 /**
- * @param {'topic' | 'queue'} kind
+ * @param {'topic' | 'queue' | 'node'} kind those of a node can only be read
  * @param {string} path of its resource
  * @param {string[]} first the names of the important settings
  */
 export function settings(kind, path, first) {
-  const important = (/** @type {Setting} */ entry) => first.includes(entry.name);
+  const important = (/** @type {Setting} */ entry) => (kind === 'node' ? isOwn(entry) : first.includes(entry.name));
+  const isOwn = (/** @type {Setting} */ entry) => (kind === 'node' ? entry.source !== 'default' : OWN.includes(entry.source));
   const search = h('input', { type: 'search', placeholder: 'Name', 'aria-label': 'Settings by name', 'data-search': true, oninput: show });
   const own = h('input', { type: 'checkbox', onchange: show });
   const problem = problemLine();
@@ -34,9 +35,9 @@ export function settings(kind, path, first) {
     { title: 'Value', cell: valueOf },
     { title: 'Source', kind: 'source', cell: (/** @type {Setting} */ entry) => SOURCES[/** @type {keyof typeof SOURCES} */ (entry.source)] ?? entry.source.replaceAll('_', ' ') },
   ];
-  const actions = { title: 'Change', kind: 'actions', cell: buttons };
+  const actions = { title: kind === 'node' ? '' : 'Change', kind: 'actions', cell: buttons };
   const groups = [
-    group('Important', (entry) => acts(entry) && important(entry), [...columns, actions]),
+    group(kind === 'node' ? 'Set for this node' : 'Important', (entry) => acts(entry) && important(entry), [...columns, actions]),
     group('More settings', (entry) => acts(entry) && !important(entry), [...columns, actions]),
     group('Without effect', (entry) => !acts(entry), [...columns, { title: '', cell: () => '' }], 'Sluice accepts these settings from Kafka tools, but they change nothing.'),
   ];
@@ -44,14 +45,14 @@ export function settings(kind, path, first) {
 
   function group(/** @type {string} */ title, /** @type {(entry: Setting) => boolean} */ has, /** @type {object[]} */ shown, note = '') {
     const table = new Table(shown, { key: (/** @type {Setting} */ entry) => entry.name, caption: title, stacked: true });
-    return { has, table, element: h('section', { class: 'settings', hidden: true }, h(kind === 'topic' ? 'h2' : 'h3', null, title), note && h('p', { class: 'note' }, note), table.element) };
+    return { has, table, element: h('section', { class: `settings of-${kind}`, hidden: true }, h(kind === 'queue' ? 'h3' : 'h2', null, title), note && h('p', { class: 'note' }, note), table.element) };
   }
 
   async function load() {
     try {
-      const resource = await get(`${path}?configs=all`);
+      const resource = await get(kind === 'node' ? path : `${path}?configs=all`);
       known = resource.configs;
-      editable = may('ALTER_CONFIGS', resource);
+      editable = kind !== 'node' && may('ALTER_CONFIGS', resource);
       known.sort((a, b) => first.indexOf(a.name) - first.indexOf(b.name) || a.name.localeCompare(b.name));
       problem.tell(null);
       show();
@@ -61,7 +62,7 @@ export function settings(kind, path, first) {
   }
 
   function show() {
-    const found = known.filter((entry) => entry.name.includes(search.value.trim().toLowerCase()) && (!own.checked || OWN.includes(entry.source)));
+    const found = known.filter((entry) => entry.name.includes(search.value.trim().toLowerCase()) && (!own.checked || isOwn(entry)));
     for (const { has, table, element } of groups) {
       const entries = found.filter(has);
       element.hidden = !entries.length;
@@ -106,6 +107,6 @@ function valueOf(/** @type {Setting} */ entry, /** @type {any} */ before) {
   const box = before ?? h('div', { class: 'value' }, h('span'), h('code'));
   const words = readable(entry.name, entry.value);
   say(box.children[0], words ?? '');
-  say(box.children[1], entry.value === '' ? '(empty)' : entry.value ?? '(secret)');
+  say(box.children[1], entry.value === '' ? '(empty)' : entry.value ?? (entry.source === 'default' ? '(not set)' : '(secret)'));
   return box;
 }

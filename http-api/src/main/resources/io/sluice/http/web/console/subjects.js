@@ -3,6 +3,7 @@
 import { h, link, say, Table } from './dom.js';
 import { count, plural } from './format.js';
 import { failureLine } from './forms.js';
+import { searchBox } from './list.js';
 import { Pager } from './pager.js';
 import { isRestricted, may } from './rights.js';
 import { samples } from './samples.js';
@@ -36,7 +37,11 @@ function introduction(title) {
 
 export function subjects() {
   const pager = new Pager();
-  const search = pager.searchBox('Subjects by name');
+  let wanted = '';
+  const search = searchBox('Subjects by name', (text) => {
+    wanted = text;
+    pager.restart();
+  });
   const level = h('button', { type: 'button', onclick: () => changeLevel(level) }, 'Global level…');
   const create = h('button', { type: 'button', class: 'main', 'aria-keyshortcuts': 'n', onclick: () => (location.hash = '#/new-subject') }, 'New subject');
   const failure = failureLine();
@@ -44,7 +49,7 @@ export function subjects() {
   const title = h('h2');
   const none = introduction(title);
   const summary = h('p', { class: 'note' });
-  const table = new Table(COLUMNS, { key: (row) => row.name, caption: 'Subjects', empty: () => (pager.cursor ? 'No more subjects.' : `No subject matches "${pager.search}".`) });
+  const table = new Table(COLUMNS, { key: (row) => row.name, caption: 'Subjects', empty: () => (pager.cursor ? 'No more subjects.' : `No subject matches "${wanted}".`) });
   table.element.hidden = level.hidden = true;
   return {
     title: 'Schemas',
@@ -53,13 +58,13 @@ export function subjects() {
     update() {
       if (!samples.cluster) return;
       const offset = Number(pager.cursor ?? 0);
-      const { value: page, error } = samples.read(`v1/subjects?offset=${offset}&limit=${PAGE}${pager.search && `&search=${encodeURIComponent(pager.search)}`}`);
+      const { value: page, error } = samples.read(`v1/subjects?offset=${offset}&limit=${PAGE}${wanted && `&search=${encodeURIComponent(wanted)}`}`);
       failure.tell(error);
       if (!page) return;
       followed.hidden = page.owner === 'sluice';
       create.hidden = !followed.hidden;
       level.hidden = create.hidden || !may('ALTER_CONFIGS', samples.session);
-      none.hidden = page.total > 0 || pager.search !== '';
+      none.hidden = page.total > 0 || wanted !== '';
       table.element.hidden = search.hidden = !none.hidden;
       say(title, isRestricted() ? 'No schemas that you may see' : 'No schemas yet');
       table.update(page.subjects);

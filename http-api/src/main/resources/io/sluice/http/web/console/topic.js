@@ -3,12 +3,12 @@
 import { bytes, plural, rate } from './format.js';
 import { h, mark, renew, say } from './dom.js';
 import { failureLine } from './forms.js';
-import { isShown } from './navigation.js';
+import { isShown, mapLink } from './navigation.js';
 import { may, notFound } from './rights.js';
 import { samples } from './samples.js';
 import { subjectPage, subjectsOf } from './schema-api.js';
 import { configs } from './configs.js';
-import { consumers } from './consumers.js';
+import { consumers } from './group-list.js';
 import { partitions } from './partitions.js';
 import { produce } from './produce.js';
 import { tail } from './tail.js';
@@ -41,7 +41,7 @@ export function topic(name, view, tab, ...rest) {
     section: 'topics',
     element: h('div', null,
       h('p', { class: 'crumbs' }, h('a', { href: '#/topics' }, 'Topics'), ' /'),
-      h('div', { class: 'line' }, h('h1', { class: 'mono' }, name), h('div', { class: 'line' }, facts, sql)), schemas,
+      h('div', { class: 'line' }, h('h1', { class: 'mono' }, name), h('div', { class: 'line' }, facts, mapLink('topic', name), sql)), schemas,
       h('nav', { class: 'tabs', 'aria-label': 'Topic' }, tabs),
       failure.element, gone, inside.element),
     update() {

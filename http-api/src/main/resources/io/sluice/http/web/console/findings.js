@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: Apache-2.0
+/** What is wrong in a cluster, and what to do about it. It asks nobody. */
+import { bytes, count, plural, seconds } from './format.js';
+import { LATE_SECONDS, pageOf } from './lag.js';
+
+/** @typedef {{ level: 'bad' | 'warn', title: string, advice: string, links: { text: string, href: string }[] }} Finding */
+
+export const NAMED_MAX = 5;
+/** Clients commit within a minute, unless they are told otherwise. */
+export const LONG_OPEN_MS = 5 * 60_000;
+const DISK = { low: 0.1, critical: 0.03, hours: 24, trendMs: 10 * 60_000 };
+
+const be = (/** @type {number} */ n, one = 'is', many = 'are') => (n === 1 ? one : many);
+const link = (/** @type {string} */ text, /** @type {string} */ href) => ({ text, href });
+
+/** @param {'bad' | 'warn'} level @param {string} title @param {string} advice @param {Finding['links']} [links] @returns {Finding} */
+const finding = (level, title, advice, links = []) => ({ level, title, advice, links });
+
+/** The first few, and a link to the others. @param {Finding['links']} links @param {string} all */
+const some = (links, all, total = links.length) => [...links.slice(0, NAMED_MAX), ...(total > NAMED_MAX ? [link(`and ${count(total - NAMED_MAX)} more`, all)] : [])];
+
+/** Each member is the answer of a route, and is missing if the user may not see it. The worst come first. @param {Record<string, any>} facts @returns {Finding[]} */
+export function findings(facts) {
+  const all = [nodes, partitions, disks, connectors, queries, transactions, groups].flatMap((check) => check(facts)).filter(Boolean);
+  return [...all.filter(({ level }) => level === 'bad'), ...all.filter(({ level }) => level !== 'bad')];
+}
+
+/** @param {Record<string, any>} facts */
+function nodes({ cluster, nodes: all, late }) {
+  const offline = all.filter((/** @type {any} */ node) => !node.live).map((/** @type {any} */ node) => node.node);
+  const silent = late?.missing.filter((/** @type {number} */ id) => !offline.includes(id)) ?? [];
+  return [
+    cluster.controller == null && finding('bad', 'The cluster has no controller', 'Topics, users and settings can\'t be changed. Start a majority of the voters.'),
+    offline.length > 0 && finding('bad', `${be(offline.length, 'Node', 'Nodes')} ${offline.join(', ')} ${be(offline.length)} offline`, 'Start it again; its log says why it stopped. If it is gone for good, move its replicas to other nodes and unregister it.'),
+    silent.length > 0 && finding('warn', `Node ${silent.join(', ')} has not reported its figures`, 'It may be starting, be overloaded, or serve no HTTP. Its groups and transactions were not checked.'),
+  ];
+}
+
+/** @param {Record<string, any>} facts */
+function partitions({ totals }) {
+  if (!totals) return [];
+  const { leaderless, underReplicated, troubled } = totals;
+  const topics = troubled.slice(0, NAMED_MAX).map((/** @type {string} */ name) => link(name, `#/topics/${encodeURIComponent(name)}/partitions`));
+  return [
+    leaderless > 0 && finding('bad', `${plural(leaderless, 'partition')} ${be(leaderless, 'has', 'have')} no leader`, 'Clients can neither write nor read there. Start the nodes that store the replicas; the table below shows which.', topics),
+    underReplicated > 0 && finding('warn', `${plural(underReplicated, 'partition')} ${be(underReplicated)} under-replicated`, 'A replica is offline or still copying. If this lasts, check the log, the disk and the network of its node.', leaderless ? [] : topics),
+  ];
+}
+
+/** @param {Record<string, any>} facts */
+function disks({ details, history }) {
+  const advice = 'Shorten the retention of large topics, delete records, or add space. A full disk refuses new records.';
+  const largest = [link('largest topics', '#/topics?sort=bytes&order=desc')];
+  return (details ?? []).filter((/** @type {any} */ node) => node.disk?.total).map((/** @type {any} */ { node, disk: { free, total } }) => {
+    const left = secondsLeft(history?.times ?? [], history?.diskFree[node] ?? []);
+    if (free >= total * DISK.low && left > DISK.hours * 3_600) return null;
+    const when = left <= DISK.hours * 3_600 ? `will be full in about ${seconds(left)}` : 'is nearly full';
+    return finding(free < total * DISK.critical || left < 3_600 ? 'bad' : 'warn', `The disk of node ${node} ${when}: ${bytes(free)} of ${bytes(total)} are free`, advice, largest);
+  });
+}
+
+/** At the slower rate of the history's two halves, so that one large file is no trend. @param {number[]} times @param {(number | null)[]} free */
+function secondsLeft(times, free) {
+  const known = times.map((at, i) => ({ at, value: free[i] })).filter(({ value }) => value != null);
+  const [first, middle, last] = [known[0], known[known.length >> 1], known.at(-1)];
+  if (known.length < 3 || last.at - first.at < DISK.trendMs) return Infinity;
+  const perSecond = Math.min(...[[first, middle], [middle, last]].map(([from, to]) => ((from.value - to.value) * 1_000) / (to.at - from.at)));
+  return perSecond > 0 ? last.value / perSecond : Infinity;
+}
+
+/** @param {Record<string, any>} facts */
+function connectors({ connectors: answer }) {
+  const failed = answer?.connectors.filter((/** @type {any} */ each) => each.state === 'FAILED') ?? [];
+  const links = failed.map((/** @type {any} */ { name }) => link(name, `#/connectors/${encodeURIComponent(name)}`));
+  return [
+    failed.length > 0 && finding('bad', `${plural(failed.length, 'connector')} ${be(failed.length, 'has', 'have')} failed`, 'Its page shows the cause. Correct that, and restart the connector.', some(links, '#/connectors')),
+    answer?.warnings.length > 0 && finding('warn', 'Not every Connect worker answers', answer.warnings.join(' '), [link('connectors', '#/connectors')]),
+  ];
+}
+
+/** A query that has a reason has not been stopped by its user. @param {Record<string, any>} facts */
+function queries({ queries: answer }) {
+  const failed = answer?.queries.filter((/** @type {any} */ each) => each.state === 'failed' || (each.state === 'stopped' && each.reason)) ?? [];
+  return [failed.length > 0 && finding('bad', `${plural(failed.length, 'SQL query', 'SQL queries')} ${be(failed.length, 'has', 'have')} failed`, 'The page SQL shows the reason. Correct that, and resume the query.',
+    some(failed.map((/** @type {any} */ { id }) => link(id, '#/sql')), '#/sql'))];
+}
+
+/** The oldest come first, so one page is enough to tell. @param {Record<string, any>} facts */
+function transactions({ transactions: answer }) {
+  if (!answer) return [];
+  const { hanging, time } = answer;
+  const long = answer.transactions.filter((/** @type {any} */ each) => time - each.started > LONG_OPEN_MS);
+  const more = long.length === answer.transactions.length && answer.total > long.length ? 'At least ' : '';
+  const links = (/** @type {string[]} */ names) => some(names.map((name) => link(name, '#/transactions')), '#/transactions');
+  return [
+    hanging.length > 0 && finding('bad', `${plural(hanging.length, 'transaction')} ${be(hanging.length, 'hangs', 'hang')}`, 'No coordinator will end it, and read_committed consumers wait behind it. Abort it.',
+      links(hanging.map((/** @type {any} */ each) => `${each.topic}-${each.partition}`))),
+    long.length > 0 && finding('warn', `${more}${plural(long.length, 'transaction')} ${be(long.length, 'has', 'have')} been open for more than ${seconds(LONG_OPEN_MS / 1_000)}`,
+      'read_committed consumers wait behind it. Check its producer, or abort it.', links(long.map((/** @type {any} */ each) => each.transactionalId))),
+  ];
+}
+
+/** @param {Record<string, any>} facts */
+function groups({ late }) {
+  return [late?.total > 0 && finding('warn', `${plural(late.total, 'group')} ${be(late.total)} more than ${seconds(LATE_SECONDS)} behind`, 'Start its consumers, or add some. Delete a group that is no longer used.',
+    some(late.groups.map((/** @type {any} */ group) => link(`${group.group} (${seconds(group.lagSeconds)})`, pageOf(group))), '#/groups?sort=lag_seconds&order=desc', late.total))];
+}
