@@ -69,7 +69,7 @@ function change(quota) {
     // an empty field of a new quota must not remove one that the entity has already
     const chosen = rates.filter((rate) => !rate.element.hidden && (quota || typed(rate))).map((rate) => [rate.key, valueOf(rate)]);
     if (!chosen.length) throw new Error('Enter at least one limit.');
-    const entity = quota ?? /** @type {Quota} */ (Object.fromEntries(names.map((name) => [name.part, name.element.hidden ? null : typed(name)])));
+    const entity = quota ?? /** @type {any} */ (Object.fromEntries(names.map((name) => [name.part, name.element.hidden ? null : typed(name)])));
     await send({ ...entity, rates: Object.fromEntries(chosen) });
     announce('The quota was saved.');
   }
