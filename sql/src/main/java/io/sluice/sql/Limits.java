@@ -31,7 +31,7 @@ public final class Limits {
         LOOKUP_TIMEOUT_MS("sluice.sql.lookup.timeout.ms", 30_000),
         RESULT_BYTES("sluice.sql.result.bytes.max", 16 << 20),
         STATE_BYTES("sluice.sql.state.bytes.max", 10L << 30),
-        CACHE_BYTES("sluice.sql.cache.bytes", 192 << 20);
+        CACHE_BYTES("sluice.sql.cache.bytes", 160 << 20);
 
         private final String setting;
         private final long standard;

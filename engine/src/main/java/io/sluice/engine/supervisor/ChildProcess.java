@@ -75,6 +75,9 @@ final class ChildProcess {
         this.events = events;
         ProcessBuilder builder = new ProcessBuilder(command(launch));
         builder.environment().keySet().removeAll(NODE_VARIABLES);
+        // Otherwise glibc keeps what RocksDB and the compilers have freed, in many arenas.
+        builder.environment().putIfAbsent("MALLOC_ARENA_MAX", "2");
+        builder.environment().putIfAbsent("MALLOC_MMAP_THRESHOLD_", "131072");
         this.process = builder.start();
         Map<String, String> settings = new HashMap<>(launch.settings());
         settings.put(ChildProtocol.AUTHORIZATION, authorization);

@@ -54,9 +54,9 @@ public final class SqlMain {
     private static void start(Child child) throws IOException {
         Limits limits = new Limits(child.settings());
         Connection connection = new Connection(child.settings());
-        long third = limits.getLong(Limit.CACHE_BYTES) / 3;
-        StateFolder state = new StateFolder(Path.of(child.settings().get("sluice.state.folder")), third);
-        CacheShares caches = new CacheShares(2 * third, limits.get(Limit.QUERIES));
+        long fifth = limits.getLong(Limit.CACHE_BYTES) / 5;
+        StateFolder state = new StateFolder(Path.of(child.settings().get("sluice.state.folder")), fifth);
+        CacheShares caches = new CacheShares(4 * fifth, limits.get(Limit.QUERIES));
         Resources resources = new Resources(new Clients(connection), state, caches, limits, new LongAdder());
         CatalogTopic catalog = new CatalogTopic(connection, limits);
         PersistentQueries queries = new PersistentQueries(resources, catalog);

@@ -69,7 +69,7 @@ public final class StateFolder {
             }
             RocksDB.loadLibrary();
             cache = new LRUCache(cacheBytes);
-            buffers = new WriteBufferManager(cacheBytes / 2, cache);
+            buffers = new WriteBufferManager(cacheBytes * 3 / 4, cache);
         }
     }
 
