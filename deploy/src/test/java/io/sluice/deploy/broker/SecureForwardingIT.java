@@ -33,10 +33,12 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** HTTP requests between two nodes with HTTPS and ACLs. Each node has one of the topic's two partitions, and each user is named after its only right. */
+@Tag("slow")
 class SecureForwardingIT {
     private static final TestCertificate CERTIFICATE =
             TestCertificate.authority("CN=ca").localhost();

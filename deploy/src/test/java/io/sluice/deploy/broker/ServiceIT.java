@@ -23,10 +23,12 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A service from outside the node's modules needs one line of wiring. */
+@Tag("slow")
 class ServiceIT {
     private static Broker broker;
 

@@ -17,10 +17,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code sluice cluster} says of a node that is missing, and how such a node leaves for good. */
+@Tag("slow")
 class ClusterCommandIT {
     private static final Duration ELECTED_WITHIN = Duration.ofSeconds(60);
 

@@ -22,12 +22,14 @@ import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** What {@code consume --json} prints, {@code produce} writes unchanged to another topic. */
 @SluiceTest
 @Isolated("System.out is where consume writes")
+@Tag("slow")
 class CopyTopicIT {
     private static final int PARTITIONS = 3;
     private static final byte[] BINARY = {(byte) 0xC3, 0x28, 0, '\n', '\r', (byte) 0xFF};

@@ -18,10 +18,12 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The dashboard and the alert rules ask for nothing that a broker does not count. */
+@Tag("slow")
 class DashboardIT {
     private static final Path FOLDER = Path.of("grafana");
     private static final Pattern METRIC = Pattern.compile("\\b(?:sluice|jvm|process|disk)_[a-z0-9_]+");

@@ -23,10 +23,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Producing over REST with bodies of one record a line. Every test has a topic of its own. */
+@Tag("slow")
 class RestLinesIT {
     /** Lines of a kilobyte: ten times what a body may be otherwise. */
     private static final int STREAMED = 20_000;

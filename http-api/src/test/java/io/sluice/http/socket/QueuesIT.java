@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Queues of a real node over WebSocket, REST and server-sent events. */
 @Timeout(300)
+@Tag("slow")
 class QueuesIT {
     @RegisterExtension
     static final QueueNode NODE = new QueueNode();

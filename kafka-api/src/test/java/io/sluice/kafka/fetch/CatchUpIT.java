@@ -32,12 +32,14 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Readers that have more to read than a response holds. Each test has its own topic. */
 @Timeout(value = 4, unit = TimeUnit.MINUTES)
+@Tag("slow")
 class CatchUpIT {
     private static final short BY_ID = 17;
     private static final int BATCH_BYTES = 10_000;

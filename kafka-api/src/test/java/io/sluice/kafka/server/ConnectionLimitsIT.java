@@ -17,12 +17,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How many connections a broker with a listener for nodes and one for clients accepts, and how fast. */
+@Tag("slow")
 class ConnectionLimitsIT {
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     private final List<RawClient> clients = new ArrayList<>();

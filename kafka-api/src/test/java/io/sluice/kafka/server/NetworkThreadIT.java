@@ -32,11 +32,13 @@ import org.apache.kafka.common.message.ShareFetchRequestData;
 import org.apache.kafka.common.message.ShareFetchResponseData;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which work a network thread does itself, on a real node. */
+@Tag("slow")
 class NetworkThreadIT {
     private static final String OFFLOADED = "sluice.kafka.requests.offloaded";
     private static final short SHARE_VERSION = 2;

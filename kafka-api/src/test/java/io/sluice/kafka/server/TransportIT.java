@@ -21,6 +21,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** A listener serves the same with epoll and without. */
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
+@Tag("slow")
 class TransportIT {
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
     private static final int RECORDS = 200;

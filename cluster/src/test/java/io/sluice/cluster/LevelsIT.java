@@ -23,11 +23,13 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes of programs that know other levels of the metadata than the cluster is at. */
-class LevelsTest {
+@Tag("slow")
+class LevelsIT {
     @TempDir
     Path data;
 

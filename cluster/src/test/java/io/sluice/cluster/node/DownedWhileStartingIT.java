@@ -20,13 +20,15 @@ import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two of three voters are there and in the cluster, and wait for the third: the metadata can't begin without it. */
 @Timeout(value = 100, unit = TimeUnit.SECONDS)
-class DownedWhileStartingTest {
+@Tag("slow")
+class DownedWhileStartingIT {
     @TempDir
     private Path folder;
 
