@@ -9,6 +9,7 @@ import io.sluice.actors.subscription.Subscriptions;
 import io.sluice.actors.transaction.TransactionAccess;
 import io.sluice.actors.transaction.TransactionCoordinators;
 import io.sluice.cluster.config.BrokerSettings;
+import io.sluice.cluster.directory.DiskSpace;
 import io.sluice.cluster.group.Backlogs;
 import io.sluice.cluster.metadata.Controller;
 import io.sluice.cluster.metadata.InternalTopics;
@@ -56,6 +57,9 @@ public interface Node {
      * file system.
      */
     OptionalLong storedBytes(String topic, UUID topicId, int partition) throws IOException;
+
+    /** The disk of the data folder a moment ago, within {@code sluice.disk.max.bytes}. Empty if its size is unknown. */
+    Optional<DiskSpace> disk();
 
     /** Who leads the partition, as far as this node knows; a leader is named only once it serves. */
     Leadership leadership(UUID topicId, int partition);

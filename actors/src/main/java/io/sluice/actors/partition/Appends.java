@@ -46,6 +46,7 @@ final class Appends {
     private final PartitionStore store;
     private final BooleanSupplier enoughReplicas;
     private final ReadablePartition handle;
+    private final DiskRoom disk;
     private final PartitionMeters meters;
     private final int epoch;
     private final Queue<Uncommitted> uncommitted = new ArrayDeque<>();
@@ -58,11 +59,13 @@ final class Appends {
             PartitionStore store,
             BooleanSupplier enoughReplicas,
             ReadablePartition handle,
+            DiskRoom disk,
             PartitionMeters meters,
             int epoch) {
         this.store = store;
         this.enoughReplicas = enoughReplicas;
         this.handle = handle;
+        this.disk = disk;
         this.meters = meters;
         this.epoch = epoch;
     }
@@ -77,6 +80,12 @@ final class Appends {
         if (append.acks == ALL && !enoughReplicas.getAsBoolean()) {
             meters.tooFewReplicas.increment();
             handle.answer(append, TOO_FEW_REPLICAS);
+            return false;
+        }
+        // A marker ends a transaction, which readers and retention wait for.
+        if (append.marker == null && !disk.admits(handle.partition(), append.bytes)) {
+            meters.diskFullRefusals.increment();
+            handle.answer(append, DISK_FULL);
             return false;
         }
         AppendResult result;

@@ -7,8 +7,8 @@ import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.cluster.metadata.Racks;
 import java.util.Set;
+import java.util.function.ToDoubleFunction;
 import java.util.function.ToIntBiFunction;
-import java.util.function.ToIntFunction;
 
 /** How the cluster looks from this node, as gauges from its opening on: a node that is cut off says so. Each is looked up when it is read. */
 final class ClusterMetrics {
@@ -32,6 +32,12 @@ final class ClusterMetrics {
                 "disk.reserve",
                 "bytes held back for starting and deleting on a full disk",
                 m -> Math.toIntExact(m.parts.reserve.bytes()));
+        metrics.gauge("disk.free", "bytes that are free for the data folder", m -> m.node.disk()
+                .map(disk -> (double) disk.free())
+                .orElse(Double.NaN));
+        metrics.gauge("disk.size", "bytes of the disk of the data folder", m -> m.node.disk()
+                .map(disk -> (double) disk.total())
+                .orElse(Double.NaN));
         metrics.gauge(
                 "cluster.brokers",
                 "registered brokers",
@@ -87,8 +93,8 @@ final class ClusterMetrics {
         return count;
     }
 
-    private void gauge(String name, String description, ToIntFunction<ClusterMetrics> value) {
-        Gauge.builder("sluice." + name, this, value::applyAsInt)
+    private void gauge(String name, String description, ToDoubleFunction<ClusterMetrics> value) {
+        Gauge.builder("sluice." + name, this, value)
                 .description(description)
                 .tag("node", Integer.toString(node.id()))
                 .strongReference(true)

@@ -38,6 +38,8 @@ import io.sluice.cluster.controller.ControllerRequest;
 import io.sluice.cluster.controller.PartitionLimits;
 import io.sluice.cluster.directory.BootId;
 import io.sluice.cluster.directory.DataDirectory;
+import io.sluice.cluster.directory.DiskGuard;
+import io.sluice.cluster.directory.DiskSpace;
 import io.sluice.cluster.group.DeferredShareStates;
 import io.sluice.cluster.group.NodeGroups;
 import io.sluice.cluster.leadership.LeaderWaits;
@@ -92,6 +94,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 
 /** The parts of one node, put together. */
@@ -101,6 +104,7 @@ final class NodeParts {
     final NodeOptions options;
     final DataDirectory directory;
     final DiskReserve reserve;
+    final DiskGuard disk;
     final ActorSystem<?> system;
     final NodePorts ports;
     final Security security;
@@ -160,6 +164,7 @@ final class NodeParts {
         this.batches = new MetadataBatches(options.clock());
         this.folders = new PartitionFolders(directory.path());
         this.reserve = directory.reserve(settings.longValue("sluice.disk.reserve.bytes"));
+        this.disk = diskGuard();
         this.states = ReplicaStateKeeper.open(directory.path().resolve("replica-state"), reserve, background);
         this.peers = new Peers(settings.nodeId(), ports.profile());
         ControllerAccess access = controllerAccess();
@@ -235,7 +240,29 @@ final class NodeParts {
                         background,
                         new BoundedExecutor(background, limits.cleanerThreads()),
                         options.clock())
-                .withEnroller(transactions.enroller);
+                .withEnroller(transactions.enroller)
+                .withDisk(disk);
+    }
+
+    private DiskGuard diskGuard() {
+        long maxBytes = options.settings().longValue("sluice.disk.max.bytes");
+        DiskGuard guard = new DiskGuard(
+                () -> DiskSpace.of(directory.path())
+                        .map(space -> maxBytes == 0 ? space : space.limitedTo(maxBytes, logBytes())),
+                options.settings().longValue("sluice.disk.free.min.bytes"),
+                partition -> partition.topic().equals(TopicNames.METADATA)
+                        || images.image()
+                                .topic(partition.topicId())
+                                .filter(MetadataImage.TopicInfo::internal)
+                                .isPresent());
+        guard.check();
+        return guard;
+    }
+
+    private long logBytes() {
+        LongAdder bytes = new LongAdder();
+        partitions.forEachReplica((handle, actor) -> bytes.add(handle.view().sizeBytes()));
+        return bytes.sum();
     }
 
     /** Starting, deleting a topic and changing its retention all write metadata, so that log may use the reserve. */

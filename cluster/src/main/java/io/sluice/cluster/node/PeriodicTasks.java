@@ -6,6 +6,7 @@ import akka.actor.typed.ActorRef;
 import io.sluice.actors.partition.PartitionCommand;
 import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.cluster.config.BrokerSettings;
+import io.sluice.cluster.directory.DiskGuard;
 import io.sluice.cluster.group.Backlogs;
 import io.sluice.cluster.group.GroupLags;
 import io.sluice.cluster.metadata.ClusterImage;
@@ -45,6 +46,8 @@ final class PeriodicTasks {
         every(maintenance, () -> parts.partitions.forEachReplica(PeriodicTasks::maintain));
         every(Duration.ofMillis(settings.intValue("producer.id.expiration.check.interval.ms")), this::expireProducers);
         every(RESERVE_INTERVAL, () -> parts.background.execute(this::refillReserve));
+        parts.background.execute(parts.disk::check);
+        every(DiskGuard.CHECK_INTERVAL, () -> parts.background.execute(parts.disk::check));
         every(CLAIM_INTERVAL, () -> parts.keeper.claimPreferred(parts.images.image()));
         every(BrokerRegistration.CHECK_INTERVAL, registration::registerListeners);
         every(REPLICAS_INTERVAL, () -> {

@@ -2,6 +2,7 @@
 package io.sluice.cluster.node;
 
 import akka.Done;
+import akka.actor.Address;
 import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorSystem;
 import akka.cluster.Cluster;
@@ -15,10 +16,13 @@ import io.sluice.actors.subscription.Subscriptions;
 import io.sluice.actors.transaction.TransactionAccess;
 import io.sluice.actors.transaction.TransactionCoordinators;
 import io.sluice.cluster.Health;
+import io.sluice.cluster.Node.Leadership;
+import io.sluice.cluster.Node.Quorum;
 import io.sluice.cluster.SluiceNode;
 import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.controller.ControllerRequest;
 import io.sluice.cluster.controller.QuorumDescription;
+import io.sluice.cluster.directory.DiskSpace;
 import io.sluice.cluster.group.Backlogs;
 import io.sluice.cluster.leadership.LeaderResolver;
 import io.sluice.cluster.membership.ReplicaRouter;
@@ -119,6 +123,11 @@ final class RunningNode implements SluiceNode {
     @Override
     public Health health() {
         return stopping.get() ? Health.notYet("stopping") : health.now(started);
+    }
+
+    @Override
+    public Optional<DiskSpace> disk() {
+        return parts.disk.space();
     }
 
     @Override

@@ -13,10 +13,6 @@ import io.sluice.cluster.config.ResolvedConfig;
 import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.http.forward.OtherNodes;
-import java.io.IOException;
-import java.nio.file.FileStore;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -66,7 +62,7 @@ final class NodeDetails {
         this.resolver = new ConfigResolver(node.settings());
     }
 
-    /** Those of this node. It reads the file system. */
+    /** Those of this node. It looks at every partition. */
     Map<String, Object> own() {
         String version = NodeDetails.class.getPackage().getImplementationVersion();
         Map<String, Object> details = new LinkedHashMap<>();
@@ -80,14 +76,15 @@ final class NodeDetails {
     private Map<String, Object> disk() {
         Map<String, Object> disk = new LinkedHashMap<>();
         disk.put("logs", logBytes());
-        Path directory = node.settings().dataDirectory();
-        try {
-            FileStore store = Files.getFileStore(directory);
-            disk.put("free", store.getUsableSpace());
-            disk.put("total", store.getTotalSpace());
-        } catch (IOException e) {
-            disk.put("problem", "The file system of " + directory + " can't be read: " + e.getMessage());
-        }
+        node.disk()
+                .ifPresentOrElse(
+                        space -> {
+                            disk.put("free", space.free());
+                            disk.put("total", space.total());
+                        },
+                        () -> disk.put(
+                                "problem",
+                                "The file system of " + node.settings().dataDirectory() + " does not tell its size."));
         return disk;
     }
 

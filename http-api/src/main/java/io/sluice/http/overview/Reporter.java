@@ -3,11 +3,11 @@ package io.sluice.http.overview;
 
 import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.cluster.Node;
+import io.sluice.cluster.directory.DiskSpace;
 import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.http.overview.NodeReport.Topic;
 import io.sluice.log.LogView;
-import java.io.File;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
@@ -37,8 +37,12 @@ final class Reporter {
             report = CompletableFuture.supplyAsync(this::topics, blocking)
                     .thenCombineAsync(
                             groups.report(),
-                            (topics, found) ->
-                                    new NodeReport(node.id(), topics, found.groups(), found.isComplete(), diskFree()),
+                            (topics, found) -> new NodeReport(
+                                    node.id(),
+                                    topics,
+                                    found.groups(),
+                                    found.isComplete(),
+                                    node.disk().map(DiskSpace::free).orElse(-1L)),
                             blocking)
                     .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         }
@@ -59,11 +63,5 @@ final class Reporter {
             }
         }
         return topics;
-    }
-
-    /** {@code File} needs one system call, and a {@code FileStore} reads the table of mounts. */
-    private long diskFree() {
-        File folder = node.settings().dataDirectory().toFile();
-        return folder.getTotalSpace() == 0 ? -1 : folder.getUsableSpace();
     }
 }

@@ -12,7 +12,10 @@ import io.sluice.actors.subscription.Subscriptions;
 import io.sluice.actors.transaction.TransactionAccess;
 import io.sluice.actors.transaction.TransactionCoordinators;
 import io.sluice.cluster.Node;
+import io.sluice.cluster.Node.Leadership;
+import io.sluice.cluster.Node.Quorum;
 import io.sluice.cluster.config.BrokerSettings;
+import io.sluice.cluster.directory.DiskSpace;
 import io.sluice.cluster.group.Backlogs;
 import io.sluice.cluster.metadata.Controller;
 import io.sluice.cluster.metadata.InternalTopics;
@@ -197,6 +200,11 @@ public class FakeNode implements Node {
     @Override
     public GroupCoordinators groups() {
         return Objects.requireNonNull(groups, "the test has given no groups");
+    }
+
+    @Override
+    public Optional<DiskSpace> disk() {
+        return Optional.empty();
     }
 
     @Override

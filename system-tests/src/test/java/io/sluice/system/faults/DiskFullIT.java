@@ -3,6 +3,7 @@ package io.sluice.system.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.sluice.system.broker.SluiceProcess;
 import io.sluice.system.broker.SmallDisk;
@@ -16,11 +17,15 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.RetriableException;
@@ -121,6 +126,60 @@ class DiskFullIT {
             }
             sluice.stop();
         }
+    }
+
+    @Test
+    @Timeout(300)
+    void whenProducersHaveFilledTheDiskAllElseStillWorks(@TempDir Path data) throws Exception {
+        try (SluiceProcess sluice = SluiceProcess.in(data).onSmallDisk(DISK_MIB).start();
+                Admin admin = Admin.create(Map.of("bootstrap.servers", sluice.bootstrap()))) {
+            createTopic(sluice.bootstrap());
+            try (var impatient = producer(sluice.bootstrap(), Map.of("enable.idempotence", false, "retries", 0));
+                    var transactional = producer(
+                            sluice.bootstrap(), Map.of("transactional.id", "t", "transaction.timeout.ms", 600_000))) {
+                // Given an open transaction
+                transactional.initTransactions();
+                transactional.beginTransaction();
+                transactional.send(record(-1)).get();
+
+                // When a producer writes until it is refused
+                assertThat(writeUntilRefused(impatient, new ArrayList<>())).isInstanceOf(RetriableException.class);
+
+                // Then the transaction ends, a first group commits, and deleting records makes room
+                transactional.commitTransaction();
+                long end = await().until(() -> end(admin, IsolationLevel.READ_COMMITTED), stable -> stable > 0);
+                admin.alterConsumerGroupOffsets("new", Map.of(PARTITION, new OffsetAndMetadata(end)))
+                        .all()
+                        .get();
+                admin.deleteRecords(Map.of(PARTITION, RecordsToDelete.beforeOffset(-1)))
+                        .all()
+                        .get();
+                await().ignoreExceptions()
+                        .until(() -> impatient.send(record(0)).get().offset() >= end);
+            }
+        }
+    }
+
+    @Test
+    void aSettingStandsInForTheSizeOfTheDisk(@TempDir Path data) throws Exception {
+        try (SluiceProcess sluice = SluiceProcess.in(data)
+                        .set("sluice.disk.max.bytes", 100 * VALUE.length())
+                        .start();
+                var impatient = producer(sluice.bootstrap(), Map.of("enable.idempotence", false, "retries", 0))) {
+            createTopic(sluice.bootstrap());
+            var written = new ArrayList<Integer>();
+
+            assertThat(writeUntilRefused(impatient, written)).isInstanceOf(RetriableException.class);
+
+            assertThat(written).hasSizeBetween(90, 100);
+        }
+    }
+
+    private static long end(Admin admin, IsolationLevel isolation) throws Exception {
+        return admin.listOffsets(Map.of(PARTITION, OffsetSpec.latest()), new ListOffsetsOptions(isolation))
+                .partitionResult(PARTITION)
+                .get()
+                .offset();
     }
 
     /** Each commit waits a second for its retries; its text fills what is left of the disk's last page. */

@@ -1,0 +1,60 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.cluster.directory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sluice.actors.partition.TopicPartition;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class DiskGuardTest {
+    private static final TopicPartition ORDERS = new TopicPartition(new UUID(1, 1), "orders", 0);
+    private static final TopicPartition OFFSETS = new TopicPartition(new UUID(1, 2), "offsets", 0);
+
+    private DiskSpace space;
+    private final DiskGuard guard = new DiskGuard(() -> Optional.ofNullable(space), 100, OFFSETS::equals);
+
+    private void measure(long total, long free) {
+        space = new DiskSpace(total, free);
+        guard.check();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10000, 101, true", "10000, 100, false", "1000, 51, true", "1000, 50, false"})
+    void itKeepsItsMinimumFreeOrATwentiethOfASmallDisk(long total, long free, boolean admitted) {
+        measure(total, free);
+
+        assertThat(guard.admits(ORDERS, 1)).isEqualTo(admitted);
+        assertThat(guard.admits(OFFSETS, 1)).isTrue();
+    }
+
+    @Test
+    void itCountsWhatItAdmitsUntilTheNextCheck() {
+        measure(10_000, 150);
+        assertThat(Stream.generate(() -> guard.admits(ORDERS, 30)).limit(3)).containsExactly(true, true, false);
+
+        guard.check();
+
+        assertThat(guard.admits(ORDERS, 30)).isTrue();
+    }
+
+    @Test
+    void aDiskOfUnknownSizeRefusesNothing() {
+        measure(10_000, 0);
+
+        space = null;
+        guard.check();
+
+        assertThat(guard.admits(ORDERS, 1)).isTrue();
+    }
+
+    @Test
+    void aLimitNeverAddsSpace() {
+        assertThat(new DiskSpace(1_000, 10).limitedTo(500, 100)).isEqualTo(new DiskSpace(500, 10));
+        assertThat(new DiskSpace(1_000, 900).limitedTo(500, 600)).isEqualTo(new DiskSpace(500, 0));
+    }
+}
