@@ -29,7 +29,7 @@ const pictures = (page, suffix) => check(`all pages${suffix}`, () => tour(page, 
     await page.locator('[name=value]').fill('{\n  "order": 4711,\n  "amount": 120.50\n}');
     await page.locator('[name=kind]').selectOption('json');
   }
-  await shot(page, name + suffix);
+  await shot(page, `page-${name}${suffix}`);
   assert.deepStrictEqual(await page.evaluate(cutNumbers), [], name);
 }));
 

@@ -5,7 +5,7 @@
 const assert = require('node:assert');
 const { base, PHONE, outcome, complaints, check, eventually, expecting, launch, open, shot, go, heading, told } = require('./session.cjs');
 const { access, hostileNames } = require('./access.cjs');
-const { tour } = require('./tour.cjs');
+const { tour, tabThrough } = require('./tour.cjs');
 
 const UNKNOWN_USER = /401|HTTP Authentication failed/;
 const PASSWORD = 'correct horse';
@@ -152,6 +152,7 @@ async function main() {
     const client = await browser.newContext({ ignoreHTTPSErrors: true });
     await access(admin, client);
     await queue(admin);
+    await check('Tab reaches every control of every page', () => tour(admin, { topic: 'invoices', group: 'billing', queue: 'billing' }, (name) => tabThrough(admin, name)));
     await check('markup, overrides and long words stay visible text on every page, also on a phone', async () => {
       const names = await hostileNames((method, path, body) => rest(admin, method, path, body), client);
       await go(admin, '#/groups?search=img');

@@ -28,7 +28,7 @@ async function round(browser, times) {
   // the start of the browser's process is not the page's time
   await page.evaluate(() => new Promise((resolve) => requestIdleCallback(resolve)));
   await page.goto(`${base}/`);
-  note('first page with its verdict', await (await page.waitForFunction(() => document.querySelector('.verdict li') && document.querySelector('.chip.leads[title]') && performance.now())).jsonValue());
+  note('first page with its verdict', await (await page.waitForFunction(() => document.querySelector('.verdict li') && document.querySelector('.facts dd') && document.querySelector('.chip.leads[title]') && performance.now())).jsonValue());
   await tour(page, NAMES, note);
   await page.close();
 }

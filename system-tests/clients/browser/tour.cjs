@@ -42,8 +42,6 @@ function flaws() {
     /[\u202a-\u202e]/.test(text) && 'it obeys an override of the direction',
     document.querySelector('main img, main script') && 'a name has become markup',
     new Set([...document.querySelectorAll('.box')].map((box) => JSON.stringify(box.getBoundingClientRect()))).size < document.querySelectorAll('.box').length && 'boxes of the map cover each other',
-    // what reacts to a click must be reached by Tab
-    [...document.querySelectorAll('main :is(a:not([href]), button[tabindex="-1"])')].some((each) => each.checkVisibility()) && 'the keyboard does not reach a control',
   ].filter(Boolean);
 }
 
@@ -65,4 +63,23 @@ async function tour(page, names, each) {
   assert.deepStrictEqual(found, []);
 }
 
-module.exports = { tour };
+/** Runs in the page. Names do not count digits, because a page redraws what has a new figure. @param {boolean} onlyFocused */
+function controls(onlyFocused) {
+  const all = onlyFocused ? [document.activeElement] : [...document.querySelectorAll('main :is(a, button, input, select, textarea, summary):not(:disabled)')].filter((each) => each.checkVisibility());
+  return all.map((each) => `${each.tagName} ${each.getAttribute('aria-label') ?? each.getAttribute('name') ?? each.textContent}`.replace(/\d/g, ''));
+}
+
+/** Tab must reach every control of the page that is open. @param {any} page @param {string} name */
+async function tabThrough(page, name) {
+  const all = await page.evaluate(controls, false);
+  const left = new Set(all);
+  await page.locator('main').focus();
+  // tables, plots and records take the focus too
+  for (let presses = 0; left.size && presses < all.length + 30; presses++) {
+    await page.keyboard.press('Tab');
+    left.delete((await page.evaluate(controls, true))[0]);
+  }
+  assert.deepStrictEqual([...left], [], name);
+}
+
+module.exports = { tour, tabThrough };

@@ -91,7 +91,7 @@ public final class OverviewRoutes implements Routes {
 
     private synchronized void add(Latest latest) {
         Snapshot now = latest.now();
-        if (now != sampled) {
+        if (sampled == null || now.timeMs() != sampled.timeMs()) {
             List<TopicInfo> topics = node.metadata().topics().values().stream()
                     .filter(topic -> now.topics().containsKey(topic.id()))
                     .toList();

@@ -25,7 +25,7 @@ final class Sample {
     static Map<Key, Double> of(Snapshot now, Snapshot earlier, Collection<TopicInfo> topics) {
         Map<Key, Double> values = new LinkedHashMap<>();
         now.diskFree().forEach((node, free) -> values.put(new Key(Figure.DISK_FREE, node.toString()), (double) free));
-        values.put(new Key(Figure.RATE, CLUSTER), now == earlier ? Double.NaN : 0);
+        values.put(new Key(Figure.RATE, CLUSTER), now.timeMs() == earlier.timeMs() ? Double.NaN : 0);
         values.put(new Key(Figure.BYTES, CLUSTER), 0.0);
         for (TopicInfo topic : topics) {
             Topic sums = now.topic(topic.id());

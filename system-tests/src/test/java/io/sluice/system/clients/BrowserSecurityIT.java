@@ -41,7 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("browser")
 @Timeout(420)
 class BrowserSecurityIT {
-    private static final int CHECKS = 19;
+    private static final int CHECKS = 20;
 
     private final TokenIssuer issuer = new TokenIssuer();
 

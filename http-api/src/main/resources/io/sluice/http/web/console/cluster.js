@@ -46,7 +46,9 @@ export function cluster() {
     update() {
       if (!samples.cluster) return;
       const describes = may('DESCRIBE', samples.session);
-      const known = { totals: samples.totals(), nodeDetails: describes && nodeDetails(), history: describes && samples.history({}, series) };
+      const sums = samples.totals();
+      // each of these goes through all partitions, and the figures at the top should not wait for the nodes' details
+      const known = { totals: sums, nodeDetails: describes && (sums.value || sums.error ? nodeDetails() : {}), history: describes && samples.history({}, series) };
       health.update(known);
       const totals = known.totals.value;
       const details = (known.nodeDetails && known.nodeDetails.value?.nodes) || [];
@@ -65,7 +67,7 @@ export function cluster() {
       }
       const { value: page, error } = totals ? mapPage(totals, pager.cursor) : samples.topics({ limit: PAGE });
       failure.tell(error);
-      if (page && totals) {
+      if (page) {
         tables.map.update(page.topics);
         pager.update(page.next);
       }

@@ -131,5 +131,5 @@ document.querySelector('.skip').addEventListener('click', (event) => {
   main.focus();
 });
 samples.addEventListener('change', changed);
-enter();
 samples.start();
+enter();

@@ -8,7 +8,7 @@ import { failureLine } from './forms.js';
 import { searchBox } from './list.js';
 import { Drawing } from './map-drawing.js';
 import { mapPage } from './navigation.js';
-import { isRestricted, may, notFound } from './rights.js';
+import { isRestricted, may } from './rights.js';
 import { samples } from './samples.js';
 
 await new Promise((onload, onerror) => document.head.append(h('link', { rel: 'stylesheet', href: 'console/map.css', onload, onerror })));
@@ -89,7 +89,7 @@ class MapPage {
     const focus = this.#focus && `${this.#focus.kind} ${this.#focus.name}`;
     this.#empty.hidden = flows?.boxes.size > 0;
     this.#drawing.element.hidden = !this.#empty.hidden;
-    say(this.#empty, focus ? notFound(this.#focus.kind, this.#focus.name) : `Nothing flows yet${isRestricted() ? ' that you may see' : ''}. Producers, connectors, queries, groups and queues appear here with their topics.`);
+    say(this.#empty, focus ? `The map has no ${this.#focus.kind} "${this.#focus.name}". It does not exist, or uses no topic${isRestricted() ? ' that you may see' : ''}.` : `Nothing flows yet${isRestricted() ? ' that you may see' : ''}. Producers, connectors, queries, groups and queues appear here with their topics.`);
     say(this.#note, focus ? `The neighbours of ${this.#focus.name}` : '');
     if (this.#empty.hidden) this.#drawing.update(flows, focus);
   }
@@ -113,6 +113,9 @@ class MapPage {
 
   /** Null if the focus does not exist. @param {any} engines */
   #neighbours(engines) {
+    // a sink or a query stands for its group
+    const owner = this.#focus.kind === 'group' && [...engines.connectorTopics, ...engines.queries].find(({ group }) => group === this.#focus.name);
+    if (owner) this.#focus = owner.id ? { kind: 'query', name: owner.id } : { kind: 'connector', name: owner.name };
     const { kind, name } = this.#focus;
     const groups = kind === 'topic' ? this.#groups({ topic: name, sort: 'lag_seconds', order: 'desc', limit: FAN_MAX }) : kind === 'group' ? this.#groups({ name }) : [];
     const [topic] = kind === 'topic' ? this.#topics({ names: name, internal: 'true' }) : [];
