@@ -25,9 +25,9 @@ final class History {
     }
 
     /** Clients choose the names of groups. An order keeps a hash map fast when many of them have the same hash. */
-    record Key(Figure figure, String subject) implements Comparable<Key> {
+    record SeriesId(Figure figure, String subject) implements Comparable<SeriesId> {
         @Override
-        public int compareTo(Key other) {
+        public int compareTo(SeriesId other) {
             return figure == other.figure ? subject.compareTo(other.subject) : figure.compareTo(other.figure);
         }
     }
@@ -64,7 +64,7 @@ final class History {
 
     private final int seriesMax;
     private final long[] times = new long[SAMPLES];
-    private final Map<Key, Series> series = new HashMap<>();
+    private final Map<SeriesId, Series> series = new HashMap<>();
     private long samples;
     private int omitted;
 
@@ -73,7 +73,7 @@ final class History {
     }
 
     /** @param values those that are known. At the limit, the first of them are kept */
-    synchronized void add(long timeMs, Map<Key, Double> values) {
+    synchronized void add(long timeMs, Map<SeriesId, Double> values) {
         long sample = samples++;
         times[(int) (sample % SAMPLES)] = timeMs;
         series.values().removeIf(old -> old.last <= sample - SAMPLES);
@@ -102,7 +102,7 @@ final class History {
 
     /** One for each of the {@link #times}; null where it is unknown. */
     synchronized List<Float> values(Figure figure, String subject) {
-        Series known = series.get(new Key(figure, subject));
+        Series known = series.get(new SeriesId(figure, subject));
         return kept().mapToObj(sample -> known == null ? null : known.at(sample))
                 .toList();
     }

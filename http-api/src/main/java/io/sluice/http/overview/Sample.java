@@ -4,7 +4,7 @@ package io.sluice.http.overview;
 import io.sluice.actors.group.GroupType;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.http.overview.History.Figure;
-import io.sluice.http.overview.History.Key;
+import io.sluice.http.overview.History.SeriesId;
 import io.sluice.http.overview.NodeReport.Group;
 import io.sluice.http.overview.NodeReport.Reading;
 import io.sluice.http.overview.NodeReport.Topic;
@@ -22,38 +22,39 @@ final class Sample {
     private Sample() {}
 
     /** The cluster comes first, so that the limit of the history never hits it. */
-    static Map<Key, Double> of(Snapshot now, Snapshot earlier, Collection<TopicInfo> topics) {
-        Map<Key, Double> values = new LinkedHashMap<>();
-        now.diskFree().forEach((node, free) -> values.put(new Key(Figure.DISK_FREE, node.toString()), (double) free));
-        values.put(new Key(Figure.RATE, CLUSTER), now.timeMs() == earlier.timeMs() ? Double.NaN : 0);
-        values.put(new Key(Figure.BYTES, CLUSTER), 0.0);
+    static Map<SeriesId, Double> of(Snapshot now, Snapshot earlier, Collection<TopicInfo> topics) {
+        Map<SeriesId, Double> values = new LinkedHashMap<>();
+        now.diskFree()
+                .forEach((node, free) -> values.put(new SeriesId(Figure.DISK_FREE, node.toString()), (double) free));
+        values.put(new SeriesId(Figure.RATE, CLUSTER), now.timeMs() == earlier.timeMs() ? Double.NaN : 0);
+        values.put(new SeriesId(Figure.BYTES, CLUSTER), 0.0);
         for (TopicInfo topic : topics) {
             Topic sums = now.topic(topic.id());
             boolean whole = !now.uncounted().containsKey(topic.id());
             Double rate = now.rate(topic.id(), earlier);
             String id = topic.id().toString();
-            add(values, topic, new Key(Figure.RATE, id), rate == null ? Double.NaN : rate);
-            add(values, topic, new Key(Figure.BYTES, id), whole ? sums.bytes() : Double.NaN);
+            add(values, topic, new SeriesId(Figure.RATE, id), rate == null ? Double.NaN : rate);
+            add(values, topic, new SeriesId(Figure.BYTES, id), whole ? sums.bytes() : Double.NaN);
         }
         now.groups().values().forEach(group -> add(values, group));
         values.values().removeIf(value -> value.isNaN());
         return values;
     }
 
-    private static void add(Map<Key, Double> values, TopicInfo topic, Key key, double value) {
+    private static void add(Map<SeriesId, Double> values, TopicInfo topic, SeriesId key, double value) {
         values.put(key, value);
         if (!topic.internal()) {
-            values.merge(new Key(key.figure(), CLUSTER), value, Double::sum);
+            values.merge(new SeriesId(key.figure(), CLUSTER), value, Double::sum);
         }
     }
 
-    private static void add(Map<Key, Double> values, Group group) {
+    private static void add(Map<SeriesId, Double> values, Group group) {
         Reading sums = group.topics().values().stream().reduce(Reading.NOTHING, Reading::plus);
         if (sums.counted() == sums.partitions()) {
-            values.put(new Key(Figure.LAG, group.name()), (double) sums.lag());
-            values.put(new Key(Figure.LAG_SECONDS, group.name()), sums.lagMs() / MS_PER_SECOND);
+            values.put(new SeriesId(Figure.LAG, group.name()), (double) sums.lag());
+            values.put(new SeriesId(Figure.LAG_SECONDS, group.name()), sums.lagMs() / MS_PER_SECOND);
             if (group.type().equals(GroupType.SHARE.label())) {
-                values.put(new Key(Figure.IN_DELIVERY, group.name()), (double) sums.inDelivery());
+                values.put(new SeriesId(Figure.IN_DELIVERY, group.name()), (double) sums.inDelivery());
             }
         }
     }

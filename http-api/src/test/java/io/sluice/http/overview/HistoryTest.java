@@ -4,7 +4,7 @@ package io.sluice.http.overview;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.http.overview.History.Figure;
-import io.sluice.http.overview.History.Key;
+import io.sluice.http.overview.History.SeriesId;
 import io.sluice.testing.Seed;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,15 +17,15 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class HistoryTest {
-    private static Key lag(String group) {
-        return new Key(Figure.LAG, group);
+    private static SeriesId lag(String group) {
+        return new SeriesId(Figure.LAG, group);
     }
 
     @Test
     void itEqualsAPlainListOfTheLastSamples() {
         Random random = new Random(Seed.get());
         History history = new History(100);
-        List<Map<Key, Double>> samples = new ArrayList<>();
+        List<Map<SeriesId, Double>> samples = new ArrayList<>();
         // constant, changing, with gaps, constant with gaps, and absent for longer than the history
         List<IntFunction<Double>> shapes = List.of(
                 i -> 7.0,
@@ -34,7 +34,7 @@ class HistoryTest {
                 i -> i % 50 == 49 ? null : Double.valueOf(3),
                 i -> i % 300 < 20 ? Double.valueOf(1) : null);
         for (int i = 0; i < 700; i++) {
-            Map<Key, Double> sample = new HashMap<>();
+            Map<SeriesId, Double> sample = new HashMap<>();
             for (int shape = 0; shape < shapes.size(); shape++) {
                 sample.put(lag("g" + shape), shapes.get(shape).apply(i));
             }
@@ -42,11 +42,11 @@ class HistoryTest {
             samples.add(sample);
             history.add(i, sample);
 
-            List<Map<Key, Double>> kept =
+            List<Map<SeriesId, Double>> kept =
                     samples.subList(Math.max(0, samples.size() - History.SAMPLES), samples.size());
             assertThat(history.times()).hasSameSizeAs(kept).endsWith((long) i);
             for (int shape = 0; shape < shapes.size(); shape++) {
-                Key key = lag("g" + shape);
+                SeriesId key = lag("g" + shape);
                 assertThat(history.values(Figure.LAG, key.subject()))
                         .as("%s after sample %d", key, i)
                         .isEqualTo(kept.stream()

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.http.forward.Reports;
 import io.sluice.http.overview.History.Figure;
-import io.sluice.http.overview.History.Key;
+import io.sluice.http.overview.History.SeriesId;
 import io.sluice.http.overview.NodeReport.Topic;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -90,15 +90,15 @@ class SnapshotsTest {
     @Test
     void theHistoryHasTheSumsOfAllNodes() {
         assertThat(Sample.of(snapshot(2_000, 30, 50), snapshot(0, 10, 10), List.of(ORDERS)))
-                .containsEntry(new Key(Figure.RATE, Sample.CLUSTER), 30.0)
-                .containsEntry(new Key(Figure.BYTES, ORDERS.id().toString()), 800.0);
+                .containsEntry(new SeriesId(Figure.RATE, Sample.CLUSTER), 30.0)
+                .containsEntry(new SeriesId(Figure.BYTES, ORDERS.id().toString()), 800.0);
     }
 
     @Test
     void theRateGoesOnDuringAnOutage() {
         assertThat(Sample.of(snapshot(2_000, 30), snapshot(0, 10), List.of(ORDERS)))
-                .containsEntry(new Key(Figure.RATE, Sample.CLUSTER), 10.0)
-                .doesNotContainKey(new Key(Figure.BYTES, Sample.CLUSTER));
+                .containsEntry(new SeriesId(Figure.RATE, Sample.CLUSTER), 10.0)
+                .doesNotContainKey(new SeriesId(Figure.BYTES, Sample.CLUSTER));
     }
 
     @Test
@@ -107,7 +107,7 @@ class SnapshotsTest {
                 .isEmpty();
         assertThat(Sample.of(snapshot(4_000, 40, 9_000), snapshot(2_000, 30), List.of(ORDERS))
                         .keySet())
-                .extracting(Key::figure)
+                .extracting(SeriesId::figure)
                 .containsOnly(Figure.BYTES);
     }
 }
