@@ -94,6 +94,7 @@ async function nodeGone(/** @type {any} */ page) {
     await finding(page, 'Node 3 is offline').waitFor();
     // the others fail over
     await finding(page, '1 partition has no leader').getByRole('link', { name: 'clicks' }).waitFor();
+    assert.deepStrictEqual(await finding(page, 'no leader').getByRole('link').allTextContents(), ['clicks']);
     await finding(page, 'not reported').waitFor({ state: 'hidden' });
     assert.strictEqual(await page.locator('.verdict h2').innerText(), 'The cluster is in trouble');
     await page.locator('tbody tr').first().locator('[data-trouble]').waitFor();

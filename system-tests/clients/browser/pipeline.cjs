@@ -4,7 +4,7 @@
 'use strict';
 const assert = require('node:assert');
 const { execFileSync } = require('node:child_process');
-const { outcome, complaints, check, rest, eventually, launch, open, go, shot } = require('./session.cjs');
+const { DESK, outcome, complaints, check, rest, eventually, launch, open, go, shot } = require('./session.cjs');
 
 const SCRIPT = `
 CREATE SOURCE CONNECTOR shop WITH (
@@ -47,13 +47,24 @@ async function main() {
       const { queries } = await rest('GET', '/v1/sql/queries');
       const { id, sinkTopic } = queries.find((/** @type {any} */ query) => /^totals$/i.test(query.sink));
       await rest('POST', '/v1/groups/dashboard/offsets', { topic: sinkTopic, to: 'earliest' });
-      await page.setViewportSize({ width: 1280, height: 600 });
+      await page.setViewportSize({ width: 1280, height: 570 });
       await go(page, '#/map');
       for (const hasText of ['From shop to shop.public.invoices', `From shop.public.invoices to ${id}`, `From shop.public.customers to ${id}`, `From ${id} to ${sinkTopic}`, `From ${sinkTopic} to dashboard`]) {
         await page.locator('.label', { hasText }).waitFor();
       }
       await page.locator('.label', { hasText: `From shop.public.invoices to ${id}` }).getByText(/^lag \d/).waitFor();
       await shot(page, 'pipeline');
+    });
+    await check('the connector is listed, and the form knows its plugin', async () => {
+      await page.setViewportSize({ width: 1280, height: 260 });
+      await go(page, '#/connectors');
+      await page.locator('tbody tr', { hasText: 'running' }).waitFor();
+      await shot(page, 'connectors-postgres');
+      await page.setViewportSize(DESK);
+      await page.keyboard.press('n');
+      await page.getByLabel('Plugin').selectOption({ label: 'PostgresConnector' });
+      await page.getByLabel('database.hostname', { exact: true }).waitFor();
+      await shot(page, 'connector-new-postgres');
     });
     await check('the browser reported no other errors', () => assert.deepStrictEqual(complaints, []));
   } finally {

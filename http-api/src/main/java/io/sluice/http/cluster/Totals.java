@@ -129,6 +129,7 @@ final class Totals {
         description.put("written", written);
         description.put("bytes", bytes);
         description.put("leaderless", leaderless);
+        description.put("leaderlessTopics", leaderlessTopics.size());
         description.put("underReplicated", underReplicated);
         description.put(
                 "troubled",

@@ -82,7 +82,7 @@ class BrowserSqlIT {
                     .tryRun("");
 
             // Then
-            assertThat(result.lines()).as("%s", result).hasSize(4).allMatch(line -> line.startsWith("ok "));
+            assertThat(result.lines()).as("%s", result).hasSize(5).allMatch(line -> line.startsWith("ok "));
         }
     }
 }

@@ -39,11 +39,11 @@ function nodes({ cluster, nodes: all, late }) {
 /** @param {Record<string, any>} facts */
 function partitions({ totals }) {
   if (!totals) return [];
-  const { leaderless, underReplicated, troubled } = totals;
-  const topics = troubled.slice(0, NAMED_MAX).map((/** @type {string} */ name) => link(name, `#/topics/${encodeURIComponent(name)}/partitions`));
+  const { leaderless, leaderlessTopics, underReplicated, troubled } = totals;
+  const topics = (/** @type {number} */ from, to = troubled.length) => troubled.slice(from, to).slice(0, NAMED_MAX).map((/** @type {string} */ name) => link(name, `#/topics/${encodeURIComponent(name)}/partitions`));
   return [
-    leaderless > 0 && finding('bad', `${plural(leaderless, 'partition')} ${be(leaderless, 'has', 'have')} no leader`, 'Clients can neither write nor read there. Start the nodes that store the replicas; the table below shows which.', topics),
-    underReplicated > 0 && finding('warn', `${plural(underReplicated, 'partition')} ${be(underReplicated)} under-replicated`, 'A replica is offline or still copying. If this lasts, check the log, the disk and the network of its node.', leaderless ? [] : topics),
+    leaderless > 0 && finding('bad', `${plural(leaderless, 'partition')} ${be(leaderless, 'has', 'have')} no leader`, 'Clients can neither write nor read there. Start the nodes that store the replicas; the table below shows which.', topics(0, leaderlessTopics)),
+    underReplicated > 0 && finding('warn', `${plural(underReplicated, 'partition')} ${be(underReplicated)} under-replicated`, 'A replica is offline or still copying. If this lasts, check the log, the disk and the network of its node.', topics(leaderlessTopics)),
   ];
 }
 
