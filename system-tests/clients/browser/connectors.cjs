@@ -150,7 +150,7 @@ const STEPS = {
 
   async 'the first page and the map tell of the failure'() {
     await page.keyboard.press('c');
-    await page.locator('.verdict li', { hasText: '1 connector has failed' }).getByRole('link').waitFor();
+    await page.locator('.health li', { hasText: '1 connector has failed' }).getByRole('link').waitFor();
     await page.keyboard.press('m');
     await page.locator('.label', { hasText: /^From orders to .*lag \d/ }).waitFor();
     await page.locator('.box[data-kind=sink][data-level=bad] .name').click();

@@ -6,7 +6,7 @@ const { check, rest, eventually, expecting, go, heading, shot, tabTo } = require
 const { tour } = require('./tour.cjs');
 
 const NAMES = { topic: 'orders', group: 'billing', queue: 'shipping' };
-const finding = (/** @type {any} */ page, /** @type {string | RegExp} */ hasText) => page.locator('.verdict li', { hasText });
+const finding = (/** @type {any} */ page, /** @type {string | RegExp} */ hasText) => page.locator('.health li', { hasText });
 const box = (/** @type {any} */ page, /** @type {string} */ name) => page.locator('.box').getByRole('link', { name, exact: true });
 
 /** Answers as the routes give them, for a cluster of one node. @type {[Record<string, any>, string[]][]} */
@@ -43,7 +43,7 @@ async function verdict(/** @type {any} */ page) {
     await go(page, '#/');
     await page.reload();
     const drawn = await page.waitForFunction(() => document.querySelector('.plot path.line')?.getAttribute('d')?.split('L').length - 1 || false);
-    await page.locator('.verdict:not([data-level=unknown])').waitFor();
+    await page.locator('.health:not([data-level=unknown])').waitFor();
     assert.ok(await drawn.jsonValue() > 3, 'the first line that is drawn has more points than the page can have seen');
   });
 }
@@ -96,7 +96,7 @@ async function nodeGone(/** @type {any} */ page) {
     await finding(page, '1 partition has no leader').getByRole('link', { name: 'clicks' }).waitFor();
     assert.deepStrictEqual(await finding(page, 'no leader').getByRole('link').allTextContents(), ['clicks']);
     await finding(page, 'not reported').waitFor({ state: 'hidden' });
-    assert.strictEqual(await page.locator('.verdict h2').innerText(), 'The cluster is in trouble');
+    assert.strictEqual(await page.locator('.health h2').innerText(), 'The cluster is in trouble');
     await page.locator('tbody tr').first().locator('[data-trouble]').waitFor();
     await shot(page, 'trouble');
     await tour(page, NAMES);

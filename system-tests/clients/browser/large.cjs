@@ -173,6 +173,18 @@ async function overview(/** @type {any} */ page) {
     await page.locator('.chips a', { hasText: 'reports' }).click();
     await shows(page.locator('.box[aria-current] .name, .box[data-kind=topic] .name'), ['orders', 'reports']);
   });
+  await check('a hanging transaction is shown, and its abort names its place', async () => {
+    // a real one needs a faulty client and 15 minutes
+    const place = { topic: 'ledger', partition: 0, startOffset: 7 };
+    await page.route(/\/v1\/transactions\?/, async (/** @type {any} */ route) => route.fulfill({ json: { ...await (await route.fetch()).json(), hanging: [{ ...place, producerId: 1, started: 0 }] } }));
+    await page.route(/abort-hanging/, (/** @type {any} */ route) => route.fulfill({ status: 204 }));
+    await go(page, '#/transactions');
+    await page.getByRole('region', { name: 'Hanging transactions' }).getByRole('button', { name: 'Abort…' }).click();
+    const [request] = await Promise.all([page.waitForRequest(/abort-hanging/), press(page, 'Abort')]);
+    assert.deepStrictEqual(request.postDataJSON(), place);
+    await page.waitForSelector('dialog', { state: 'detached' });
+    await page.unrouteAll({ behavior: 'wait' });
+  });
   await check('an open transaction is listed, and aborted', async () => {
     await go(page, '#/transactions');
     const row = page.locator('tbody tr', { hasText: 'ledger 1' });

@@ -71,7 +71,7 @@ async function fewRights(page, admin) {
   await check('a reader can open every page, and is told which right is missing', async () => {
     expecting(new RegExp(`${UNKNOWN_USER.source}|status of 403`));
     await tour(page, { topic: 'orders', group: 'billing', queue: 'billing' }, (name) => name === 'acls' && shows(page.locator('.info:visible'), ['You need the right DESCRIBE on the cluster to see this.']));
-    await shows(page.locator('.verdict h2'), ['All that you may see is healthy']);
+    await shows(page.locator('.health h2'), ['All that you may see is healthy']);
   });
   await check('when the session expires, a new login continues with the live records', async () => {
     await eventually(async () => rest(page, 'POST', '/v1/session', { token: await (await fetch(process.env.TOKENS)).text() }));

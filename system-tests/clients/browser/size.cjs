@@ -14,7 +14,7 @@ const many = (/** @type {number} */ n) => n.toLocaleString('en');
 
 async function figures(/** @type {any} */ page) {
   await page.locator('.facts div', { hasText: 'Partitions' }).getByText(`${many(TOPICS * 5)} + `).waitFor();
-  await page.locator('.verdict li', { hasText: `${many(TOPICS / 2)} groups are more than 15 min behind` }).waitFor();
+  await page.locator('.health li', { hasText: `${many(TOPICS / 2)} groups are more than 15 min behind` }).waitFor();
   await shot(page, 'size-cluster');
   await go(page, '#/topics?sort=records&order=desc');
   await page.locator('tbody tr').first().getByText(NAMES.topic).waitFor();
@@ -28,7 +28,7 @@ async function round(browser, times) {
   // the start of the browser's process is not the page's time
   await page.evaluate(() => new Promise((resolve) => requestIdleCallback(resolve)));
   await page.goto(`${base}/`);
-  note('first page with its verdict', await (await page.waitForFunction(() => document.querySelector('.verdict li') && document.querySelector('.facts dd') && document.querySelector('.chip.leads[title]') && performance.now())).jsonValue());
+  note('first page with its verdict', await (await page.waitForFunction(() => document.querySelector('.health li') && document.querySelector('.facts dd') && document.querySelector('.chip.leads[title]') && performance.now())).jsonValue());
   await tour(page, NAMES, note);
   await page.close();
 }

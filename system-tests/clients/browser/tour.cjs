@@ -41,6 +41,7 @@ function flaws() {
     /\b(undefined|NaN|\[object Object])/.exec(text)?.[0],
     /[\u202a-\u202e]/.test(text) && 'it obeys an override of the direction',
     document.querySelector('main img, main script') && 'a name has become markup',
+    [...document.querySelectorAll('th')].some((cell) => !['table-cell', 'none'].includes(getComputedStyle(cell).display)) && 'a style of another page has broken a table',
     new Set([...document.querySelectorAll('.box')].map((box) => JSON.stringify(box.getBoundingClientRect()))).size < document.querySelectorAll('.box').length && 'boxes of the map cover each other',
   ].filter(Boolean);
 }

@@ -29,7 +29,7 @@ const nameOf = (quota) => Object.entries(PARTS).filter(([part]) => quota[part] !
 /** @type {{ cell: (quota: Quota, before: Element) => any, [more: string]: any }[]} */
 const COLUMNS = [
   { title: 'For', kind: 'named', cell: nameOf },
-  ...RATES.map(({ key, title, format }) => ({ title, kind: 'whole titled', cell: (/** @type {Quota} */ { rates }) => (key in rates ? format(rates[key]) : '') })),
+  ...RATES.map(({ key, title, format }) => ({ title, kind: 'whole labelled', cell: (/** @type {Quota} */ { rates }) => (key in rates ? format(rates[key]) : '') })),
   { title: 'Actions', cell: (_, before) => (may('ALTER_CONFIGS', samples.session) ? rowButtons(before, { 'Change…': change, 'Remove…': remove }) : '') },
 ];
 

@@ -15,7 +15,7 @@ export function verdict() {
   const title = h('h2', { role: 'status' }, 'Checking…');
   const checked = h('p');
   const list = h('ul');
-  const element = h('section', { class: 'verdict', 'aria-label': 'Health' }, h('header', null, title, checked), list);
+  const element = h('section', { class: 'health', 'aria-label': 'Health' }, h('header', null, title, checked), list);
   return {
     element,
     /** @param {Record<string, import('./samples.js').Answer | false>} known what the page reads anyway */
