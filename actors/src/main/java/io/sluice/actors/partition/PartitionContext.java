@@ -91,8 +91,8 @@ public record PartitionContext(
                 clock);
     }
 
-    /** The same context for a node that has transactions. */
-    public PartitionContext withEnroller(Enroller coordinators) {
+    /** The same context for a node that has transactions and guards its disk. */
+    public PartitionContext with(Enroller coordinators, DiskRoom room) {
         return new PartitionContext(
                 brokerId,
                 logs,
@@ -101,24 +101,6 @@ public record PartitionContext(
                 observer,
                 services,
                 coordinators,
-                disk,
-                limits,
-                meters,
-                mailboxes,
-                background,
-                compactions,
-                clock);
-    }
-
-    public PartitionContext withDisk(DiskRoom room) {
-        return new PartitionContext(
-                brokerId,
-                logs,
-                states,
-                link,
-                observer,
-                services,
-                enroller,
                 room,
                 limits,
                 meters,

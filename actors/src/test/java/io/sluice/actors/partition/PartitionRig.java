@@ -92,7 +92,7 @@ final class PartitionRig implements PartitionObserver, AutoCloseable {
                         background,
                         background,
                         clock)
-                .withEnroller(enroller);
+                .with(enroller, DiskRoom.UNGUARDED);
         PartitionSpec spec = new PartitionSpec(
                 new TopicPartition(TOPIC, "t", partition),
                 Path.of("t", "" + partition),

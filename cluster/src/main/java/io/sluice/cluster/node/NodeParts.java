@@ -240,8 +240,7 @@ final class NodeParts {
                         background,
                         new BoundedExecutor(background, limits.cleanerThreads()),
                         options.clock())
-                .withEnroller(transactions.enroller)
-                .withDisk(disk);
+                .with(transactions.enroller, disk);
     }
 
     private DiskGuard diskGuard() {
