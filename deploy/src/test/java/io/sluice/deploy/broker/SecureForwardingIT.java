@@ -167,6 +167,36 @@ class SecureForwardingIT {
     }
 
     @Test
+    void aNodeCollectsTheReportsOfTheOtherAndAppliesTheRightsOfTheClient() throws Exception {
+        send(two, "GET /v1/users", "Authorization", "Bearer " + token("denied-at-two"));
+
+        await().untilAsserted(() -> assertThat(
+                        ask("READ", "GET /v1/overview/topics", 200).findValuesAsText("counted"))
+                .containsExactly("2"));
+        assertThat(ask("nobody", "GET /v1/overview/topics", 200).path("topics")).isEmpty();
+        await().untilAsserted(() -> assertThat(
+                        ask("READ", "GET /v1/transactions", 200).path("missing"))
+                .isEmpty());
+        assertThat(ask("root", "GET /v1/denials?search=denied-at-two", 200).path("denials"))
+                .hasSize(1);
+        assertThat(ask("root", "GET /v1/nodes/2/configs", 200).toString())
+                .contains("User:root-of-2")
+                .doesNotContain("PRIVATE KEY");
+    }
+
+    @Test
+    void theLeaderDecidesOnTheAbortOfAHangingTransaction() throws Exception {
+        int remote = ask("root", "GET /v1/topics/split", 200)
+                .findValuesAsText("leader")
+                .indexOf("2");
+        String abort =
+                "POST /v1/transactions/abort-hanging {'topic': 'split', 'partition': " + remote + ", 'startOffset': 0}";
+
+        assertThat(ask("root-of-1", abort, 403).toString()).contains("User:root-of-1 needs the right ALTER");
+        assertThat(ask("root", abort, 409).toString()).contains("No transaction hangs");
+    }
+
+    @Test
     void notEvenTheSuperUserCanPoseAsANode() {
         assertThat(send(two, "GET /v1/topics", "Authorization", "Bearer " + token("root"), OtherNodes.HEADER, "1")
                         .body())

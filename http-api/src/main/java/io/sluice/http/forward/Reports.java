@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Collects what only each node knows. A node asks the others with the route that the client has used, and each answers
+ * Collects what only each node knows. A node asks the others with a route that clients use too, and each answers
  * with its own part. The parts are not filtered, so the asking node applies the client's rights.
  *
  * @param blocking parses the parts
