@@ -35,6 +35,9 @@ public final class BatchTimes {
     }
 
     private long search(LogView.Bound bound) throws IOException {
+        if (nextOffset < view.localStartOffset()) {
+            return view.estimatedTimeAt(nextOffset);
+        }
         long searched = -1;
         while (!found && searched < nextOffset && nextOffset < end(view, bound)) {
             searched = nextOffset;

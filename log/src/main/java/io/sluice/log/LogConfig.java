@@ -48,7 +48,79 @@ public record LogConfig(
         double minCleanableDirtyRatio,
         long flushMessages,
         long flushMs,
-        int minInsyncReplicas) {
+        int minInsyncReplicas,
+        TierConfig tier) {
+
+    /** The settings of a topic that was never tiered. */
+    public LogConfig(
+            int segmentBytes,
+            long segmentMs,
+            int indexIntervalBytes,
+            long retentionMs,
+            long retentionBytes,
+            int maxMessageBytes,
+            boolean compact,
+            boolean delete,
+            Compression compression,
+            int compressionLevel,
+            boolean logAppendTime,
+            long timestampBeforeMaxMs,
+            long timestampAfterMaxMs,
+            long deleteRetentionMs,
+            long minCompactionLagMs,
+            long maxCompactionLagMs,
+            double minCleanableDirtyRatio,
+            long flushMessages,
+            long flushMs,
+            int minInsyncReplicas) {
+        this(
+                segmentBytes,
+                segmentMs,
+                indexIntervalBytes,
+                retentionMs,
+                retentionBytes,
+                maxMessageBytes,
+                compact,
+                delete,
+                compression,
+                compressionLevel,
+                logAppendTime,
+                timestampBeforeMaxMs,
+                timestampAfterMaxMs,
+                deleteRetentionMs,
+                minCompactionLagMs,
+                maxCompactionLagMs,
+                minCleanableDirtyRatio,
+                flushMessages,
+                flushMs,
+                minInsyncReplicas,
+                TierConfig.NEVER);
+    }
+
+    public LogConfig withTier(TierConfig other) {
+        return new LogConfig(
+                segmentBytes,
+                segmentMs,
+                indexIntervalBytes,
+                retentionMs,
+                retentionBytes,
+                maxMessageBytes,
+                compact,
+                delete,
+                compression,
+                compressionLevel,
+                logAppendTime,
+                timestampBeforeMaxMs,
+                timestampAfterMaxMs,
+                deleteRetentionMs,
+                minCompactionLagMs,
+                maxCompactionLagMs,
+                minCleanableDirtyRatio,
+                flushMessages,
+                flushMs,
+                minInsyncReplicas,
+                other);
+    }
 
     /** Kafka's defaults. */
     public static final LogConfig DEFAULTS = new LogConfig(

@@ -12,6 +12,31 @@ import java.util.List;
 public interface LogView {
     long logStartOffset();
 
+    /** The first offset on this disk. Whatever looks below it may throw {@link NotCachedException}. */
+    default long localStartOffset() {
+        return logStartOffset();
+    }
+
+    /** What is known to be in the object store. */
+    default TierMark tier() {
+        return TierMark.NONE;
+    }
+
+    /** Bytes of a tiered log that are not in the store yet. */
+    default long pendingBytes() {
+        return 0;
+    }
+
+    /** The local segments that the store has too, oldest first. Reads files. */
+    default List<SegmentSummary> uploadedSegments() throws IOException {
+        return List.of();
+    }
+
+    /** Roughly the time of a record below the local start. It downloads no records. */
+    default long estimatedTimeAt(long offset) throws IOException {
+        throw new OffsetOutOfRangeException("offset " + offset + " is not in an object store");
+    }
+
     /** The first offset that is not committed: readers see what is below. */
     long highWatermark();
 
@@ -44,7 +69,7 @@ public interface LogView {
     /** Leader epoch of the last batch, or -1 in an empty log. */
     int lastEpoch();
 
-    /** Bytes of all segments. */
+    /** Bytes of all segments on this disk. */
     long sizeBytes();
 
     /** How far a reader may look. */

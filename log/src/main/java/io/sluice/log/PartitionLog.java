@@ -20,10 +20,12 @@ import io.sluice.log.retention.RetentionPolicy;
 import io.sluice.log.segment.Segment;
 import io.sluice.log.segment.SegmentSet;
 import io.sluice.log.segment.SegmentedView;
+import io.sluice.log.tier.Tier;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,6 +57,7 @@ public final class PartitionLog implements AutoCloseable {
     private final LogCompaction compaction;
     private final LogWriter writer;
 
+    private final TieredLog tier;
     private LogConfig config;
     private long logStartOffset;
     private long highWatermark;
@@ -64,12 +67,13 @@ public final class PartitionLog implements AutoCloseable {
         this.folder = new LogFolder(context.files(), path);
         this.config = config;
         this.logStartOffset = recovered.logStartOffset();
-        this.highWatermark = logStartOffset;
+        this.highWatermark = Math.max(logStartOffset, recovered.tier().evictedBefore());
         this.checkpoints = new Checkpoints(folder, recovered);
         this.segments = new SegmentSet(
                 context.files(), context.openSegments(), path, recovered.segments(), recovered.logEndOffset());
         this.compaction = LogCompaction.open(context, path, segments);
         this.writer = new LogWriter(context, folder, segments, checkpoints, recovered);
+        this.tier = new TieredLog(this, context, folder, segments, checkpoints, writer, recovered.tier());
     }
 
     /**
@@ -178,9 +182,44 @@ public final class PartitionLog implements AutoCloseable {
 
     /** A new immutable snapshot; cheap. */
     public LogView view() {
+        return tier.over(localView(), logStartOffset);
+    }
+
+    /** Tells a log that is tiered, or ever was, where its objects are. This comes before its views are read. */
+    public TieredLog tiered(Tier shared, UUID topicId, int partition) throws IOException {
+        tier.connect(shared, topicId, partition);
+        return tier;
+    }
+
+    public boolean isTiered() {
+        return config.tier().enabled() || tier.mark().isTiered();
+    }
+
+    LogConfig config() {
+        return config;
+    }
+
+    long logStartOffset() {
+        return logStartOffset;
+    }
+
+    private long localStartOffset() {
+        return Math.max(logStartOffset, tier.evictedBefore());
+    }
+
+    void restarted(long start, long end) {
+        logStartOffset = start;
+        highWatermark = end;
+    }
+
+    void settleCompaction() throws IOException {
+        compaction.settleNow();
+    }
+
+    SegmentedView localView() {
         return new SegmentedView(
                 segments,
-                logStartOffset,
+                localStartOffset(),
                 highWatermark,
                 writer.producers().transactions(),
                 writer.producers().seenSinceMs(),
@@ -209,8 +248,8 @@ public final class PartitionLog implements AutoCloseable {
             checkpoints.change(checkpoints.epochs().truncateFromEnd(writer.logEndOffset()));
             return;
         }
-        if (offset < logStartOffset) {
-            throw new IllegalArgumentException("offset " + offset + " is below the log start " + logStartOffset);
+        if (offset < localStartOffset()) {
+            throw new IllegalArgumentException("offset " + offset + " is below the log start " + localStartOffset());
         }
         try {
             cutAt(offset);
@@ -238,10 +277,10 @@ public final class PartitionLog implements AutoCloseable {
             throw new IllegalStateException("prepared appends have not been written yet");
         }
         try {
-            cutAt(logStartOffset);
+            cutAt(localStartOffset());
             writer.restartAt(offset, epochBefore);
-            logStartOffset = offset;
-            highWatermark = offset;
+            tier.forget();
+            restarted(offset, offset);
         } catch (IOException e) {
             writer.fail(e);
             throw e;
@@ -278,6 +317,9 @@ public final class PartitionLog implements AutoCloseable {
     }
 
     private void deleteOldSegments() throws IOException {
+        if (localStartOffset() > logStartOffset) {
+            return; // The oldest records are in the store, where the leader applies the retention.
+        }
         RetentionPolicy.Deletion deletion = RetentionPolicy.decide(
                 segments.summaries(),
                 config,
@@ -323,6 +365,7 @@ public final class PartitionLog implements AutoCloseable {
         if (active.sizeBytes() > 0 && Preparation.isAged(active.sinceMs(context.clock()), config, nowMs)) {
             writer.rollNow();
         }
+        tier.maintain();
         deleteOldSegments();
         writer.producers()
                 .expire(nowMs, context.limits().producerIdExpirationMs().getAsLong());
@@ -338,7 +381,7 @@ public final class PartitionLog implements AutoCloseable {
      */
     public CompactionJob planCompaction(boolean allReplicasInSync) throws IOException {
         writer.requireIntact();
-        if (!config.compact()) {
+        if (!config.compact() || tier.mark().isTiered()) {
             return null;
         }
         compaction.advance();
@@ -379,6 +422,7 @@ public final class PartitionLog implements AutoCloseable {
         try {
             compaction.close();
             writer.close();
+            tier.close();
         } finally {
             segments.close();
         }

@@ -8,11 +8,13 @@ import io.sluice.log.LogContext;
 import io.sluice.log.LogView;
 import io.sluice.log.LogWriteException;
 import io.sluice.log.PartitionLog;
+import io.sluice.log.TieredLog;
 import io.sluice.log.batch.EndMarker;
 import io.sluice.log.batch.RecordValidator;
 import io.sluice.log.compaction.CompactionJob;
 import io.sluice.log.file.DiskFullException;
 import io.sluice.log.producer.ProducerState;
+import io.sluice.log.tier.Tier;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -146,6 +148,16 @@ public final class FilePartitionStore implements PartitionStore {
     public CompactionRun planCompaction(boolean allReplicasInSync) throws IOException {
         CompactionJob job = log.planCompaction(allReplicasInSync);
         return job == null ? null : new JobRun(log, job);
+    }
+
+    @Override
+    public boolean isTiered() {
+        return log.isTiered();
+    }
+
+    @Override
+    public TieredLog tiered(Tier tier, TopicPartition partition) throws IOException {
+        return log.tiered(tier, partition.topicId(), partition.partition());
     }
 
     @Override

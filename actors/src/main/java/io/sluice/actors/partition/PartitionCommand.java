@@ -33,6 +33,7 @@ public sealed interface PartitionCommand
                 PartitionCommand.Stop,
                 PartitionCommand.Maintain,
                 PartitionCommand.Compact,
+                PartitionCommand.FreeDisk,
                 PartitionCommand.Append,
                 PartitionCommand.Await,
                 PartitionCommand.Cancel,
@@ -134,6 +135,18 @@ public sealed interface PartitionCommand
     /** Time to look whether there is enough to compact. */
     enum Compact implements PartitionCommand {
         INSTANCE
+    }
+
+    /**
+     * The disk fills up: delete the segments below an offset as far as they are in the object store, whatever the local retention.
+     *
+     * @param roll also complete the active segment, so that it can be uploaded
+     */
+    record FreeDisk(long beforeOffset, boolean roll) implements PartitionCommand, Weighed {
+        @Override
+        public boolean isLarge() {
+            return true;
+        }
     }
 
     /** Batches or a marker to write. A class, not a record: it is claimed once, by the actor or by a caller who sees that the actor stops. */

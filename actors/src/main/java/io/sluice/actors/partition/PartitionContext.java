@@ -4,8 +4,10 @@ package io.sluice.actors.partition;
 import io.sluice.actors.Limits;
 import io.sluice.actors.replication.ReplicaLink;
 import io.sluice.actors.replication.ReplicaStateStore;
+import io.sluice.log.tier.Tier;
 import java.time.InstantSource;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 
 /**
  * What all partitions of a node share.
@@ -13,6 +15,7 @@ import java.util.concurrent.Executor;
  * @param brokerId of this node
  * @param link to the replicas of other nodes
  * @param enroller asks the coordinators of transactions
+ * @param tier asked only for a tiered log, so that other nodes need not create it
  * @param background may wait for the disk
  * @param compactions the same, and bounds how many run at one time
  */
@@ -25,6 +28,7 @@ public record PartitionContext(
         LeaderService services,
         Enroller enroller,
         DiskRoom disk,
+        Supplier<Tier> tier,
         Limits limits,
         PartitionMeters meters,
         MailboxBudget.Shared mailboxes,
@@ -52,6 +56,7 @@ public record PartitionContext(
                 services,
                 Enroller.NONE,
                 DiskRoom.UNGUARDED,
+                PartitionContext::noTier,
                 limits,
                 meters,
                 new MailboxBudget.Shared(limits.mailboxMaxBytes(), meters.mailboxRefusals),
@@ -83,6 +88,7 @@ public record PartitionContext(
                 services,
                 Enroller.NONE,
                 DiskRoom.UNGUARDED,
+                PartitionContext::noTier,
                 limits,
                 meters,
                 mailboxes,
@@ -91,8 +97,8 @@ public record PartitionContext(
                 clock);
     }
 
-    /** The same context for a node that has transactions and guards its disk. */
-    public PartitionContext with(Enroller coordinators, DiskRoom room) {
+    /** The same context for a node that has transactions, guards its disk, and can tier its logs. */
+    public PartitionContext with(Enroller coordinators, DiskRoom room, Supplier<Tier> tiering) {
         return new PartitionContext(
                 brokerId,
                 logs,
@@ -102,12 +108,17 @@ public record PartitionContext(
                 services,
                 coordinators,
                 room,
+                tiering,
                 limits,
                 meters,
                 mailboxes,
                 background,
                 compactions,
                 clock);
+    }
+
+    private static Tier noTier() {
+        throw new IllegalStateException("this node has no object store");
     }
 
     /** Bytes that wait in all mailboxes. */

@@ -3,6 +3,7 @@ package io.sluice.actors.partition;
 
 import io.sluice.actors.dispatch.Weighed;
 import io.sluice.actors.replication.ReplicaState;
+import io.sluice.actors.tier.TierStep;
 
 /** What a partition tells itself. */
 sealed interface PartitionEvent extends PartitionCommand {
@@ -71,6 +72,14 @@ sealed interface PartitionEvent extends PartitionCommand {
 
     /** A compaction has run. */
     record Compacted(PartitionStore.CompactionRun run, Throwable failure) implements PartitionEvent {}
+
+    /** The object store has answered, or a pause is over. The completion may delete files. */
+    record TierStepDone(TierStep.Completion completion) implements PartitionEvent, Weighed {
+        @Override
+        public boolean isLarge() {
+            return true;
+        }
+    }
 
     /** Somebody waits to know whether this leader still leads. */
     enum ConfirmEpoch implements PartitionEvent {

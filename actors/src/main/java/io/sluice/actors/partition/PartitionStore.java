@@ -5,9 +5,11 @@ import io.sluice.log.AppendOrigin;
 import io.sluice.log.AppendResult;
 import io.sluice.log.LogConfig;
 import io.sluice.log.LogView;
+import io.sluice.log.TieredLog;
 import io.sluice.log.batch.EndMarker;
 import io.sluice.log.batch.RecordValidator;
 import io.sluice.log.file.DiskFullException;
+import io.sluice.log.tier.Tier;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -88,6 +90,16 @@ public interface PartitionStore {
     /** The same for a caller that knows nothing of the other replicas, so markers are kept. */
     default CompactionRun planCompaction() throws IOException {
         return planCompaction(false);
+    }
+
+    /** Whether its settings or its files say so. */
+    default boolean isTiered() {
+        return false;
+    }
+
+    /** Connects the log with the object store. */
+    default TieredLog tiered(Tier tier, TopicPartition partition) throws IOException {
+        throw new IOException("this log can't be tiered");
     }
 
     void close() throws IOException;

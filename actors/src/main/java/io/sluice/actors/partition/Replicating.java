@@ -7,6 +7,8 @@ import akka.actor.typed.Signal;
 import akka.actor.typed.Terminated;
 import akka.actor.typed.javadsl.ActorContext;
 import io.sluice.actors.replication.ReplicaCore;
+import io.sluice.actors.tier.TierStep;
+import io.sluice.log.LogView;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
@@ -24,6 +26,7 @@ final class Replicating extends Phase {
     private final PartitionStore store;
     private final Replication replication;
     private final LogUpkeep upkeep;
+    private final Tiering tiering;
     private Term term = new Idle(null);
     private ReadablePartition handle;
     private boolean caughtUp;
@@ -37,7 +40,8 @@ final class Replicating extends Phase {
         super(actor, node, spec);
         this.store = store;
         this.upkeep = new LogUpkeep(actor, node, spec, store);
-        this.replication = new Replication(actor, node, spec, store, this);
+        this.tiering = new Tiering(actor, node, spec, store);
+        this.replication = new Replication(actor, node, spec, store, tiering, this);
         replication.start();
     }
 
@@ -82,6 +86,11 @@ final class Replicating extends Phase {
             term.settle();
             upkeep.onMessage(message);
             term.logChanged();
+            tiering.maintain();
+        } else if (message instanceof PartitionEvent.TierStepDone done) {
+            onTier(done.completion());
+        } else if (message instanceof PartitionCommand.FreeDisk request) {
+            onTier(() -> tiering.freeDisk(request));
         } else if (message == PartitionCommand.Compact.INSTANCE) {
             upkeep.compact(replication.hasAllReplicas());
             term.logChanged();
@@ -148,10 +157,23 @@ final class Replicating extends Phase {
 
     private void onConfigure(PartitionCommand.Configure configure) throws IOException {
         term.settle();
+        tiering.configure(configure.config());
         upkeep.configure(configure.config());
         replication.requireInsync(configure.config().minInsyncReplicas());
         term.configure(configure.config());
         term.logChanged();
+        tiering.maintain();
+    }
+
+    private void onTier(TierStep.Completion change) throws IOException {
+        term.settle();
+        LogView before = store.view();
+        change.apply();
+        term.logChanged();
+        LogView after = store.view();
+        if (after.logStartOffset() != before.logStartOffset() || !after.tier().equals(before.tier())) {
+            replication.startMoved();
+        }
     }
 
     @Override
@@ -217,6 +239,9 @@ final class Replicating extends Phase {
 
     void highWatermark(long offset) throws IOException {
         term.highWatermark(offset);
+        if (term instanceof Leading) {
+            tiering.leads(handle);
+        }
     }
 
     void epochStands() {
@@ -255,6 +280,7 @@ final class Replicating extends Phase {
     }
 
     private void endTerm(Throwable failure) {
+        tiering.endTerm();
         term.end(failure);
         term = new Idle(handle);
     }

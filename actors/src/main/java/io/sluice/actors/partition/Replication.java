@@ -52,6 +52,7 @@ final class Replication {
     private final PartitionContext node;
     private final PartitionSpec spec;
     private final PartitionStore store;
+    private final Tiering tiering;
     private final Replicating owner;
     private final ReplicaKey key;
     private final ReplicaCore core;
@@ -74,11 +75,13 @@ final class Replication {
             PartitionContext node,
             PartitionSpec spec,
             PartitionStore store,
+            Tiering tiering,
             Replicating owner) {
         this.actor = actor;
         this.node = node;
         this.spec = spec;
         this.store = store;
+        this.tiering = tiering;
         this.owner = owner;
         this.key = new ReplicaKey(spec.partition().topicId(), spec.partition().partition());
         this.minInsyncReplicas = spec.config().minInsyncReplicas();
@@ -90,7 +93,7 @@ final class Replication {
                         minInsyncReplicas,
                         spec.origin()),
                 node.states().get(key),
-                new StoredReplicaLog(store));
+                new StoredReplicaLog(store, tiering));
     }
 
     ReplicaCore.Role role() {
@@ -164,7 +167,7 @@ final class Replication {
         perform(core.appended(store.view().logEndOffset()));
     }
 
-    /** The leader's own log starts at a later offset. Its followers must free their space too, also if no record follows. */
+    /** The leader's own log starts at a later offset, or has more in the store. Its followers must free their space too, also if no record follows. */
     void startMoved() {
         core.startMoved();
         spreadLater();
@@ -234,7 +237,7 @@ final class Replication {
                 describe.reply().accept(standing);
             }
         } else if (message instanceof PartitionCommand.SetConfirmed confirmed) {
-            perform(core.setConfirmed(confirmed.epoch()));
+            tiering.setConfirmed(core, confirmed.epoch(), this::perform);
         } else if (message instanceof PartitionCommand.FetchInterrupted) {
             perform(core.retry());
         } else if (message instanceof PartitionCommand.LeaderKnown known) {
@@ -264,7 +267,7 @@ final class Replication {
     }
 
     private void onFetchAnswered(PartitionCommand.FetchAnswered fetched) throws IOException {
-        if (needsSnapshot(fetched)) {
+        if (needsSnapshot(fetched) || needsTrailer(fetched)) {
             fetched.release().run();
             return;
         }
@@ -299,6 +302,18 @@ final class Replication {
                 && fetched.answer() instanceof ReplicaMessage.Restart restart
                 && !spec.snapshots().reaches(restart.logStart())) {
             fetchSnapshot(fetched.from(), restart.logStart());
+            return true;
+        }
+        return false;
+    }
+
+    /** A follower restarts at the tiered end only with the producers and epochs that the store has for that offset. */
+    private boolean needsTrailer(PartitionCommand.FetchAnswered fetched) throws IOException {
+        if (fetched.answer() instanceof ReplicaMessage.Restart restart
+                && restart.tier().isTiered()
+                && core.role() == ReplicaCore.Role.FOLLOWER) {
+            tiering.prepareRestart(
+                    restart.tier(), () -> perform(core.receive(fetched.from(), restart)), () -> perform(core.retry()));
             return true;
         }
         return false;
@@ -501,7 +516,11 @@ final class Replication {
     /** The core does this only after a write, for which this deletion may have to make the space. */
     private void deleteAsLeaderDid() {
         if (answered.answer() instanceof ReplicaMessage.Records records) {
-            new StoredReplicaLog(store).deleteBefore(Math.min(records.logStart(), records.offset()));
+            StoredReplicaLog log = new StoredReplicaLog(store, tiering);
+            log.deleteBefore(Math.min(records.logStart(), records.offset()));
+            if (records.tier().isTiered()) {
+                log.acknowledge(records.tier());
+            }
         }
     }
 

@@ -3,12 +3,13 @@ package io.sluice.actors.partition;
 
 import io.sluice.actors.replication.ReplicaLog;
 import io.sluice.log.LogView;
+import io.sluice.log.TierMark;
 import io.sluice.log.file.DiskFullException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
 /** A partition's log as its replica core reads and cuts it. */
-record StoredReplicaLog(PartitionStore store) implements ReplicaLog {
+record StoredReplicaLog(PartitionStore store, Tiering tiering) implements ReplicaLog {
     @FunctionalInterface
     private interface Change {
         void make() throws IOException;
@@ -42,6 +43,32 @@ record StoredReplicaLog(PartitionStore store) implements ReplicaLog {
     @Override
     public void restartAt(long offset) {
         make(() -> store.restartAt(offset, -1));
+    }
+
+    @Override
+    public long localStartOffset() {
+        return store.view().localStartOffset();
+    }
+
+    @Override
+    public TierMark tier() {
+        return store.view().tier();
+    }
+
+    @Override
+    public void acknowledge(TierMark mark) {
+        make(() -> {
+            try {
+                tiering.log().acknowledge(mark);
+            } catch (DiskFullException full) {
+                // The next maintenance evicts the segments.
+            }
+        });
+    }
+
+    @Override
+    public void restartAt(long logStart, TierMark mark) {
+        make(() -> tiering.restartAt(logStart, mark));
     }
 
     @Override

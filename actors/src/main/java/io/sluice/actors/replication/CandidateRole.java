@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Asks for promises. With a majority of trusted ones (or everybody's, if too few are to be trusted) it takes the best log among them and
@@ -185,16 +186,30 @@ final class CandidateRole extends ReplicaRole {
     }
 
     /** All replicas of the set have answered, and the metadata has no newer set, whose replicas might have lost nothing. */
-    void setConfirmed(int confirmedEpoch) {
-        if (unclean && confirmedEpoch == epoch && confirmed.size() == set.size()) {
-            elect();
+    void setConfirmed(int confirmedEpoch, long tieredEnd, int tieredEpoch) {
+        if (awaitsSetConfirmation(confirmedEpoch)) {
+            // The driver has made the own log reach the tiered end. No log without those records may win.
+            ReplicaMessage.Promise own = promises.get(replica.self);
+            promises.put(
+                    replica.self,
+                    new ReplicaMessage.Promise(
+                            epoch, number, own.session(), own.synced(), replica.log.endOffset(), own.suspect()));
+            elect(promise -> promise.logEnd() >= tieredEnd && promise.synced() >= tieredEpoch);
         }
     }
 
+    boolean awaitsSetConfirmation(int confirmedEpoch) {
+        return unclean && confirmedEpoch == epoch && confirmed.size() == set.size();
+    }
+
     private void elect() {
+        elect(replica.rules::promiseCounts);
+    }
+
+    private void elect(Predicate<ReplicaMessage.Promise> eligible) {
         int best = -1;
         for (Map.Entry<Integer, ReplicaMessage.Promise> entry : promises.entrySet()) {
-            boolean counts = unclean || replica.rules.promiseCounts(entry.getValue());
+            boolean counts = (unclean && entry.getKey() == replica.self) || eligible.test(entry.getValue());
             if (counts && (best < 0 || isBetter(entry.getKey(), best))) {
                 best = entry.getKey();
             }

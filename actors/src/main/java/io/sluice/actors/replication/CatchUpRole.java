@@ -73,7 +73,13 @@ final class CatchUpRole extends ReplicaRole {
     @Override
     void onAnswer(int from, ReplicaMessage.Answer answer) {
         unanswered = 0;
-        if (puller.take(from, answer)) {
+        if (answer instanceof ReplicaMessage.Restart restart && restart.tier().isTiered()) {
+            // An election never waits for the object store, so the replica with the best log leads instead.
+            if (puller.awaits(from, answer)) {
+                replica.send(from, new ReplicaMessage.TakeOver(epoch));
+                replica.stepDown(epoch);
+            }
+        } else if (puller.take(from, answer)) {
             puller.fetch(false);
         }
     }

@@ -2,6 +2,7 @@
 package io.sluice.actors.replication;
 
 import io.sluice.log.LogView;
+import io.sluice.log.TierMark;
 
 /** Compares the end of a follower's log with the log that it fetches from. */
 final class FetchMatch {
@@ -10,16 +11,18 @@ final class FetchMatch {
     /** How the logs part; null if all that the fetching replica has is in this log too. */
     static ReplicaMessage.Answer mismatch(ReplicaLog log, ReplicaMessage.Fetch fetch) {
         long start = log.startOffset();
-        if (fetch.offset() < start) {
-            return restart(fetch, start);
+        // A new replica copies no history, even if this disk still has it.
+        if (fetch.offset() < log.localStartOffset()
+                || (fetch.lastEpoch() < 0 && fetch.offset() < log.tier().endOffset())) {
+            return restart(log, fetch);
         }
         if (fetch.lastEpoch() < 0) {
             // An empty log starts where everything before is committed and deleted.
-            return fetch.offset() <= log.endOffset() ? null : restart(fetch, start);
+            return fetch.offset() <= log.endOffset() ? null : restart(log, fetch);
         }
         int first = log.epochAt(start);
         if (first < 0 || fetch.lastEpoch() < first) {
-            return restart(fetch, start);
+            return restart(log, fetch);
         }
         LogView.EpochEnd end = log.endOfEpoch(fetch.lastEpoch());
         if (end.leaderEpoch() == fetch.lastEpoch() && fetch.offset() <= end.endOffset()) {
@@ -36,10 +39,14 @@ final class FetchMatch {
                 fetch.offset(),
                 replica.highWatermark(),
                 replica.log.startOffset(),
-                admitted);
+                admitted,
+                replica.log.tier().endOffset() > 0 ? replica.log.tier() : TierMark.NONE);
     }
 
-    private static ReplicaMessage.Restart restart(ReplicaMessage.Fetch fetch, long logStart) {
-        return new ReplicaMessage.Restart(fetch.epoch(), fetch.number(), logStart);
+    private static ReplicaMessage.Restart restart(ReplicaLog log, ReplicaMessage.Fetch fetch) {
+        // Never the local start: the follower would take it for the log start, and as a leader delete the history.
+        long start = log.startOffset();
+        return new ReplicaMessage.Restart(
+                fetch.epoch(), fetch.number(), start, log.tier().endOffset() > start ? log.tier() : TierMark.NONE);
     }
 }

@@ -2,6 +2,7 @@
 package io.sluice.actors.replication;
 
 import io.sluice.log.LogView;
+import io.sluice.log.TierMark;
 
 /**
  * Makes the own log that of another replica, by one fetch after the other: one is outstanding, numbered, and any answer but that to the
@@ -61,10 +62,7 @@ final class Puller {
      * @return whether the log was cut, so that it is time to fetch again
      */
     boolean take(int from, ReplicaMessage.Answer answer) {
-        if (from != source
-                || answer.epoch() != epoch
-                || !isOutstanding()
-                || !replica.rules.isAnswerTo(outstanding, answer.number())) {
+        if (!awaits(from, answer)) {
             return false;
         }
         outstanding = NONE;
@@ -75,9 +73,17 @@ final class Puller {
         } else if (answer instanceof ReplicaMessage.Diverging diverging) {
             cut(diverging);
         } else {
-            replica.restartAt(((ReplicaMessage.Restart) answer).logStart());
+            ReplicaMessage.Restart restart = (ReplicaMessage.Restart) answer;
+            replica.restartAt(restart.logStart(), restart.tier());
         }
         return true;
+    }
+
+    boolean awaits(int from, ReplicaMessage.Answer answer) {
+        return from == source
+                && answer.epoch() == epoch
+                && isOutstanding()
+                && replica.rules.isAnswerTo(outstanding, answer.number());
     }
 
     /**
@@ -94,6 +100,9 @@ final class Puller {
             if (done.logStart() > replica.log.startOffset()) {
                 replica.log.deleteBefore(Math.min(done.logStart(), replica.highWatermark()));
             }
+            if (done.tier().isTiered()) {
+                replica.log.acknowledge(done.tier());
+            }
         }
         return done;
     }
@@ -103,8 +112,8 @@ final class Puller {
         LogView.EpochEnd own = log.endOfEpoch(diverging.lastEpoch());
         // Where the source's epoch is unknown here, the older one that is known ends before anything could differ.
         long common = own.leaderEpoch() < 0 ? log.startOffset() : Math.min(own.endOffset(), diverging.endOffset());
-        if (common < log.startOffset()) {
-            replica.restartAt(diverging.logStart());
+        if (common < Math.max(log.localStartOffset(), log.tier().endOffset())) {
+            replica.restartAt(diverging.logStart(), TierMark.NONE);
         } else {
             replica.truncateTo(common);
         }

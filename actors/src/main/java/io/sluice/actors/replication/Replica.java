@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.replication;
 
+import io.sluice.log.TierMark;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -42,7 +43,7 @@ final class Replica {
         int written = log.epochAt(log.endOffset());
         this.state = remembered.withPromise(written, remembered.setVersion()).withSynced(written);
         this.heard = state.promised();
-        this.highWatermark = log.startOffset();
+        this.highWatermark = log.localStartOffset();
     }
 
     // memory
@@ -170,9 +171,13 @@ final class Replica {
         highWatermark = Math.min(highWatermark, log.endOffset());
     }
 
-    void restartAt(long offset) {
-        log.restartAt(offset);
-        highWatermark = log.startOffset();
+    void restartAt(long logStart, TierMark tier) {
+        if (tier.isTiered()) {
+            log.restartAt(logStart, tier);
+        } else {
+            log.restartAt(logStart);
+        }
+        highWatermark = log.localStartOffset();
     }
 
     // role

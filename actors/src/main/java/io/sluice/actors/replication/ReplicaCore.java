@@ -305,7 +305,7 @@ public final class ReplicaCore {
         return replica.takeEffects();
     }
 
-    /** The leader has deleted records. Followers hear of it with their next answer, at the latest by {@link #spreadHighWatermark}. */
+    /** The leader has deleted or uploaded records. Followers hear of it with their next answer, at the latest by {@link #spreadHighWatermark}. */
     public void startMoved() {
         if (replica.role() instanceof LeaderRole leader) {
             leader.startMoved();
@@ -323,8 +323,30 @@ public final class ReplicaCore {
 
     /** The metadata has no newer set than the one that {@link ReplicaEffect.ConfirmSet} of {@code epoch} has named. */
     public List<ReplicaEffect> setConfirmed(int epoch) {
+        return setConfirmed(epoch, 0, -1);
+    }
+
+    /**
+     * The same for a tiered log, which the driver has made reach the end of the claimed manifest.
+     *
+     * @param tieredEpoch leader epoch of the record before that end
+     */
+    public List<ReplicaEffect> setConfirmed(int epoch, long tieredEnd, int tieredEpoch) {
         if (replica.role() instanceof CandidateRole candidate) {
-            candidate.setConfirmed(epoch);
+            candidate.setConfirmed(epoch, tieredEnd, tieredEpoch);
+        }
+        return replica.takeEffects();
+    }
+
+    /** Whether {@link #setConfirmed} would end an election now. */
+    public boolean awaitsSetConfirmation(int epoch) {
+        return replica.role() instanceof CandidateRole candidate && candidate.awaitsSetConfirmation(epoch);
+    }
+
+    /** The object store knows a higher epoch than this candidacy's. The next one will be above it. */
+    public List<ReplicaEffect> outbid(int epoch, int higher) {
+        if (awaitsSetConfirmation(epoch)) {
+            replica.stepDown(higher);
         }
         return replica.takeEffects();
     }

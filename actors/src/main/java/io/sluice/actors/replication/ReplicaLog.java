@@ -2,6 +2,7 @@
 package io.sluice.actors.replication;
 
 import io.sluice.log.LogView;
+import io.sluice.log.TierMark;
 
 /**
  * The log as the core reads and cuts it. Records pass it by: who drives the core writes them (see {@link ReplicaEffect.WriteFetched}).
@@ -24,6 +25,24 @@ public interface ReplicaLog {
 
     /** Forgets all records and goes on at {@code offset}, or at a later one that it has a snapshot of: what is below is deleted on the leader. */
     void restartAt(long offset);
+
+    /** The first offset that others can fetch. What lies below is deleted, or in the object store. */
+    default long localStartOffset() {
+        return startOffset();
+    }
+
+    /** What this replica knows to be in the object store. */
+    default TierMark tier() {
+        return TierMark.NONE;
+    }
+
+    /** The leader knows this much to be in the store. */
+    default void acknowledge(TierMark mark) {}
+
+    /** Forgets all local records and goes on at the tiered end. The driver has the trailer for it. */
+    default void restartAt(long logStart, TierMark mark) {
+        throw new UnsupportedOperationException("this log can't be tiered");
+    }
 
     /** Deletes what the leader has deleted: records below {@code offset}, all of them committed. */
     void deleteBefore(long offset);

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.replication;
 
+import io.sluice.log.TierMark;
+
 /**
  * What replicas of one partition say to each other. Any of them may be lost, doubled, late or out of order.
  *
@@ -77,12 +79,23 @@ public sealed interface ReplicaMessage {
      * @param logStart where the sender's log starts
      * @param admitted the receiver, suspect until now, may be trusted again
      */
-    record Records(int epoch, long number, long offset, long highWatermark, long logStart, boolean admitted)
-            implements Answer {}
+    record Records(
+            int epoch, long number, long offset, long highWatermark, long logStart, boolean admitted, TierMark tier)
+            implements Answer {
+        /** Of a log that has nothing in the object store. */
+        public Records(int epoch, long number, long offset, long highWatermark, long logStart, boolean admitted) {
+            this(epoch, number, offset, highWatermark, logStart, admitted, TierMark.NONE);
+        }
+    }
 
     /** The logs don't match: {@code lastEpoch} is the largest epoch in the sender's log that is not above the fetch's, and ends at {@code endOffset}. */
     record Diverging(int epoch, long number, int lastEpoch, long endOffset, long logStart) implements Answer {}
 
-    /** The sender has nothing from before {@code logStart} any more: begin anew there. */
-    record Restart(int epoch, long number, long logStart) implements Answer {}
+    /** The sender has nothing from before {@code logStart} any more: begin anew there, or at the tiered end if there is one. */
+    record Restart(int epoch, long number, long logStart, TierMark tier) implements Answer {
+        /** Of a log that has nothing in the object store. */
+        public Restart(int epoch, long number, long logStart) {
+            this(epoch, number, logStart, TierMark.NONE);
+        }
+    }
 }

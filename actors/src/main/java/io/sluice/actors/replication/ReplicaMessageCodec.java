@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.replication;
 
+import io.sluice.log.TierMark;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
@@ -24,6 +25,8 @@ import java.nio.ByteOrder;
  *  10 Records       int32 epoch | int64 number | int64 offset | int64 high watermark | int64 log start | flag admitted
  *  11 Diverging     int32 epoch | int64 number | int32 last epoch | int64 end offset | int64 log start
  *  12 Restart       int32 epoch | int64 number | int64 log start
+ *  13 Records       as 10, then for a tiered log: int32 generation | int64 tiered end | int64 tiered bytes
+ *  14 Restart       as 12, then the same
  * </pre>
  *
  * <p>A kind has always the same size, so messages can follow each other without lengths. A changed layout gets a new version; the number of a
@@ -46,6 +49,8 @@ public final class ReplicaMessageCodec {
     private static final byte RECORDS = 10;
     private static final byte DIVERGING = 11;
     private static final byte RESTART = 12;
+    private static final byte TIERED_RECORDS = 13;
+    private static final byte TIERED_RESTART = 14;
 
     /** Bytes of each kind's fields, by its number. */
     private static final int[] FIELD_BYTES = {
@@ -61,14 +66,16 @@ public final class ReplicaMessageCodec {
         4 + 8 + 8 + 8 + 8 + 4 + 1 + 1 + 8,
         4 + 8 + 8 + 8 + 8 + 1,
         4 + 8 + 4 + 8 + 8,
-        4 + 8 + 8
+        4 + 8 + 8,
+        4 + 8 + 8 + 8 + 8 + 1 + 4 + 8 + 8,
+        4 + 8 + 8 + 4 + 8 + 8
     };
 
     /** Bytes of a {@link ReplicaMessage.Fetch}. */
     public static final int FETCH_BYTES = HEAD_BYTES + FIELD_BYTES[FETCH];
 
     /** The most bytes that a message has. */
-    public static final int BYTES_MAX = FETCH_BYTES;
+    public static final int BYTES_MAX = HEAD_BYTES + FIELD_BYTES[TIERED_RECORDS];
 
     private ReplicaMessageCodec() {}
 
@@ -97,12 +104,12 @@ public final class ReplicaMessageCodec {
     private static byte kind(ReplicaMessage message) {
         if (message instanceof ReplicaMessage.Fetch) {
             return FETCH;
-        } else if (message instanceof ReplicaMessage.Records) {
-            return RECORDS;
+        } else if (message instanceof ReplicaMessage.Records records) {
+            return records.tier().isTiered() ? TIERED_RECORDS : RECORDS;
         } else if (message instanceof ReplicaMessage.Diverging) {
             return DIVERGING;
-        } else if (message instanceof ReplicaMessage.Restart) {
-            return RESTART;
+        } else if (message instanceof ReplicaMessage.Restart restart) {
+            return restart.tier().isTiered() ? TIERED_RESTART : RESTART;
         } else if (message instanceof ReplicaMessage.Prepare) {
             return PREPARE;
         } else if (message instanceof ReplicaMessage.Promise) {
@@ -158,11 +165,23 @@ public final class ReplicaMessageCodec {
         if (answer instanceof ReplicaMessage.Records m) {
             out.putLong(m.offset()).putLong(m.highWatermark()).putLong(m.logStart());
             out.put(flag(m.admitted()));
+            writeTier(m.tier(), out);
         } else if (answer instanceof ReplicaMessage.Diverging m) {
             out.putInt(m.lastEpoch()).putLong(m.endOffset()).putLong(m.logStart());
         } else {
-            out.putLong(((ReplicaMessage.Restart) answer).logStart());
+            ReplicaMessage.Restart m = (ReplicaMessage.Restart) answer;
+            writeTier(m.tier(), out.putLong(m.logStart()));
         }
+    }
+
+    private static void writeTier(TierMark tier, ByteBuffer out) {
+        if (tier.isTiered()) {
+            out.putInt(tier.generation()).putLong(tier.endOffset()).putLong(tier.bytes());
+        }
+    }
+
+    private static TierMark readTier(byte kind, ByteBuffer in) {
+        return kind < TIERED_RECORDS ? TierMark.NONE : new TierMark(in.getInt(), in.getLong(), in.getLong());
     }
 
     /**
@@ -221,10 +240,11 @@ public final class ReplicaMessageCodec {
         int epoch = in.getInt();
         long number = in.getLong();
         return switch (kind) {
-            case RECORDS ->
-                new ReplicaMessage.Records(epoch, number, in.getLong(), in.getLong(), in.getLong(), flag(in));
+            case RECORDS, TIERED_RECORDS ->
+                new ReplicaMessage.Records(
+                        epoch, number, in.getLong(), in.getLong(), in.getLong(), flag(in), readTier(kind, in));
             case DIVERGING -> new ReplicaMessage.Diverging(epoch, number, in.getInt(), in.getLong(), in.getLong());
-            default -> new ReplicaMessage.Restart(epoch, number, in.getLong());
+            default -> new ReplicaMessage.Restart(epoch, number, in.getLong(), readTier(kind, in));
         };
     }
 

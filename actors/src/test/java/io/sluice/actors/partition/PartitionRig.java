@@ -92,7 +92,9 @@ final class PartitionRig implements PartitionObserver, AutoCloseable {
                         background,
                         background,
                         clock)
-                .with(enroller, DiskRoom.UNGUARDED);
+                .with(enroller, DiskRoom.UNGUARDED, () -> {
+                    throw new AssertionError("no topic is tiered");
+                });
         PartitionSpec spec = new PartitionSpec(
                 new TopicPartition(TOPIC, "t", partition),
                 Path.of("t", "" + partition),

@@ -240,7 +240,7 @@ final class NodeParts {
                         background,
                         new BoundedExecutor(background, limits.cleanerThreads()),
                         options.clock())
-                .with(transactions.enroller, disk);
+                .with(transactions.enroller, disk, () -> null);
     }
 
     private DiskGuard diskGuard() {

@@ -228,6 +228,10 @@ public final class LogWriter {
         durability.requireIntact();
     }
 
+    public boolean isIntact() {
+        return broken == null;
+    }
+
     /** Makes every later append fail. */
     public void fail(IOException cause) {
         broken = cause;
@@ -290,16 +294,26 @@ public final class LogWriter {
     /** Continues a log without visible records at a later offset. See {@link io.sluice.log.PartitionLog#restartAt}. */
     public void restartAt(long offset, int epochBefore) throws IOException {
         folder.writeLogStart(offset, true);
-        segments.roll(offset);
         // The markers of transactions that are open here may be among the skipped records.
-        segments.deleteOldest(segments.array().length - 1);
         folder.deleteSnapshotsBeyond(-1);
+        continueAt(
+                offset,
+                epochBefore < 0
+                        ? checkpoints.epochs().truncateFromEnd(offset + 1).truncateFromStart(offset)
+                        : LeaderEpochHistory.EMPTY.assign(epochBefore, offset));
+    }
+
+    /** Deletes all segments, which the folder already declares to be below the local start. */
+    public void continueAt(long offset, LeaderEpochHistory epochs) throws IOException {
+        changed = true;
+        checkpoints.beforeCut(offset);
+        durability.truncatedTo(offset);
+        segments.roll(offset);
+        segments.deleteOldest(segments.array().length - 1);
+        folder.deleteSnapshotsBelow(offset);
         context.files().forceDirectory(folder.path());
         logEndOffset = offset;
-        checkpoints.change(
-                epochBefore < 0
-                        ? checkpoints.epochs().truncateFromStart(offset)
-                        : LeaderEpochHistory.EMPTY.assign(epochBefore, offset));
+        checkpoints.change(epochs);
         lastEpoch = checkpoints.epochs().lastEpoch();
         try {
             checkpoints.forcedUpTo(offset);

@@ -62,7 +62,7 @@ public record ProducerSnapshot(
     }
 
     /** The file's content, ready to be read. */
-    static ByteBuffer encode(ProducerSnapshot snapshot) {
+    public static ByteBuffer encode(ProducerSnapshot snapshot) {
         int bytes = HEAD_BYTES + UNCONFIRMED_BYTES * snapshot.unconfirmed().size();
         for (ProducerState state : snapshot.producers().values()) {
             bytes += PRODUCER_BYTES + BATCH_BYTES * state.batches().size();

@@ -66,6 +66,11 @@ public record ProducerState(
         return batches.isEmpty() ? 0 : Sequences.plus(lastSequence(), 1);
     }
 
+    /** The same producer, for a place at which its transaction is known to have ended. */
+    public ProducerState withoutTransaction() {
+        return new ProducerState(epoch, lastSeenMs, coordinatorEpoch, lastMarkerOffset, NO_TRANSACTION, batches);
+    }
+
     public boolean inTransaction() {
         return transactionFirstOffset != NO_TRANSACTION;
     }

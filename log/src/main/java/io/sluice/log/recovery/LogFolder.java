@@ -3,6 +3,7 @@ package io.sluice.log.recovery;
 
 import io.sluice.log.LogCorruptException;
 import io.sluice.log.epoch.LeaderEpochHistory;
+import io.sluice.log.file.LogFile;
 import io.sluice.log.file.LogFiles;
 import io.sluice.log.producer.ProducerSnapshot;
 import io.sluice.log.producer.ProducerStates;
@@ -27,6 +28,7 @@ import org.slf4j.LoggerFactory;
  *   NNNNNNNNNNNNNNNNNNNN.snapshot    producers as of offset N
  *   leader-epochs                    which leader epoch began where
  *   log-start                        log start offset, if it is not that of the first segment
+ *   tier                             see {@link TierFile}
  *   recovery-point                   everything below this offset is forced to disk
  *   clean-stop                       end offset, last epoch, base offset and size of the last segment, when the log was closed
  *
@@ -34,7 +36,7 @@ import org.slf4j.LoggerFactory;
  *        | magic "SLOF" | CRC-32C of what follows | number of values int32 | values int64 ... |
  * </pre>
  *
- * <p>None of these files is needed: a log whose segments are whole opens without them, only slower. They are replaced, never changed.
+ * <p>None of these files but {@code tier} is needed: a log whose segments are whole opens without them, only slower. They are replaced, never changed.
  */
 public final class LogFolder {
     private static final Logger LOG = LoggerFactory.getLogger(LogFolder.class);
@@ -43,6 +45,7 @@ public final class LogFolder {
     private static final String EPOCHS = "leader-epochs";
     private static final String LOG_START = "log-start";
     private static final String RECOVERY_POINT = "recovery-point";
+    private static final String TIER = "tier";
     private static final String CLEAN_STOP = "clean-stop";
 
     private static final int MAGIC = 0x534c4f46;
@@ -152,9 +155,64 @@ public final class LogFolder {
         files.writeAtomically(file, producers.encode(logEndOffset), false);
         List<Long> offsets = snapshotOffsets();
         offsets.sort(Comparator.reverseOrder());
+        // A tiered log can't replay what it has evicted. It deletes its snapshots with their segments.
+        long keptFrom = readTier().mark().isTiered() ? readTier().evictedBefore() : Long.MAX_VALUE;
         for (int i = SNAPSHOTS_KEPT; i < offsets.size(); i++) {
-            deleteSnapshot(offsets.get(i));
+            if (offsets.get(i) < keptFrom) {
+                deleteSnapshot(offsets.get(i));
+            }
         }
+    }
+
+    /** Stores a snapshot from the object store, so that it survives a power loss. */
+    public void writeSnapshot(ProducerSnapshot snapshot) throws IOException {
+        Path file = folder.resolve(SegmentFiles.name(snapshot.logEndOffset(), SNAPSHOT_ENDING));
+        files.essential().writeAtomically(file, ProducerSnapshot.encode(snapshot), true);
+    }
+
+    /** The offset of the newest snapshot that is not beyond an offset; -1 if there is none. */
+    public long newestSnapshot(long upTo) throws IOException {
+        return snapshotOffsets().stream()
+                .filter(offset -> offset <= upTo)
+                .max(Long::compare)
+                .orElse(-1L);
+    }
+
+    public void forceSnapshot(long offset) throws IOException {
+        try (LogFile file = files.open(folder.resolve(SegmentFiles.name(offset, SNAPSHOT_ENDING)))) {
+            file.force();
+        }
+    }
+
+    public void deleteSnapshotsBelow(long offset) throws IOException {
+        for (long snapshot : snapshotOffsets()) {
+            if (snapshot < offset) {
+                deleteSnapshot(snapshot);
+            }
+        }
+    }
+
+    /** @throws LogCorruptException if it is damaged: without it, the log would give up its history in the store */
+    TierFile readTier() throws IOException {
+        ByteBuffer content = files.readWhole(folder.resolve(TIER));
+        return content == null
+                ? TierFile.NONE
+                : TierFile.decode(content, folder.resolve(TIER).toString());
+    }
+
+    public void writeTier(TierFile tier) throws IOException {
+        files.essential().writeAtomically(folder.resolve(TIER), tier.encode(), true);
+    }
+
+    public void deleteTier() throws IOException {
+        files.delete(folder.resolve(TIER));
+        files.forceDirectory(folder);
+    }
+
+    /** The next opening rebuilds them from the log. */
+    public void deleteEpochs() throws IOException {
+        files.delete(folder.resolve(EPOCHS));
+        files.forceDirectory(folder);
     }
 
     /** A truncated log: what was known of producers beyond its end is wrong now. */

@@ -24,4 +24,5 @@ public record Recovered(
         long recoveryPoint,
         boolean cleanStop,
         LeaderEpochHistory epochs,
-        ProducerStates producers) {}
+        ProducerStates producers,
+        TierFile tier) {}

@@ -66,7 +66,8 @@ public final class Recovery {
         List<LogFiles.Entry> entries = files.list(path);
         if (entries.isEmpty()) {
             files.makeDirectories(path);
-            return new Recovered(List.of(), 0, 0, -1, 0, false, epochs, Replay.run(context, folder, List.of(), 0));
+            return new Recovered(
+                    List.of(), 0, 0, -1, 0, false, epochs, Replay.run(context, folder, List.of(), 0), TierFile.NONE);
         }
         for (LogFiles.Entry entry : entries) {
             if (SegmentFiles.baseOffset(entry.name(), SegmentFiles.LOG_ENDING) >= 0) {
@@ -76,8 +77,9 @@ public final class Recovery {
             }
         }
         logs.sort(Comparator.comparing(LogFiles.Entry::name));
-        long logStart = folder.readLogStart();
-        dropBelow(logStart);
+        TierFile tier = folder.readTier();
+        long logStart = Math.max(folder.readLogStart(), tier.logStartOffset());
+        dropBelow(Math.max(logStart, tier.evictedBefore()));
         LeaderEpochHistory stored = folder.readEpochs();
         epochs = stored == null ? LeaderEpochHistory.EMPTY : stored;
         LogFolder.CleanStop stop = folder.readCleanStop();
@@ -91,25 +93,14 @@ public final class Recovery {
             scanAll(recoveryPoint);
             recoveryPoint = Math.min(recoveryPoint, endOffset);
         }
-        if (endOffset < logStart) {
-            // Whatever is left lies below the log start.
-            for (Segment segment : segments) {
-                segment.delete();
-            }
-            segments.clear();
-            lastEpoch = -1;
-            endOffset = logStart;
-        }
-        logStart = segments.isEmpty()
-                ? logStart
-                : Math.min(endOffset, Math.max(logStart, segments.get(0).baseOffset()));
+        logStart = settleStart(logStart, tier.evictedBefore());
         if (!clean) {
             folder.deleteSnapshotsBeyond(endOffset);
         }
         if (stored == null) {
             rebuildEpochs();
         }
-        epochs = epochs.truncateFromEnd(endOffset).truncateFromStart(logStart);
+        epochs = tier.epochsWith(epochs).truncateFromEnd(endOffset).truncateFromStart(logStart);
         if (lastEpoch < 0 && endOffset > 0) {
             lastEpoch = epochs.epochAt(endOffset - 1);
         }
@@ -121,7 +112,24 @@ public final class Recovery {
                 recoveryPoint,
                 stop != null,
                 epochs,
-                Replay.run(context, folder, segments, endOffset));
+                Replay.run(context, folder, segments, endOffset),
+                tier);
+    }
+
+    /** Drops the segments if none has a record of the local log, and returns the log start. */
+    private long settleStart(long logStart, long evictedBefore) throws IOException {
+        boolean hasHistory = evictedBefore > logStart;
+        if (hasHistory ? endOffset <= evictedBefore : endOffset < logStart) {
+            for (Segment segment : segments) {
+                segment.delete();
+            }
+            segments.clear();
+            lastEpoch = -1;
+            endOffset = Math.max(logStart, evictedBefore);
+        }
+        return hasHistory || segments.isEmpty()
+                ? logStart
+                : Math.min(endOffset, Math.max(logStart, segments.get(0).baseOffset()));
     }
 
     /** Completes an interrupted deletion, which may have left some segments and removed others between them. */

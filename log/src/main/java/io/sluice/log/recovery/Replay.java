@@ -59,8 +59,10 @@ public final class Replay {
     /** Returns the producers as of the log's end, and gives each segment its aborted transactions. */
     public static ProducerStates run(LogContext context, LogFolder folder, List<Segment> segments, long endOffset)
             throws IOException {
+        boolean usesSnapshot =
+                !segments.isEmpty() || (endOffset > 0 && folder.readTier().evictedBefore() == endOffset);
         for (long upTo = endOffset; ; ) {
-            ProducerSnapshot snapshot = segments.isEmpty() ? null : folder.readSnapshot(upTo);
+            ProducerSnapshot snapshot = usesSnapshot ? folder.readSnapshot(upTo) : null;
             Replay replay = new Replay(context, snapshot == null ? EMPTY : snapshot);
             if (replay.read(segments, endOffset)) {
                 replay.publish(folder.path());

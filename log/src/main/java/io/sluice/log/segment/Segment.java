@@ -99,6 +99,20 @@ public final class Segment {
         return segment;
     }
 
+    /** A complete segment in a file of any name, without other files: a chunk from the object store. */
+    public static Segment ofFile(
+            LogFiles files, OpenSegments pool, Path file, SegmentSummary content, SegmentIndex index) {
+        return built(
+                files,
+                pool,
+                file.getParent(),
+                content.baseOffset(),
+                file,
+                (int) content.sizeBytes(),
+                content.endOffset(),
+                new IndexFile.Content(index, content.maxTimestampMs()));
+    }
+
     /** A segment that was read through: its index is known already. */
     public static Segment scanned(
             LogFiles files,

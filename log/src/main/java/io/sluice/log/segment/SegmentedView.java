@@ -4,7 +4,11 @@ package io.sluice.log.segment;
 import io.sluice.log.AbortedTransaction;
 import io.sluice.log.LogSlice;
 import io.sluice.log.LogView;
+import io.sluice.log.LogView.Bound;
+import io.sluice.log.LogView.EpochEnd;
+import io.sluice.log.LogView.TimestampedOffset;
 import io.sluice.log.OffsetOutOfRangeException;
+import io.sluice.log.SegmentSummary;
 import io.sluice.log.batch.Decompressor;
 import io.sluice.log.epoch.LeaderEpochHistory;
 import io.sluice.log.transaction.OpenTransactions;
@@ -291,6 +295,15 @@ public final class SegmentedView implements LogView {
     @Override
     public int epochAt(long offset) {
         return epochs.epochAt(offset);
+    }
+
+    /** The complete segments that end at or below an offset. May read index files. */
+    public List<SegmentSummary> segmentsBelow(long offset) throws IOException {
+        List<SegmentSummary> below = new ArrayList<>();
+        for (int i = 0; i < segments.length - 1 && segments[i + 1].baseOffset() <= offset; i++) {
+            below.add(segments[i].summary(segments[i + 1].baseOffset()));
+        }
+        return below;
     }
 
     private long offsetOf(Bound bound) {

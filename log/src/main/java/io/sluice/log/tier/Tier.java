@@ -1,0 +1,146 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.log.tier;
+
+import io.sluice.log.LogContext;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
+
+/** What the tiered logs of a node share: the store, the threads that wait for it, and the caches. Thread-safe. */
+public final class Tier implements AutoCloseable {
+    private static final int UPLOAD_THREADS = 4;
+    private static final int DOWNLOAD_THREADS = 12;
+    private static final long IDLE_THREAD_SECONDS = 30;
+    private static final long RETRY_MIN_MS = 500;
+    private static final long RETRY_MAX_MS = 1_500;
+    private static final long INDEXES_HEAP_BYTES = 32 << 20;
+
+    /**
+     * @param cacheFolder emptied before its first use
+     * @param cacheBytes {@code sluice.tier.cache.bytes}
+     * @param uploadBytesPerSecond {@code remote.log.manager.copy.max.bytes.per.second}
+     * @param downloadBytesPerSecond {@code remote.log.manager.fetch.max.bytes.per.second}
+     * @param chunkBytes a chunk ends with the batch that reaches this size
+     * @param pageEntries segments in a page of a manifest
+     */
+    public record Settings(
+            Path cacheFolder,
+            long cacheBytes,
+            LongSupplier uploadBytesPerSecond,
+            LongSupplier downloadBytesPerSecond,
+            int chunkBytes,
+            int pageEntries) {
+        public static final int CHUNK_BYTES = 4 << 20;
+        public static final int PAGE_ENTRIES = 1_000;
+    }
+
+    /**
+     * The queues need no limit of their own: a partition has one upload at a time, and the caches limit the downloads.
+     *
+     * @param afterPause runs a task when it is time to try a download again
+     */
+    public record Threads(Executor uploads, Executor downloads, Executor afterPause) {
+        /** Threads that exist only while they have work. They are never interrupted, which would close a segment's file. */
+        public static Threads start() {
+            return new Threads(
+                    pool("sluice-tier-upload", UPLOAD_THREADS),
+                    pool("sluice-tier-download", DOWNLOAD_THREADS),
+                    task -> CompletableFuture.delayedExecutor(
+                                    ThreadLocalRandom.current().nextLong(RETRY_MIN_MS, RETRY_MAX_MS),
+                                    TimeUnit.MILLISECONDS,
+                                    Runnable::run)
+                            .execute(task));
+        }
+
+        private static Executor pool(String name, int threads) {
+            ThreadPoolExecutor pool = new ThreadPoolExecutor(
+                    threads, threads, IDLE_THREAD_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
+                        Thread thread = new Thread(task, name);
+                        thread.setDaemon(true);
+                        return thread;
+                    });
+            pool.allowCoreThreadTimeOut(true);
+            return pool;
+        }
+    }
+
+    private final ObjectStore store;
+    private final LogContext logs;
+    private final Settings settings;
+    private final Threads threads;
+    private final RateLimit uploadRate;
+    private final RateLimit downloadRate;
+    private final DownloadCache<Object> indexes;
+    private final ChunkCache chunks;
+    private final AtomicInteger stoppedPartitions = new AtomicInteger();
+
+    public Tier(ObjectStore store, LogContext logs, Settings settings, Threads threads) {
+        this.store = store;
+        this.logs = logs;
+        this.settings = settings;
+        this.threads = threads;
+        this.uploadRate = new RateLimit(settings.uploadBytesPerSecond());
+        this.downloadRate = new RateLimit(settings.downloadBytesPerSecond());
+        this.indexes = new DownloadCache<>(INDEXES_HEAP_BYTES, threads, logs.clock(), index -> {});
+        this.chunks = new ChunkCache(store, logs, settings, threads, downloadRate);
+    }
+
+    public ObjectStore store() {
+        return store;
+    }
+
+    public LogContext logs() {
+        return logs;
+    }
+
+    public Settings settings() {
+        return settings;
+    }
+
+    public Threads threads() {
+        return threads;
+    }
+
+    public RateLimit uploadRate() {
+        return uploadRate;
+    }
+
+    public RateLimit downloadRate() {
+        return downloadRate;
+    }
+
+    public ChunkCache chunks() {
+        return chunks;
+    }
+
+    /** Manifests, pages and trailers. */
+    DownloadCache<Object> indexes() {
+        return indexes;
+    }
+
+    /** Counts the leaders here that upload nothing, because of damage or a manifest that does not fit their log. */
+    public AtomicInteger stoppedPartitions() {
+        return stoppedPartitions;
+    }
+
+    @Override
+    public void close() {
+        uploadRate.close();
+        downloadRate.close();
+        for (Executor executor : List.of(threads.uploads(), threads.downloads())) {
+            if (executor instanceof ThreadPoolExecutor pool) {
+                pool.shutdown();
+                pool.getQueue().clear();
+            }
+        }
+        chunks.close();
+        store.close();
+    }
+}
