@@ -181,7 +181,14 @@ public final class ReplicaMessageCodec {
     }
 
     private static TierMark readTier(byte kind, ByteBuffer in) {
-        return kind < TIERED_RECORDS ? TierMark.NONE : new TierMark(in.getInt(), in.getLong(), in.getLong());
+        if (kind < TIERED_RECORDS) {
+            return TierMark.NONE;
+        }
+        TierMark tier = new TierMark(in.getInt(), in.getLong(), in.getLong());
+        if (!tier.isTiered()) {
+            throw new ReplicaMessageFormatException("a tiered log can't have generation " + tier.generation());
+        }
+        return tier;
     }
 
     /**

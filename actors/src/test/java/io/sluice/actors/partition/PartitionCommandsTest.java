@@ -171,6 +171,8 @@ class PartitionCommandsTest {
         all.put(PartitionEvent.ExpireCommits.class, () -> PartitionEvent.ExpireCommits.INSTANCE);
         all.put(PartitionEvent.Compacted.class, () -> new PartitionEvent.Compacted(new CountedRun(), null));
         all.put(PartitionEvent.RestartService.class, () -> PartitionEvent.RestartService.INSTANCE);
+        all.put(PartitionCommand.FreeDisk.class, () -> new PartitionCommand.FreeDisk(Long.MAX_VALUE, true));
+        all.put(PartitionEvent.TierStepDone.class, () -> new PartitionEvent.TierStepDone(() -> {}));
         all.put(PartitionEvent.Drained.class, () -> PartitionEvent.Drained.INSTANCE);
         return all;
     }

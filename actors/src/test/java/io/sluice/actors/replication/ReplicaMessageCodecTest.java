@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.replication;
 
+import io.sluice.log.TierMark;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -24,15 +26,24 @@ class ReplicaMessageCodecTest {
         return kinds;
     }
 
+    private static Object anyValue(Class<?> type, Random random) {
+        if (type == TierMark.class) {
+            return random.nextBoolean()
+                    ? TierMark.NONE
+                    : new TierMark(random.nextInt(1, Integer.MAX_VALUE), random.nextLong(), random.nextLong());
+        } else if (type == int.class) {
+            return random.nextInt();
+        }
+        return type == long.class ? (Object) random.nextLong() : (Object) random.nextBoolean();
+    }
+
     private static ReplicaMessage any(Class<?> kind, Random random) {
         RecordComponent[] fields = kind.getRecordComponents();
         Class<?>[] types = new Class<?>[fields.length];
         Object[] values = new Object[fields.length];
         for (int i = 0; i < fields.length; i++) {
             types[i] = fields[i].getType();
-            values[i] = types[i] == int.class
-                    ? (Object) random.nextInt()
-                    : types[i] == long.class ? (Object) random.nextLong() : (Object) random.nextBoolean();
+            values[i] = anyValue(types[i], random);
         }
         try {
             return (ReplicaMessage) kind.getDeclaredConstructor(types).newInstance(values);
@@ -112,6 +123,18 @@ class ReplicaMessageCodecTest {
                 .isEqualTo("0109" + "00000007" + "0000000000000100" + "0000000000000101" + "ffffffffffffffff"
                         + "000000000000002a"
                         + "00000006" + "01" + "00" + "0000000000000028");
+    }
+
+    @Test
+    void onlyATieredLogUsesAKindThatOlderNodesDoNotKnow() {
+        HexFormat hex = HexFormat.of();
+        String fields = "00000007" + "0000000000000100" + "000000000000002a";
+
+        assertThat(hex.formatHex(ReplicaMessageCodec.encode(new ReplicaMessage.Restart(7, 0x100, 42))))
+                .isEqualTo("010c" + fields);
+        assertThat(hex.formatHex(
+                        ReplicaMessageCodec.encode(new ReplicaMessage.Restart(7, 0x100, 42, new TierMark(1, 2, 3)))))
+                .isEqualTo("010e" + fields + "00000001" + "0000000000000002" + "0000000000000003");
     }
 
     @Test
