@@ -60,6 +60,8 @@ class LayersTest {
     static final ArchRule ONLY_ONE_CLASS_OPENS_FILES = noClasses()
             .that()
             .resideOutsideOfPackage(LOG + "file")
+            .and()
+            .doNotHaveSimpleName("FolderStore") // tests replace the whole store, not its files
             .should()
             .dependOnClassesThat()
             .haveFullyQualifiedName("java.nio.file.Files");

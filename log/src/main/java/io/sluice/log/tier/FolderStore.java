@@ -1,0 +1,327 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.log.tier;
+
+import static java.nio.file.StandardOpenOption.CREATE_NEW;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import io.sluice.log.LogCorruptException;
+import io.sluice.log.file.LogFiles;
+import io.sluice.log.file.NioLogFiles;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+import java.util.PriorityQueue;
+import java.util.UUID;
+
+/**
+ * Objects as files below a folder, which several processes may share. An object is written as a draft, forced, and renamed under the lock of its key.
+ * Drafts and locks are in {@code .work}. The first write creates that folder; if it is gone later, the share was unmounted, and every call fails until it
+ * is back. Names that begin with a dot are not objects.
+ *
+ * <p>Only the wait for a lock has a deadline. How long a file system may hang is an option of its mount.
+ */
+public final class FolderStore implements ObjectStore {
+    /** A draft that nobody has written to for this long has lost its writer. If it has not, that write fails. */
+    static final Duration DRAFT_AGE_MAX = Duration.ofHours(1);
+
+    private static final String DRAFT = ".draft";
+    private static final int RENAME_ATTEMPTS_MAX = 100;
+
+    private final LogFiles files = new NioLogFiles();
+    private final Path root;
+    private final Path work;
+    private volatile boolean used;
+    private volatile long sweptMs;
+
+    /** Touches no file yet. */
+    public FolderStore(Path root) {
+        this.root = root.toAbsolutePath().normalize();
+        this.work = this.root.resolve(".work");
+    }
+
+    @Override
+    public void put(String key, Content content) throws IOException {
+        write(key, content, () -> true);
+    }
+
+    @Override
+    public String replace(String key, ByteBuffer bytes, String version) throws IOException {
+        write(key, Content.of(bytes), () -> Objects.equals(version, versionOf(path(key))));
+        return digest(bytes);
+    }
+
+    private void write(String key, Content content, Step<Boolean> condition) throws IOException {
+        Path file = path(key);
+        call("write", key, () -> {
+            prepare();
+            Path draft = work.resolve(UUID.randomUUID() + DRAFT);
+            try {
+                copy(content, draft);
+                KeyLocks.run(work, key, () -> {
+                    if (!condition.run()) {
+                        throw new ConflictException(key);
+                    }
+                    rename(draft, file);
+                });
+            } finally {
+                Files.deleteIfExists(draft);
+            }
+            forceFolders(file);
+            return null;
+        });
+    }
+
+    private void prepare() throws IOException {
+        if (!used) {
+            Files.createDirectories(work);
+            if (root.getParent() != null && Files.isReadable(root.getParent())) {
+                files.forceDirectory(root.getParent());
+            }
+            used = true;
+        }
+        long nowMs = System.currentTimeMillis();
+        if (nowMs - sweptMs > DRAFT_AGE_MAX.toMillis()) {
+            sweptMs = nowMs;
+            for (String name : names(work)) {
+                Path draft = work.resolve(name);
+                if (name.endsWith(DRAFT) && nowMs - draft.toFile().lastModified() > DRAFT_AGE_MAX.toMillis()) {
+                    Files.deleteIfExists(draft);
+                }
+            }
+        }
+    }
+
+    private static void copy(Content content, Path draft) throws IOException {
+        try (FileChannel out = FileChannel.open(draft, CREATE_NEW, WRITE)) {
+            for (long done = 0; done < content.fileBytes(); ) {
+                long copied =
+                        content.file().channel().transferTo(content.position() + done, content.fileBytes() - done, out);
+                if (copied <= 0) {
+                    throw new IOException("the local file ends " + (content.fileBytes() - done) + " bytes early");
+                }
+                done += copied;
+            }
+            for (ByteBuffer tail = content.tail().duplicate(); tail.hasRemaining(); ) {
+                out.write(tail);
+            }
+            out.force(false);
+        }
+    }
+
+    private void rename(Path draft, Path file) throws IOException {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+                return;
+            } catch (NoSuchFileException noFolder) {
+                // The folder is new, or it has just gone away with its last object.
+                if (attempt == RENAME_ATTEMPTS_MAX || !Files.exists(draft)) {
+                    throw noFolder;
+                }
+                makeFolder(file.getParent());
+            }
+        }
+    }
+
+    /** Never makes the root. */
+    private void makeFolder(Path folder) throws IOException {
+        if (!folder.equals(root)) {
+            makeFolder(folder.getParent());
+            try {
+                Files.createDirectory(folder);
+            } catch (FileAlreadyExistsException | NoSuchFileException raced) {
+                // The next rename tells.
+            }
+        }
+    }
+
+    /** All of them, because another writer may have made one and not forced it yet. */
+    private void forceFolders(Path file) throws IOException {
+        for (Path folder = file.getParent(); folder != null && folder.startsWith(root); folder = folder.getParent()) {
+            try {
+                files.forceDirectory(folder);
+            } catch (NoSuchFileException deletedMeanwhile) {
+                requireRoot();
+            }
+        }
+    }
+
+    /** The version of a part is good for comparing only, because a digest would need the whole file. */
+    @Override
+    public Versioned get(String key, long position) throws IOException {
+        return call("read", key, () -> {
+            try (FileChannel in = open(key)) {
+                long size = in.size();
+                if (position > 0 && size <= position) {
+                    throw endsEarly(key, size);
+                }
+                ByteBuffer bytes = ByteBuffer.allocate(Math.toIntExact(size - position));
+                fill(key, in, position, bytes);
+                bytes.flip();
+                return new Versioned(
+                        bytes, position == 0 ? digest(bytes) : size + "-" + Files.getLastModifiedTime(path(key)));
+            }
+        });
+    }
+
+    @Override
+    public void read(String key, long position, ByteBuffer into) throws IOException {
+        call("read", key, () -> {
+            try (FileChannel in = open(key)) {
+                fill(key, in, position, into);
+                return null;
+            }
+        });
+    }
+
+    private FileChannel open(String key) throws IOException {
+        try {
+            return FileChannel.open(path(key));
+        } catch (NoSuchFileException missing) {
+            requireRoot();
+            throw new NoSuchObjectException(key);
+        }
+    }
+
+    private void fill(String key, FileChannel in, long position, ByteBuffer into) throws IOException {
+        for (long at = position; into.hasRemaining(); ) {
+            int read = in.read(into, at);
+            if (read < 0) {
+                throw endsEarly(key, in.size());
+            }
+            at += read;
+        }
+    }
+
+    private LogCorruptException endsEarly(String key, long size) {
+        return new LogCorruptException("object " + key + " in " + this + " ends early, after " + size + " bytes");
+    }
+
+    /** Reads only the folders that the answer comes from, and asks for the type only of the names that it passes. */
+    @Override
+    public List<String> list(String prefix, String after) throws IOException {
+        return call("list", prefix, () -> {
+            List<String> keys = new ArrayList<>();
+            PriorityQueue<String> next = new PriorityQueue<>(List.of(prefix));
+            while (!next.isEmpty() && keys.size() < LIST_MAX) {
+                String key = next.poll();
+                try {
+                    if (key.isEmpty() || key.endsWith("/")) {
+                        for (String name : names(key.isEmpty() ? root : path(key))) {
+                            String child = key + name;
+                            if (!name.startsWith(".") && (child.compareTo(after) > 0 || after.startsWith(child))) {
+                                next.add(child);
+                            }
+                        }
+                    } else if (Files.readAttributes(path(key), BasicFileAttributes.class)
+                            .isDirectory()) {
+                        next.add(key + "/"); // "a-b" comes before "a/b"
+                    } else if (key.compareTo(after) > 0) {
+                        keys.add(key);
+                    }
+                } catch (NoSuchFileException gone) {
+                    requireRoot();
+                }
+            }
+            return keys;
+        });
+    }
+
+    private static String[] names(Path folder) throws IOException {
+        String[] names = folder.toFile().list(); // faster than a stream of paths, but it does not say why it fails
+        if (names != null) {
+            return names;
+        }
+        try (var entries = Files.list(folder)) {
+            return entries.map(entry -> entry.getFileName().toString()).toArray(String[]::new);
+        }
+    }
+
+    @Override
+    public void delete(String key) throws IOException {
+        Path file = path(key);
+        call("delete", key, () -> {
+            prepare();
+            KeyLocks.run(work, key, () -> Files.deleteIfExists(file));
+            try {
+                for (Path folder = file.getParent(); !folder.equals(root); folder = folder.getParent()) {
+                    Files.deleteIfExists(folder);
+                }
+            } catch (DirectoryNotEmptyException inUse) {
+                // So are the folders above it.
+            }
+            return null;
+        });
+    }
+
+    @Override
+    public void close() {}
+
+    @Override
+    public String toString() {
+        return "the folder " + root;
+    }
+
+    private <T> T call(String verb, String key, Step<T> step) throws IOException {
+        try {
+            requireRoot();
+            return step.run();
+        } catch (NoSuchObjectException | ConflictException | LogCorruptException answer) {
+            throw answer;
+        } catch (IOException failure) {
+            String cause = failure.getClass() == IOException.class ? failure.getMessage() : failure.toString();
+            throw new IOException("cannot " + verb + " " + key + " in " + this + ": " + cause, failure);
+        }
+    }
+
+    private void requireRoot() throws IOException {
+        boolean usedBefore = used;
+        if (Files.isDirectory(work)) {
+            used = true;
+        } else if (usedBefore) {
+            throw new IOException("it has vanished or cannot be entered. Check that it is mounted");
+        }
+    }
+
+    private Path path(String key) {
+        Path path = root.resolve(key);
+        if (key.isEmpty() || key.startsWith(".") || key.contains("/.") || !path.startsWith(root)) {
+            throw new IllegalArgumentException("not a key: " + key);
+        }
+        return path;
+    }
+
+    private String versionOf(Path file) throws IOException {
+        ByteBuffer bytes = files.readWhole(file);
+        return bytes == null ? null : digest(bytes);
+    }
+
+    private static String digest(ByteBuffer bytes) {
+        try {
+            MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            digest.update(bytes.duplicate());
+            return HexFormat.of().formatHex(digest.digest());
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has SHA-256", e);
+        }
+    }
+
+    @FunctionalInterface
+    private interface Step<T> {
+        T run() throws IOException;
+    }
+}
