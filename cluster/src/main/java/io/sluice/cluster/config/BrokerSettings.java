@@ -111,6 +111,7 @@ public final class BrokerSettings {
         if (values.containsKey(CLUSTER_ID) && cluster != null && cluster.hasSeeds()) {
             findings.warn(CLUSTER_ID + ": without effect, because a cluster of several nodes always gets a random id");
         }
+        TierChecks.checkStart(this, findings);
         ordered("group.min.session.timeout.ms", "group.max.session.timeout.ms", findings);
         ordered("log.cleaner.min.compaction.lag.ms", "log.cleaner.max.compaction.lag.ms", findings);
     }
@@ -177,6 +178,16 @@ public final class BrokerSettings {
     /** {@code log.dirs} or {@code log.dir}. */
     public Path dataDirectory() {
         return dataDirectory;
+    }
+
+    /** {@code sluice.tier.store}, or the folder {@code tier} in the data directory. */
+    public TierLocation tierLocation() {
+        return TierLocation.parse(string(TierLocation.KEY).trim(), dataDirectory);
+    }
+
+    /** Whether {@code sluice.tier.store} is set. */
+    public boolean hasTierStore() {
+        return !string(TierLocation.KEY).isBlank();
     }
 
     /** Whether seeds and voters come from {@code controller.quorum.voters}. */

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.config;
 
+import io.sluice.cluster.metadata.Controller.Outcome;
+
 import io.sluice.cluster.metadata.ConfigRules;
 import io.sluice.cluster.metadata.Controller;
 import io.sluice.cluster.metadata.InternalTopic;
@@ -52,6 +54,16 @@ public final class CatalogConfigRules implements ConfigRules {
     @Override
     public LogConfig logConfig(MetadataImage image, Map<String, String> topic) {
         return topicConfigs.effective(image, topic);
+    }
+
+    @Override
+    public LogConfig logConfig(MetadataImage image, MetadataImage.TopicInfo topic) {
+        return topicConfigs.effective(image, topic);
+    }
+
+    @Override
+    public boolean tiersByDefault(Map<String, String> configs) {
+        return changes.tiersByDefault(configs);
     }
 
     @Override

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.config;
 
+import io.sluice.cluster.metadata.TierImage;
+
 import io.sluice.cluster.metadata.Controller.ConfigOp;
 import io.sluice.cluster.metadata.Controller.Operation;
 import io.sluice.cluster.metadata.MetadataImage;
@@ -29,24 +31,27 @@ public final class ConfigChanges {
     private final List<ConfigLayer> broker;
 
     private final short level;
+    private final int brokers;
 
     /** Knows only what the broker was started with; see {@link #in}. */
     public ConfigChanges(BrokerSettings settings) {
         this(
                 settings,
                 List.of(new ConfigLayer(ConfigSource.STATIC_BROKER, settings.values())),
-                MetadataLevels.KNOWN.max());
+                MetadataLevels.KNOWN.max(),
+                1);
     }
 
-    private ConfigChanges(BrokerSettings settings, List<ConfigLayer> broker, short level) {
+    private ConfigChanges(BrokerSettings settings, List<ConfigLayer> broker, short level, int brokers) {
         this.settings = settings;
         this.broker = broker;
         this.level = level;
+        this.brokers = brokers;
     }
 
     /** The same rules with the broker settings that are in force in an image, including those that were changed at runtime. */
     public ConfigChanges in(MetadataImage image) {
-        return new ConfigChanges(settings, new ConfigResolver(settings).brokerLayers(image), MetadataLevels.of(image));
+        return new ConfigChanges(settings, new ConfigResolver(settings).brokerLayers(image), MetadataLevels.of(image), image.brokers().size());
     }
 
     /**
@@ -78,7 +83,28 @@ public final class ConfigChanges {
      */
     public Outcome topic(Map<String, String> current, boolean replaceAll, List<ConfigOp> ops) {
         Outcome outcome = apply(ConfigCatalog.TOPIC, current, replaceAll, ops);
-        return outcome.configs() == null ? outcome : checkTopic(outcome);
+        if (outcome.configs() == null) {
+            return outcome;
+        }
+        return tierProblem(current, outcome.configs())
+                .map(problem -> Outcome.refused(ErrorCode.INVALID_CONFIG, problem))
+                .orElseGet(() -> checkTopic(outcome));
+    }
+
+    /** Whether {@code sluice.tier.default} applies to a client's new topic with these valid settings. */
+    boolean tiersByDefault(Map<String, String> configs) {
+        return settings.booleanValue(TierChecks.DEFAULT)
+                && level >= MetadataLevels.TIERING
+                && !configs.containsKey(TierImage.ENABLE)
+                && !new TierChecks(broker, configs).isCompacted();
+    }
+
+    private Optional<String> tierProblem(Map<String, String> current, Map<String, String> configs) {
+        boolean wasEnabled = TierImage.isEnabled(current);
+        Optional<String> obstacle = !wasEnabled && TierImage.isEnabled(configs)
+                ? TierChecks.obstacle(settings, level, brokers)
+                : Optional.empty();
+        return obstacle.or(() -> new TierChecks(broker, configs).problem(wasEnabled));
     }
 
     /** A broker's, or with {@code allBrokers} the cluster's, dynamic configuration after changes. */
@@ -87,7 +113,7 @@ public final class ConfigChanges {
         List<ConfigLayer> defaults = broker.stream()
                 .filter(layer -> layer.source() != ConfigSource.DYNAMIC_BROKER)
                 .toList();
-        return new ConfigChanges(settings, defaults, level).apply(ConfigCatalog.BROKER, current, replaceAll, ops);
+        return new ConfigChanges(settings, defaults, level, brokers).apply(ConfigCatalog.BROKER, current, replaceAll, ops);
     }
 
     /** A group's configuration after changes. */

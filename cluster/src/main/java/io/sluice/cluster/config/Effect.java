@@ -7,6 +7,6 @@ public enum Effect {
     ACTS,
     /** Accepted, so that an existing configuration starts unchanged, and without effect: there is nothing here that it could change. */
     NONE,
-    /** Refused unless it asks for what Sluice does anyway: to ignore it would open access or lose data (plug-ins, tiered storage). */
+    /** Refused unless it asks for what Sluice does anyway: to ignore it would open access or lose data (plug-ins). */
     UNSUPPORTED
 }

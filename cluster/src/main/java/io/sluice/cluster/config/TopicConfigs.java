@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.config;
 
+import io.sluice.log.TierConfig;
+import io.sluice.cluster.metadata.TierImage;
+
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.log.LogConfig;
 import io.sluice.log.batch.Compression;
@@ -13,19 +16,30 @@ public final class TopicConfigs {
     /** A write is forced as soon as it has so many records. */
     private static final long EVERY_WRITE = 1;
 
+    /** A segment is uploaded with one request. */
+    private static final int TIERED_SEGMENT_BYTES_MAX = 128 << 20;
+
     private final ConfigResolver resolver;
     private final boolean forcesEveryWrite;
+    private final long uploadMs;
 
     public TopicConfigs(BrokerSettings settings) {
         this.resolver = new ConfigResolver(settings);
         this.forcesEveryWrite = settings.forcesEveryWrite();
+        this.uploadMs = settings.longValue("sluice.tier.upload.ms");
     }
 
     public LogConfig effective(MetadataImage image, MetadataImage.TopicInfo topic) {
-        return effective(image, topic.configs());
+        Lookup lookup = new Lookup(resolver.brokerLayers(image), topic.configs());
+        int generation = image.tier().generation(topic.id());
+        return generation == 0 ? lookup.logConfig() : lookup.logConfig().withTier(lookup.tier(generation));
     }
 
-    /** @param configs what is set for the topic itself */
+    /**
+     * The same without the {@link TierConfig}, which needs the topic's id.
+     *
+     * @param configs what is set for the topic itself
+     */
     public LogConfig effective(MetadataImage image, Map<String, String> configs) {
         return new Lookup(resolver.brokerLayers(image), configs).logConfig();
     }
@@ -42,14 +56,16 @@ public final class TopicConfigs {
         LogConfig logConfig() {
             List<String> policies = ConfigKey.elements(key("cleanup.policy").value());
             Compression compression = compression(key("compression.type").value());
+            // A later change of the broker's cleanup.policy must not compact a tiered topic.
+            boolean tiered = TierImage.isEnabled(configs);
             return new LogConfig(
-                    segmentBytes(),
+                    tiered ? Math.min(segmentBytes(), TIERED_SEGMENT_BYTES_MAX) : segmentBytes(),
                     key("segment.ms").longValue(),
                     key("index.interval.bytes").intValue(),
                     key("retention.ms").longValue(),
                     key("retention.bytes").longValue(),
                     key("max.message.bytes").intValue(),
-                    policies.contains("compact"),
+                    policies.contains("compact") && !tiered,
                     policies.contains("delete"),
                     compression,
                     level(compression),
@@ -63,6 +79,21 @@ public final class TopicConfigs {
                     forcesEveryWrite ? EVERY_WRITE : key("flush.messages").longValue(),
                     key("flush.ms").longValue(),
                     key("min.insync.replicas").intValue());
+        }
+
+        TierConfig tier(int generation) {
+            return new TierConfig(
+                    generation,
+                    TierImage.isEnabled(configs),
+                    key("remote.log.copy.disable").booleanValue(),
+                    local("retention.ms"),
+                    local("retention.bytes"),
+                    uploadMs);
+        }
+
+        private long local(String totalKey) {
+            long local = key("local." + totalKey).longValue();
+            return local == TierChecks.AS_TOTAL ? Math.max(-1, key(totalKey).longValue()) : local;
         }
 
         private int segmentBytes() {

@@ -81,6 +81,9 @@ final class ConfigAlteration {
             return List.of();
         }
         MetadataRecord set = new MetadataRecord.ConfigSet(change.type(), name, Map.copyOf(configs));
+        if (change.type() == ResourceType.TOPIC) {
+            return withTiering(image, image.topic(change.name()).orElseThrow(), configs, set);
+        }
         String secretVersion = configs.get(SECRET_VERSION);
         // A tool may write the version of all brokers back to one of them.
         String inForce =
@@ -90,6 +93,18 @@ final class ConfigAlteration {
         }
         ClusterSecret secret = image.security().secret().orElseThrow();
         return List.of(set, new MetadataRecord.ClusterSecretSet(secret.rotated(Secret.random())));
+    }
+
+    private List<MetadataRecord> withTiering(
+            MetadataImage image, MetadataImage.TopicInfo topic, Map<String, String> configs, MetadataRecord set)
+            throws Refusal {
+        InternalTopic unreserved = rules.internalTopics().unreserved().get(topic.name());
+        if (topic.internal() || (unreserved != null && unreserved.isOwnedWith(configs))) {
+            TierChanges.checkInternal(configs);
+        }
+        return TierChanges.recordFor(image, topic.id(), configs)
+                .map(tier -> List.of(set, tier))
+                .orElse(List.of(set));
     }
 
     /** Only a change that names the owner setting changes it. While the node owns a topic, its fixed settings apply. */

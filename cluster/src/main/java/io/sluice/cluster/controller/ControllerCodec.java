@@ -51,6 +51,8 @@ import java.util.UUID;
  *  17 SetTransactionVersion  i16 version, i8 allowDowngrade, i8 validateOnly                   outcome
  *  18 SetFeature           string feature, then as 17, which older nodes know                  outcome
  *  19 to 23                see {@link SecurityCodec}
+ *  24 SetTierStore         uuid id                                                             i16 error
+ *  25 ForgetTiered         uuid topicId, i32 generation                                        i16 error
  *
  *   endpoint       string listener, string host, i32 port
  *   newTopic       string name, i32 partitions, i16 replicationFactor, list of (list of i32), map configs
@@ -97,7 +99,9 @@ public final class ControllerCodec {
         DELETE_ACLS(20),
         ALTER_USERS(21),
         ALTER_QUOTAS(22),
-        LOG_OUT(23);
+        LOG_OUT(23),
+        SET_TIER_STORE(24),
+        FORGET_TIERED(25);
 
         private final byte number;
         private final byte version;
@@ -148,6 +152,10 @@ public final class ControllerCodec {
                 return REDUCE_SETS;
             } else if (request instanceof ControllerRequest.UnregisterBroker) {
                 return UNREGISTER_BROKER;
+            } else if (request instanceof ControllerRequest.SetTierStore) {
+                return SET_TIER_STORE;
+            } else if (request instanceof ControllerRequest.ForgetTiered) {
+                return FORGET_TIERED;
             }
             return ofOthers(request);
         }
@@ -220,6 +228,10 @@ public final class ControllerCodec {
             out.uuid(confirm.topicId()).i32(confirm.partition()).i32(confirm.version());
         } else if (request instanceof ControllerRequest.RaiseLevel raise) {
             out.i16(raise.level()).i8(raise.validateOnly() ? 1 : 0);
+        } else if (request instanceof ControllerRequest.SetTierStore set) {
+            out.uuid(set.id());
+        } else if (request instanceof ControllerRequest.ForgetTiered forget) {
+            MetadataCodec.ended(out, forget.ended());
         } else if (request instanceof ControllerRequest.SecurityRequest<?> security) {
             SecurityCodec.write(out, security);
         } else if (request instanceof ControllerRequest.SetFeature set) {
@@ -290,6 +302,8 @@ public final class ControllerCodec {
             case ALTER_USERS -> new ControllerRequest.AlterUsers(in.list(SecurityCodec::userChange));
             case ALTER_QUOTAS -> new ControllerRequest.AlterQuotas(in.list(MetadataCodec::quota));
             case LOG_OUT -> SecurityCodec.logOut(in);
+            case SET_TIER_STORE -> new ControllerRequest.SetTierStore(in.uuid());
+            case FORGET_TIERED -> new ControllerRequest.ForgetTiered(MetadataCodec.ended(in));
         };
     }
 
@@ -299,7 +313,7 @@ public final class ControllerCodec {
         Type type = Type.of(request);
         ByteWriter out = new ByteWriter().i8(type.number()).i8(VERSION);
         switch (type) {
-            case BOOTSTRAP, REGISTER_BROKER, REPORT_REPLICAS, REDUCE_SETS, CONTINUE_BALANCING, CONFIRM_SET ->
+            case BOOTSTRAP, REGISTER_BROKER, REPORT_REPLICAS, REDUCE_SETS, CONTINUE_BALANCING, CONFIRM_SET, SET_TIER_STORE, FORGET_TIERED ->
                 out.i16(((ErrorCode) answer).code());
             case CREATE_TOPICS, CREATE_PARTITIONS, DELETE_TOPICS ->
                 out.list((List<TopicResult>) answer, ControllerCodec::write);
@@ -331,7 +345,7 @@ public final class ControllerCodec {
                 throw new MetadataFormatException("unexpected response of the controller to " + type + ": " + number);
             }
             return switch (type) {
-                case BOOTSTRAP, REGISTER_BROKER, REPORT_REPLICAS, REDUCE_SETS, CONTINUE_BALANCING, CONFIRM_SET ->
+                case BOOTSTRAP, REGISTER_BROKER, REPORT_REPLICAS, REDUCE_SETS, CONTINUE_BALANCING, CONFIRM_SET, SET_TIER_STORE, FORGET_TIERED ->
                     ErrorCode.of(in.i16());
                 case CREATE_TOPICS, CREATE_PARTITIONS, DELETE_TOPICS -> in.list(ControllerCodec::topicResult);
                 case CREATE_INTERNAL_TOPIC -> topicResult(in);

@@ -92,6 +92,10 @@ public final class ControllerCore {
             return LevelRaising.decide(image, raise, levels, rules);
         } else if (request instanceof ControllerRequest.SetFeature set) {
             return FeatureChanges.decide(image, set);
+        } else if (request instanceof ControllerRequest.SetTierStore set) {
+            return TierChanges.decide(image, set);
+        } else if (request instanceof ControllerRequest.ForgetTiered forget) {
+            return TierChanges.decide(image, forget);
         } else if (request instanceof ControllerRequest.DescribeQuorum describe) {
             return Decision.nothing(describe.refused(ErrorCode.LEADER_NOT_AVAILABLE, null));
         } else {

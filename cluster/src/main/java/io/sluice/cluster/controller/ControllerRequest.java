@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.controller;
 
+import io.sluice.cluster.metadata.TierImage;
+
 import io.sluice.cluster.metadata.ClusterFeature;
 import io.sluice.cluster.metadata.Controller.AclsDeleted;
 import io.sluice.cluster.metadata.Controller.ConfigChange;
@@ -239,6 +241,22 @@ public sealed interface ControllerRequest<R> {
      * been replaced can give it.
      */
     record ConfirmSet(UUID topicId, int partition, int version) implements ControllerRequest<ErrorCode> {
+        @Override
+        public ErrorCode refused(ErrorCode error, String message) {
+            return error;
+        }
+    }
+
+    /** Names the store of tiered topics. Only the first id is kept, and later ones get no error: read the id from the image. */
+    record SetTierStore(UUID id) implements ControllerRequest<ErrorCode> {
+        @Override
+        public ErrorCode refused(ErrorCode error, String message) {
+            return error;
+        }
+    }
+
+    /** The objects of an ended generation are deleted. Says nothing new when it is told again. */
+    record ForgetTiered(TierImage.Ended ended) implements ControllerRequest<ErrorCode> {
         @Override
         public ErrorCode refused(ErrorCode error, String message) {
             return error;

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.controller;
 
+import io.sluice.cluster.metadata.TierImage;
+
 import io.sluice.cluster.metadata.ClusterImage;
 import io.sluice.cluster.metadata.ConfigRules;
 import io.sluice.cluster.metadata.Controller.NewTopic;
@@ -61,6 +63,7 @@ final class TopicCreation {
                 room.take(partitions);
                 takenKeys.put(TopicNames.collisionKey(topic.name()), topic.name());
                 records.add(created);
+                TierChanges.recordFor(image, created.id(), configs).ifPresent(records::add);
                 results.add(TopicResults.success(topic.name(), created.id(), created.partitions(), created.configs()));
             } catch (Refusal refusal) {
                 results.add(TopicResults.failure(topic.name(), null, refusal.error(), refusal.getMessage()));
@@ -128,7 +131,16 @@ final class TopicCreation {
         wanted.putAll(topic.configs());
         // A tool that copies a topic with all its settings must still be able to fill the copy.
         rules.internalTopics().unreserved().values().forEach(internal -> wanted.remove(internal.ownerSetting()));
-        return checked(image, wanted);
+        Map<String, String> configs = checked(image, wanted);
+        if (rules.internalTopics().named(topic.name()).isPresent()) {
+            TierChanges.checkInternal(configs);
+        } else if (!rules.internalTopics().unreserved().containsKey(topic.name())
+                && rules.in(image).tiersByDefault(configs)) {
+            // It is stored with the topic, so that a later change of the default turns nothing off.
+            wanted.put(TierImage.ENABLE, "true");
+            return checked(image, wanted);
+        }
+        return configs;
     }
 
     private Map<String, String> checked(ClusterImage image, Map<String, String> wanted) throws Refusal {

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.controller;
 
+import java.util.Map;
+
 import io.sluice.cluster.metadata.Controller.TopicResult;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataRecord;
@@ -30,6 +32,7 @@ final class TopicDeletion {
                         TopicResults.failure(topic.get().name(), id, ErrorCode.INVALID_REQUEST, "Duplicate topic id."));
             } else {
                 records.add(new MetadataRecord.TopicDeleted(id));
+                TierChanges.recordFor(image, id, Map.of()).ifPresent(records::add);
                 results.add(TopicResults.success(
                         topic.get().name(),
                         id,

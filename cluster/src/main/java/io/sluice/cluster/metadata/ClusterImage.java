@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.metadata;
 
+import io.sluice.cluster.metadata.MetadataImage.BrokerInfo;
+import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
+import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
+
 import io.sluice.cluster.security.SecurityImage;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -31,7 +35,8 @@ public final class ClusterImage implements MetadataImage {
             0,
             new Ages(0, Map.of(), Map.of()),
             new Groups(false, Map.of()),
-            SecurityImage.EMPTY);
+            SecurityImage.EMPTY,
+            TierImage.EMPTY);
 
     /** A broker's data directory, when it was first registered, and what its program knows. */
     private record Directory(UUID id, long since, MetadataLevels levels) {}
@@ -55,6 +60,7 @@ public final class ClusterImage implements MetadataImage {
     private final Ages ages;
     private final Groups groups;
     private final SecurityImage security;
+    private final TierImage tier;
 
     private ClusterImage(
             long offset,
@@ -69,7 +75,8 @@ public final class ClusterImage implements MetadataImage {
             long nextProducerId,
             Ages ages,
             Groups groups,
-            SecurityImage security) {
+            SecurityImage security,
+            TierImage tier) {
         this.offset = offset;
         this.clusterId = clusterId;
         this.placementGroupCount = placementGroupCount;
@@ -83,6 +90,7 @@ public final class ClusterImage implements MetadataImage {
         this.ages = ages;
         this.groups = groups;
         this.security = security;
+        this.tier = tier;
     }
 
     @Override
@@ -138,6 +146,11 @@ public final class ClusterImage implements MetadataImage {
     @Override
     public SecurityImage security() {
         return security;
+    }
+
+    @Override
+    public TierImage tier() {
+        return tier;
     }
 
     @Override
@@ -220,6 +233,7 @@ public final class ClusterImage implements MetadataImage {
         private boolean groupsPlacedLikeKafka;
         private Map<String, Map<String, String>> groupConfigs;
         private final List<MetadataRecord.SecurityRecord> securityRecords = new ArrayList<>();
+        private final List<MetadataRecord> tierRecords = new ArrayList<>();
 
         Delta(ClusterImage base) {
             this.base = base;
@@ -259,6 +273,7 @@ public final class ClusterImage implements MetadataImage {
                 replayChanged(changed);
             } else if (record instanceof MetadataRecord.TopicDeleted deleted) {
                 replayDeleted(topic(deleted.topicId()));
+                tierRecords.add(deleted);
             } else if (record instanceof MetadataRecord.ConfigSet set) {
                 replayConfig(set);
             } else if (record instanceof MetadataRecord.ProducerIdsAllocated allocated) {
@@ -274,6 +289,8 @@ public final class ClusterImage implements MetadataImage {
                 groupsPlacedLikeKafka = true;
             } else if (record instanceof MetadataRecord.SecurityRecord change) {
                 securityRecords.add(change);
+            } else if (record instanceof MetadataRecord.TierRecord) {
+                tierRecords.add(record);
             }
         }
 
@@ -377,7 +394,8 @@ public final class ClusterImage implements MetadataImage {
                     new Groups(
                             groupsPlacedLikeKafka,
                             groupConfigs == null ? base.groupConfigs() : Collections.unmodifiableMap(groupConfigs)),
-                    SecurityRecords.replay(base.security, securityRecords));
+                    SecurityRecords.replay(base.security, securityRecords),
+                    base.tier.with(tierRecords));
         }
     }
 }

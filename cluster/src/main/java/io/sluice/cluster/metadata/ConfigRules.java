@@ -26,8 +26,18 @@ public interface ConfigRules {
     /** A resource's configuration after changes. */
     Outcome change(Map<String, String> current, Controller.ConfigChange change);
 
-    /** The settings that a topic's logs act on, of what the image has for the broker and what was set for the topic. */
+    /** The settings that a topic's logs act on, of what the image has for the broker and what was set for the topic. They say nothing of tiering. */
     LogConfig logConfig(MetadataImage image, Map<String, String> topicConfigs);
+
+    /** The same with tiered storage, for which the image has the topic's generation. */
+    default LogConfig logConfig(MetadataImage image, MetadataImage.TopicInfo topic) {
+        return logConfig(image, topic.configs());
+    }
+
+    /** Whether {@code sluice.tier.default} applies to a client's new topic with these valid settings. */
+    default boolean tiersByDefault(Map<String, String> configs) {
+        return false;
+    }
 
     /** {@code num.partitions}. */
     int defaultPartitions();

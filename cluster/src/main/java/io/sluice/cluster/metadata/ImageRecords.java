@@ -47,6 +47,7 @@ final class ImageRecords {
                 .forEach((group, configs) ->
                         records.add(new MetadataRecord.ConfigSet(Controller.ResourceType.GROUP, group, configs)));
         records.addAll(SecurityRecords.of(image.security()));
+        records.addAll(image.tier().records());
         return records;
     }
 

@@ -45,6 +45,10 @@ import java.util.List;
  *  16 ClusterSecretSet      bytes permanent, bytes current, bytes previous
  *  17 KafkaGroupPlacement   no fields
  *  18 LogoutsSet            string principal type, string principal name, {@link Logouts} (no sessions and 0: removed)
+ *  19 TierStoreSet          uuid id
+ *  20 TierEnabled           uuid topicId, i32 generation
+ *  21 TierEnded             uuid topicId, i32 generation
+ *  22 TierForgotten         uuid topicId, i32 generation
  *
  *   string      i32 length in bytes (-1: null, where ? stands), UTF-8
  *   bytes       i32 length, then the bytes
@@ -79,7 +83,11 @@ public final class MetadataCodec {
         CLIENT_QUOTA_SET(15),
         CLUSTER_SECRET_SET(16),
         KAFKA_GROUP_PLACEMENT(17),
-        LOGOUTS_SET(18);
+        LOGOUTS_SET(18),
+        TIER_STORE_SET(19),
+        TIER_ENABLED(20),
+        TIER_ENDED(21),
+        TIER_FORGOTTEN(22);
 
         final short number;
 
@@ -160,8 +168,22 @@ public final class MetadataCodec {
             begin(out, Type.KAFKA_GROUP_PLACEMENT);
         } else if (record instanceof MetadataRecord.SecurityRecord security) {
             encode(out, security);
+        } else if (record instanceof MetadataRecord.TierRecord tier) {
+            encode(out, tier);
         }
         return out.toBytes();
+    }
+
+    private static void encode(ByteWriter out, MetadataRecord.TierRecord record) {
+        if (record instanceof MetadataRecord.TierStoreSet set) {
+            begin(out, Type.TIER_STORE_SET).uuid(set.id());
+        } else if (record instanceof MetadataRecord.TierEnabled enabled) {
+            begin(out, Type.TIER_ENABLED).uuid(enabled.topicId()).i32(enabled.generation());
+        } else if (record instanceof MetadataRecord.TierEnded end) {
+            ended(begin(out, Type.TIER_ENDED), end.ended());
+        } else if (record instanceof MetadataRecord.TierForgotten forgotten) {
+            ended(begin(out, Type.TIER_FORGOTTEN), forgotten.ended());
+        }
     }
 
     private static void encode(ByteWriter out, MetadataRecord.SecurityRecord record) {
@@ -241,6 +263,10 @@ public final class MetadataCodec {
             case KAFKA_GROUP_PLACEMENT -> new MetadataRecord.KafkaGroupPlacement();
             case LOGOUTS_SET ->
                 new MetadataRecord.LogoutsSet(new Principal(in.string(), in.string()), Logouts.read(in));
+            case TIER_STORE_SET -> new MetadataRecord.TierStoreSet(in.uuid());
+            case TIER_ENABLED -> new MetadataRecord.TierEnabled(in.uuid(), in.i32());
+            case TIER_ENDED -> new MetadataRecord.TierEnded(ended(in));
+            case TIER_FORGOTTEN -> new MetadataRecord.TierForgotten(ended(in));
         };
     }
 
@@ -269,6 +295,16 @@ public final class MetadataCodec {
     /** What {@link #endpoint(ByteWriter, MetadataImage.Endpoint)} has written. */
     public static MetadataImage.Endpoint endpoint(ByteReader in) {
         return new MetadataImage.Endpoint(in.string(), in.string(), in.i32());
+    }
+
+    /** Writes the fields of an ended generation. */
+    public static void ended(ByteWriter out, TierImage.Ended ended) {
+        out.uuid(ended.topicId()).i32(ended.generation());
+    }
+
+    /** Reads the fields of an ended generation. */
+    public static TierImage.Ended ended(ByteReader in) {
+        return new TierImage.Ended(in.uuid(), in.i32());
     }
 
     /** Reads the fields of an ACL. */

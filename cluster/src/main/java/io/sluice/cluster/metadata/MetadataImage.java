@@ -42,6 +42,11 @@ public interface MetadataImage {
         return SecurityImage.EMPTY;
     }
 
+    /** The store and the generations of tiered topics. */
+    default TierImage tier() {
+        return TierImage.EMPTY;
+    }
+
     /** What is set for groups, by group id. Images share this map as long as it does not change. */
     default Map<String, Map<String, String>> groupConfigs() {
         return Map.of();

@@ -16,6 +16,7 @@ package io.sluice.cluster.metadata;
  *   level 7   derived logins, and internal topics that belong to an engine
  *   level 8   the schema registry, and its topic settings
  *   level 9   SQL: its catalog, the logins of queries, and the names that belong to them
+ *   level 10  tiered topics
  * </pre>
  *
  * @param min lowest that it can work at
@@ -29,7 +30,7 @@ public record MetadataLevels(short min, short max) {
     public static final MetadataLevels FIRST = new MetadataLevels(1, 1);
 
     /** Of this program. */
-    public static final MetadataLevels KNOWN = new MetadataLevels(1, 9);
+    public static final MetadataLevels KNOWN = new MetadataLevels(1, 10);
 
     /** From this level on a registered broker has an address for each of its listeners. */
     public static final short LISTENERS = 2;
@@ -57,6 +58,9 @@ public record MetadataLevels(short min, short max) {
 
     /** From this level on SQL can run. An older node would refuse the logins of queries, and let clients read their topics. */
     public static final short SQL = 9;
+
+    /** From this level on topics can be tiered. An older node would take the first record on its disk for the start of the log. */
+    public static final short TIERING = 10;
 
     public MetadataLevels {
         if (min < 1 || max < min) {

@@ -98,4 +98,18 @@ public sealed interface MetadataRecord {
 
     /** All logouts of a principal from now on. This belongs to level {@link MetadataLevels#LOGOUTS}. */
     record LogoutsSet(Principal principal, Logouts logouts) implements SecurityRecord {}
+
+    /** A change of the {@linkplain MetadataImage#tier tier image}. These belong to level {@link MetadataLevels#TIERING}. */
+    sealed interface TierRecord extends MetadataRecord {}
+
+    record TierStoreSet(UUID id) implements TierRecord {}
+
+    /** The generation of a topic from now on. It is in the batch that sets {@code remote.storage.enable}. */
+    record TierEnabled(UUID topicId, int generation) implements TierRecord {}
+
+    /** The objects of a generation are to be deleted. */
+    record TierEnded(TierImage.Ended ended) implements TierRecord {}
+
+    /** The objects of a generation are deleted. */
+    record TierForgotten(TierImage.Ended ended) implements TierRecord {}
 }

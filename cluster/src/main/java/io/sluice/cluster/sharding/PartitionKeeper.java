@@ -81,7 +81,8 @@ public final class PartitionKeeper implements MetadataPublisher.ChangeListener {
                 TopicInfo known = before.topic(topic.id()).orElse(null);
                 if (known != topic) {
                     place(after, topic, known == null ? List.of() : known.partitions());
-                    if (known != null && !known.configs().equals(topic.configs())) {
+                    // Tiering may have been turned off and on again between the two images.
+                    if (known != null && (!known.configs().equals(topic.configs()) || before.tier().generation(topic.id()) != after.tier().generation(topic.id()))) {
                         configure(after, topic);
                     }
                 }
@@ -199,7 +200,7 @@ public final class PartitionKeeper implements MetadataPublisher.ChangeListener {
     }
 
     private void configure(ClusterImage image, TopicInfo topic) {
-        LogConfig config = rules.logConfig(image, topic.configs());
+        LogConfig config = rules.logConfig(image, topic);
         for (ActorRef<PartitionCommand> actor : partitions.actors(topic.id())) {
             actor.tell(new PartitionCommand.Configure(config));
         }

@@ -11,7 +11,7 @@ import java.util.Map;
  * otherwise resolve every key a thousand times. Any thread.
  */
 final class TopicLogConfigs {
-    /** What the settings were resolved from; images share what has not changed, so identity tells. */
+    /** What the settings were resolved from; images share what has not changed, so identity tells. A new generation comes with a new topic object. */
     private record Resolved(
             MetadataImage.TopicInfo topic, Map<String, String> cluster, Map<String, String> broker, LogConfig config) {
         @SuppressWarnings("ReferenceEquality")
@@ -36,7 +36,7 @@ final class TopicLogConfigs {
                     topic,
                     image.brokerConfig(null),
                     image.brokerConfig(brokerId),
-                    rules.logConfig(image, topic.configs()));
+                    rules.logConfig(image, topic));
             last = known;
         }
         return known.config();
