@@ -22,6 +22,7 @@ import io.sluice.cluster.security.port.Exposure;
 import io.sluice.cluster.tls.TlsSource;
 import io.sluice.cluster.transaction.MarkerWriter;
 import io.sluice.log.ErrorCode;
+import io.sluice.log.tier.Tier;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -60,6 +61,11 @@ public interface Node {
 
     /** The disk of the data folder a moment ago, within {@code sluice.disk.max.bytes}. Empty if its size is unknown. */
     Optional<DiskSpace> disk();
+
+    /** What the tiered logs of this node share. Empty until tiered storage is used here. */
+    default Optional<Tier> tier() {
+        return Optional.empty();
+    }
 
     /** Who leads the partition, as far as this node knows; a leader is named only once it serves. */
     Leadership leadership(UUID topicId, int partition);

@@ -8,6 +8,7 @@ import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.metadata.InternalTopics;
 import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.service.Service;
+import io.sluice.cluster.tier.Buckets;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
@@ -24,6 +25,7 @@ import java.util.List;
  * @param replicaFetches brings records from the replicas of other nodes
  * @param levels of the metadata that this node works at: the program's, but for tests
  * @param services in the order in which they are opened
+ * @param buckets opens the store for tiered topics if that is a bucket
  */
 public record NodeOptions(
         BrokerSettings settings,
@@ -36,7 +38,36 @@ public record NodeOptions(
         MeterRegistry metrics,
         InstantSource clock,
         MetadataLevels levels,
-        List<Service> services) {
+        List<Service> services,
+        Buckets buckets) {
+
+    /** For a node that tiers only to folders. */
+    public NodeOptions(
+            BrokerSettings settings,
+            Path dataDirectory,
+            String akkaHost,
+            int akkaPort,
+            String advertisedHost,
+            int advertisedPort,
+            ReplicaFetches.Factory replicaFetches,
+            MeterRegistry metrics,
+            InstantSource clock,
+            MetadataLevels levels,
+            List<Service> services) {
+        this(
+                settings,
+                dataDirectory,
+                akkaHost,
+                akkaPort,
+                advertisedHost,
+                advertisedPort,
+                replicaFetches,
+                metrics,
+                clock,
+                levels,
+                services,
+                Buckets.NONE);
+    }
 
     /** As the settings say; Kafka's address is the loopback one. */
     public static NodeOptions of(BrokerSettings settings, Path dataDirectory) {
@@ -66,7 +97,8 @@ public record NodeOptions(
                 metrics,
                 clock,
                 levels,
-                services);
+                services,
+                buckets);
     }
 
     public NodeOptions withAdvertised(String host, int port) {
@@ -81,7 +113,8 @@ public record NodeOptions(
                 metrics,
                 clock,
                 levels,
-                services);
+                services,
+                buckets);
     }
 
     public NodeOptions withReplicaFetches(ReplicaFetches.Factory factory) {
@@ -96,7 +129,8 @@ public record NodeOptions(
                 metrics,
                 clock,
                 levels,
-                services);
+                services,
+                buckets);
     }
 
     public NodeOptions withMetrics(MeterRegistry registry) {
@@ -111,7 +145,8 @@ public record NodeOptions(
                 registry,
                 clock,
                 levels,
-                services);
+                services,
+                buckets);
     }
 
     public NodeOptions withClock(InstantSource source) {
@@ -126,7 +161,8 @@ public record NodeOptions(
                 metrics,
                 source,
                 levels,
-                services);
+                services,
+                buckets);
     }
 
     /** A node of another program, as it were. */
@@ -142,7 +178,8 @@ public record NodeOptions(
                 metrics,
                 clock,
                 known,
-                services);
+                services,
+                buckets);
     }
 
     public NodeOptions withServices(List<Service> all) {
@@ -157,7 +194,24 @@ public record NodeOptions(
                 metrics,
                 clock,
                 levels,
-                all);
+                all,
+                buckets);
+    }
+
+    public NodeOptions withBuckets(Buckets opener) {
+        return new NodeOptions(
+                settings,
+                dataDirectory,
+                akkaHost,
+                akkaPort,
+                advertisedHost,
+                advertisedPort,
+                replicaFetches,
+                metrics,
+                clock,
+                levels,
+                services,
+                opener);
     }
 
     public InternalTopics internalTopics() {

@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.config;
 
-import io.sluice.cluster.metadata.Controller.Outcome;
-
 import io.sluice.cluster.metadata.ConfigRules;
 import io.sluice.cluster.metadata.Controller;
+import io.sluice.cluster.metadata.Controller.Outcome;
 import io.sluice.cluster.metadata.InternalTopic;
 import io.sluice.cluster.metadata.InternalTopics;
 import io.sluice.cluster.metadata.MetadataImage;

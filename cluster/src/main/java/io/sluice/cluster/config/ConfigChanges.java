@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.config;
 
-import io.sluice.cluster.metadata.TierImage;
-
 import io.sluice.cluster.metadata.Controller.ConfigOp;
 import io.sluice.cluster.metadata.Controller.Operation;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataLevels;
+import io.sluice.cluster.metadata.TierImage;
 import io.sluice.log.ErrorCode;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -51,7 +50,11 @@ public final class ConfigChanges {
 
     /** The same rules with the broker settings that are in force in an image, including those that were changed at runtime. */
     public ConfigChanges in(MetadataImage image) {
-        return new ConfigChanges(settings, new ConfigResolver(settings).brokerLayers(image), MetadataLevels.of(image), image.brokers().size());
+        return new ConfigChanges(
+                settings,
+                new ConfigResolver(settings).brokerLayers(image),
+                MetadataLevels.of(image),
+                image.brokers().size());
     }
 
     /**
@@ -113,7 +116,8 @@ public final class ConfigChanges {
         List<ConfigLayer> defaults = broker.stream()
                 .filter(layer -> layer.source() != ConfigSource.DYNAMIC_BROKER)
                 .toList();
-        return new ConfigChanges(settings, defaults, level, brokers).apply(ConfigCatalog.BROKER, current, replaceAll, ops);
+        return new ConfigChanges(settings, defaults, level, brokers)
+                .apply(ConfigCatalog.BROKER, current, replaceAll, ops);
     }
 
     /** A group's configuration after changes. */

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.config;
 
+import io.sluice.cluster.metadata.MetadataLevels;
+import io.sluice.cluster.metadata.TierImage;
 import java.util.List;
 import java.util.Map;
-import io.sluice.cluster.metadata.MetadataLevels;
 import java.util.Optional;
-import io.sluice.cluster.metadata.TierImage;
 
 /** The rules for tiered storage in the settings of a node and of a topic. */
 final class TierChecks {

@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.config;
 
-import io.sluice.log.TierConfig;
-import io.sluice.cluster.metadata.TierImage;
-
 import io.sluice.cluster.metadata.MetadataImage;
+import io.sluice.cluster.metadata.TierImage;
 import io.sluice.log.LogConfig;
+import io.sluice.log.TierConfig;
 import io.sluice.log.batch.Compression;
 import java.util.List;
 import java.util.Locale;

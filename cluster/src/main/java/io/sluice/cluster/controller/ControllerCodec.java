@@ -313,8 +313,14 @@ public final class ControllerCodec {
         Type type = Type.of(request);
         ByteWriter out = new ByteWriter().i8(type.number()).i8(VERSION);
         switch (type) {
-            case BOOTSTRAP, REGISTER_BROKER, REPORT_REPLICAS, REDUCE_SETS, CONTINUE_BALANCING, CONFIRM_SET, SET_TIER_STORE, FORGET_TIERED ->
-                out.i16(((ErrorCode) answer).code());
+            case BOOTSTRAP,
+                    REGISTER_BROKER,
+                    REPORT_REPLICAS,
+                    REDUCE_SETS,
+                    CONTINUE_BALANCING,
+                    CONFIRM_SET,
+                    SET_TIER_STORE,
+                    FORGET_TIERED -> out.i16(((ErrorCode) answer).code());
             case CREATE_TOPICS, CREATE_PARTITIONS, DELETE_TOPICS ->
                 out.list((List<TopicResult>) answer, ControllerCodec::write);
             case CREATE_INTERNAL_TOPIC -> write(out, (TopicResult) answer);
@@ -345,8 +351,14 @@ public final class ControllerCodec {
                 throw new MetadataFormatException("unexpected response of the controller to " + type + ": " + number);
             }
             return switch (type) {
-                case BOOTSTRAP, REGISTER_BROKER, REPORT_REPLICAS, REDUCE_SETS, CONTINUE_BALANCING, CONFIRM_SET, SET_TIER_STORE, FORGET_TIERED ->
-                    ErrorCode.of(in.i16());
+                case BOOTSTRAP,
+                        REGISTER_BROKER,
+                        REPORT_REPLICAS,
+                        REDUCE_SETS,
+                        CONTINUE_BALANCING,
+                        CONFIRM_SET,
+                        SET_TIER_STORE,
+                        FORGET_TIERED -> ErrorCode.of(in.i16());
                 case CREATE_TOPICS, CREATE_PARTITIONS, DELETE_TOPICS -> in.list(ControllerCodec::topicResult);
                 case CREATE_INTERNAL_TOPIC -> topicResult(in);
                 case ALTER_CONFIGS -> in.list(ControllerCodec::configResult);

@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.controller;
 
-import io.sluice.cluster.metadata.TierImage;
-
 import io.sluice.cluster.metadata.ClusterFeature;
 import io.sluice.cluster.metadata.Controller.AclsDeleted;
 import io.sluice.cluster.metadata.Controller.ConfigChange;
@@ -16,6 +14,7 @@ import io.sluice.cluster.metadata.Controller.TopicResult;
 import io.sluice.cluster.metadata.Controller.UserChange;
 import io.sluice.cluster.metadata.MetadataImage.Endpoint;
 import io.sluice.cluster.metadata.MetadataLevels;
+import io.sluice.cluster.metadata.TierImage;
 import io.sluice.cluster.quota.QuotaChange;
 import io.sluice.cluster.security.Identity;
 import io.sluice.cluster.security.acl.Acl;

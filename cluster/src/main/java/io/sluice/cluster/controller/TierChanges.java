@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.controller;
 
-import io.sluice.log.ErrorCode;
-import java.util.List;
-import java.util.Map;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.metadata.MetadataRecord;
-import java.util.Optional;
 import io.sluice.cluster.metadata.TierImage;
+import io.sluice.log.ErrorCode;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 
 /** Changes of the {@link TierImage}. */

@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.controller;
 
-import io.sluice.cluster.metadata.TierImage;
-
 import io.sluice.cluster.metadata.ClusterImage;
 import io.sluice.cluster.metadata.ConfigRules;
 import io.sluice.cluster.metadata.Controller.NewTopic;
@@ -11,6 +9,7 @@ import io.sluice.cluster.metadata.InternalTopic;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
 import io.sluice.cluster.metadata.MetadataRecord;
+import io.sluice.cluster.metadata.TierImage;
 import io.sluice.cluster.metadata.TopicNames;
 import io.sluice.cluster.security.EngineResources;
 import io.sluice.log.ErrorCode;

@@ -29,6 +29,8 @@ import org.slf4j.LoggerFactory;
  *     node.properties   format.version=1, node.id, directory.id, cluster.id (once it is known)
  *     replica-state     journal of promised and synced epochs
  *     reserve           space for starting and deleting when the disk is full
+ *     tier/             the default object store
+ *     tier-cache/       records downloaded from the object store; emptied at each start
  *     topics/           see PartitionFolders
  * </pre>
  */

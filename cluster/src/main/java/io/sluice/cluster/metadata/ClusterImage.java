@@ -4,7 +4,6 @@ package io.sluice.cluster.metadata;
 import io.sluice.cluster.metadata.MetadataImage.BrokerInfo;
 import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
-
 import io.sluice.cluster.security.SecurityImage;
 import java.util.ArrayList;
 import java.util.Collections;

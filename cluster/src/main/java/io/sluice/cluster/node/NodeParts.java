@@ -76,6 +76,7 @@ import io.sluice.cluster.sharding.PartitionFolders;
 import io.sluice.cluster.sharding.PartitionKeeper;
 import io.sluice.cluster.sharding.PartitionSharding;
 import io.sluice.cluster.sharding.ReplicaHome;
+import io.sluice.cluster.tier.NodeTier;
 import io.sluice.cluster.transaction.LocalMarkers;
 import io.sluice.cluster.transaction.NodeTransactions;
 import io.sluice.log.ErrorCode;
@@ -129,6 +130,7 @@ final class NodeParts {
     final MetadataSnapshots snapshots;
     final ReplicaStateKeeper states;
     final LogContext logs;
+    final NodeTier tier;
     final NodeServices services = new NodeServices();
     final ServiceContext context;
     final NodeGroups groups;
@@ -164,7 +166,6 @@ final class NodeParts {
         this.batches = new MetadataBatches(options.clock());
         this.folders = new PartitionFolders(directory.path());
         this.reserve = directory.reserve(settings.longValue("sluice.disk.reserve.bytes"));
-        this.disk = diskGuard();
         this.states = ReplicaStateKeeper.open(directory.path().resolve("replica-state"), reserve, background);
         this.peers = new Peers(settings.nodeId(), ports.profile());
         ControllerAccess access = controllerAccess();
@@ -186,6 +187,8 @@ final class NodeParts {
                 context, transactions.enroller, new DeferredShareStates(() -> services.find(ShareStates.class)
                         .orElseThrow()));
         this.logs = LogContext.of(new NioLogFiles(reserve), options.clock(), background, logLimits(settings));
+        this.tier = new NodeTier(context, logs, key -> dynamic(settings, key));
+        this.disk = diskGuard();
         this.snapshots = MetadataSnapshots.open(logs.files(), metadataFolder());
         this.partitionContext = partitionContext();
         ReplicaHome home = new ReplicaHome(directory.directoryId(), BootId.read());
@@ -240,14 +243,15 @@ final class NodeParts {
                         background,
                         new BoundedExecutor(background, limits.cleanerThreads()),
                         options.clock())
-                .with(transactions.enroller, disk, () -> null);
+                .with(transactions.enroller, disk, tier::get);
     }
 
     private DiskGuard diskGuard() {
         long maxBytes = options.settings().longValue("sluice.disk.max.bytes");
         DiskGuard guard = new DiskGuard(
                 () -> DiskSpace.of(directory.path())
-                        .map(space -> maxBytes == 0 ? space : space.limitedTo(maxBytes, logBytes())),
+                        .map(space ->
+                                maxBytes == 0 ? space : space.limitedTo(maxBytes, logBytes() + tier.cacheBytes())),
                 options.settings().longValue("sluice.disk.free.min.bytes"),
                 partition -> partition.topic().equals(TopicNames.METADATA)
                         || images.image()

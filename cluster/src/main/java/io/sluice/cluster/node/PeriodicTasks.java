@@ -26,6 +26,7 @@ final class PeriodicTasks {
     private static final Duration RESERVE_INTERVAL = Duration.ofSeconds(5);
     private static final Duration CLAIM_INTERVAL = Duration.ofSeconds(5);
 
+    private static final Duration TIER_INTERVAL = Duration.ofSeconds(1);
     private static final Duration REPLICAS_INTERVAL = Duration.ofMillis(500);
 
     private final NodeParts parts;
@@ -48,6 +49,7 @@ final class PeriodicTasks {
         every(RESERVE_INTERVAL, () -> parts.background.execute(this::refillReserve));
         parts.background.execute(parts.disk::check);
         every(DiskGuard.CHECK_INTERVAL, () -> parts.background.execute(parts.disk::check));
+        every(TIER_INTERVAL, parts.tier::watchStore);
         every(CLAIM_INTERVAL, () -> parts.keeper.claimPreferred(parts.images.image()));
         every(BrokerRegistration.CHECK_INTERVAL, registration::registerListeners);
         every(REPLICAS_INTERVAL, () -> {

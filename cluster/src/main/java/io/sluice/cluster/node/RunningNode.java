@@ -42,6 +42,7 @@ import io.sluice.cluster.tls.TlsSource;
 import io.sluice.cluster.transaction.MarkerWriter;
 import io.sluice.log.ErrorCode;
 import io.sluice.log.file.DiskReserve;
+import io.sluice.log.tier.Tier;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -128,6 +129,11 @@ final class RunningNode implements SluiceNode {
     @Override
     public Optional<DiskSpace> disk() {
         return parts.disk.space();
+    }
+
+    @Override
+    public Optional<Tier> tier() {
+        return parts.tier.ifUsed();
     }
 
     @Override
@@ -411,6 +417,7 @@ final class RunningNode implements SluiceNode {
 
     private void release() {
         parts.replicas.close();
+        parts.tier.close();
         parts.security.close();
         try {
             parts.states.close();

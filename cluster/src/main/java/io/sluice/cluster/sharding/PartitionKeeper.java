@@ -82,7 +82,10 @@ public final class PartitionKeeper implements MetadataPublisher.ChangeListener {
                 if (known != topic) {
                     place(after, topic, known == null ? List.of() : known.partitions());
                     // Tiering may have been turned off and on again between the two images.
-                    if (known != null && (!known.configs().equals(topic.configs()) || before.tier().generation(topic.id()) != after.tier().generation(topic.id()))) {
+                    if (known != null
+                            && (!known.configs().equals(topic.configs())
+                                    || before.tier().generation(topic.id())
+                                            != after.tier().generation(topic.id()))) {
                         configure(after, topic);
                     }
                 }

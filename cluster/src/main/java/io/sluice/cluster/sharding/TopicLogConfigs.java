@@ -33,10 +33,7 @@ final class TopicLogConfigs {
         Resolved known = last;
         if (known == null || !known.isOf(image, brokerId, topic)) {
             known = new Resolved(
-                    topic,
-                    image.brokerConfig(null),
-                    image.brokerConfig(brokerId),
-                    rules.logConfig(image, topic));
+                    topic, image.brokerConfig(null), image.brokerConfig(brokerId), rules.logConfig(image, topic));
             last = known;
         }
         return known.config();

@@ -1,0 +1,131 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.cluster.tier;
+
+import io.sluice.cluster.NodeOptions;
+import io.sluice.cluster.config.BrokerSettings;
+import io.sluice.cluster.service.ServiceContext;
+import io.sluice.log.LogContext;
+import io.sluice.log.tier.ChunkCache;
+import io.sluice.log.tier.ObjectStore;
+import io.sluice.log.tier.Tier;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A node's tiered storage. Until it is used it has no thread and makes no request. Only the constructor blocks. Thread-safe. */
+public final class NodeTier implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeTier.class);
+
+    /** The cache may take this part of {@code sluice.disk.max.bytes}. */
+    private static final int CACHE_PARTS = 4;
+
+    private final LogContext logs;
+    private final Tier.Settings settings;
+    private final StoreLocation location;
+    private final CheckedStore store;
+    private final AtomicBoolean inspecting = new AtomicBoolean();
+    private volatile Tier tier;
+    private boolean closed;
+
+    /** @param dynamic gives a setting that may change while the node runs */
+    public NodeTier(ServiceContext node, LogContext logs, Function<String, LongSupplier> dynamic) {
+        NodeOptions options = node.options();
+        this.logs = logs;
+        this.settings = new Tier.Settings(
+                options.dataDirectory().resolve("tier-cache"),
+                cacheBytes(options.settings()),
+                dynamic.apply("remote.log.manager.copy.max.bytes.per.second"),
+                dynamic.apply("remote.log.manager.fetch.max.bytes.per.second"),
+                Tier.Settings.CHUNK_BYTES,
+                Tier.Settings.PAGE_ENTRIES);
+        this.location = new StoreLocation(options);
+        this.store = new CheckedStore(
+                location,
+                new MetadataIdentity(node.images(), node.controller()),
+                options.settings().nodeId(),
+                node.steadyClock());
+        try {
+            ChunkCache.empty(logs.files(), settings.cacheFolder());
+        } catch (IOException failure) {
+            LOG.warn("could not empty {}: {}", settings.cacheFolder(), failure.toString());
+        }
+    }
+
+    private static long cacheBytes(BrokerSettings settings) {
+        long diskBytes = settings.longValue("sluice.disk.max.bytes");
+        return Math.min(
+                settings.longValue("sluice.tier.cache.bytes"),
+                diskBytes == 0 ? Long.MAX_VALUE : diskBytes / CACHE_PARTS);
+    }
+
+    /** Creates it at the first call. */
+    public Tier get() {
+        Tier known = tier;
+        return known != null ? known : create();
+    }
+
+    private synchronized Tier create() {
+        if (tier == null) {
+            tier = new Tier(store, logs, settings, Tier.Threads.start());
+            if (closed) {
+                tier.close();
+            }
+        }
+        return tier;
+    }
+
+    /** Empty until it is used. */
+    public Optional<Tier> ifUsed() {
+        return Optional.ofNullable(tier);
+    }
+
+    /** The checked store, with keys below the cluster's id. Its calls block, so they belong on the threads of {@link #get}. */
+    public ObjectStore store() {
+        return store;
+    }
+
+    CheckedStore checkedStore() {
+        return store;
+    }
+
+    /** Bytes of downloaded records on the disk. */
+    public long cacheBytes() {
+        return ifUsed().map(used -> used.chunks().bytes()).orElse(0L);
+    }
+
+    /** To be called every second. A store that is named or in use is checked before a leader or a reader needs it. */
+    public void watchStore() {
+        if ((tier != null || !location.isDefault())
+                && store.needsInspection()
+                && inspecting.compareAndSet(false, true)) {
+            try {
+                get().threads().downloads().execute(this::inspect);
+            } catch (RejectedExecutionException stopping) {
+                LOG.debug("the store is not checked, because the node is stopping");
+            }
+        }
+    }
+
+    private void inspect() {
+        try {
+            store.inspect();
+        } finally {
+            inspecting.set(false);
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        if (tier != null) {
+            tier.close();
+        } else {
+            store.close();
+        }
+    }
+}

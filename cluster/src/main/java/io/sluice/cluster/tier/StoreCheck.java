@@ -1,0 +1,111 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.cluster.tier;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.sluice.log.tier.ObjectStore;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.UUID;
+
+/**
+ * Finds out whether a store can be trusted: it honours the conditions that fence old leaders, and it is the one that the
+ * other nodes use. Every method blocks. Not thread-safe.
+ */
+final class StoreCheck {
+    /** The store answers, but it is not the cluster's. */
+    static final class WrongStoreException extends IOException {
+        WrongStoreException(String message) {
+            super(message);
+        }
+    }
+
+    private final ObjectStore store;
+    private final StoreIdentity identity;
+    private final String idKey;
+    private final String probeKey;
+    private boolean probed;
+
+    StoreCheck(ObjectStore store, StoreIdentity identity, int nodeId) {
+        this.store = store;
+        this.identity = identity;
+        this.idKey = identity.clusterId() + "/store-id";
+        this.probeKey = identity.clusterId() + "/probe-" + nodeId;
+    }
+
+    /**
+     * @param adopts whether this store becomes the cluster's if it has none. Until then the setting may still be changed
+     * @return whether it is the cluster's store now
+     */
+    boolean run(boolean adopts) throws IOException {
+        UUID expected = identity.storeId();
+        if (expected != null) {
+            compare(readId(), expected);
+        }
+        if (!probed) {
+            probe();
+            probed = true;
+        }
+        if (expected == null && adopts) {
+            UUID own = createId();
+            compare(own, identity.propose(own));
+        }
+        return expected != null || adopts;
+    }
+
+    private void compare(UUID found, UUID expected) throws WrongStoreException {
+        if (!expected.equals(found)) {
+            throw new WrongStoreException("it is not the store of this cluster, because its object " + idKey
+                    + (found == null ? " is missing" : " is " + found + " instead of " + expected)
+                    + ". Give all nodes the same sluice.tier.store; to move to another store, copy all objects there");
+        }
+    }
+
+    /** The id is drawn for the store and not taken from the metadata, so two stores never get the same. */
+    private UUID createId() throws IOException {
+        writes(idKey, UUID.randomUUID(), null);
+        UUID id = readId();
+        if (id == null) {
+            throw new IOException("object " + idKey + " is missing just after it was written");
+        }
+        return id;
+    }
+
+    private UUID readId() throws IOException {
+        try {
+            return UUID.fromString(
+                    UTF_8.decode(store.get(idKey, 0).bytes()).toString().strip());
+        } catch (ObjectStore.NoSuchObjectException missing) {
+            return null;
+        } catch (IllegalArgumentException garbage) {
+            throw new WrongStoreException(
+                    "its object " + idKey + " is damaged. Restore it, or correct sluice.tier.store");
+        }
+    }
+
+    private void probe() throws IOException {
+        store.delete(probeKey);
+        String first = store.replace(probeKey, text(UUID.randomUUID()), null);
+        store.replace(probeKey, text(UUID.randomUUID()), first);
+        boolean ignores = writes(probeKey, UUID.randomUUID(), null) || writes(probeKey, UUID.randomUUID(), first);
+        store.delete(probeKey);
+        if (ignores) {
+            throw new IOException(
+                    "it ignores conditional writes (If-Match, If-None-Match), without which records could be lost."
+                            + " Use a store that supports them");
+        }
+    }
+
+    private boolean writes(String key, UUID content, String version) throws IOException {
+        try {
+            store.replace(key, text(content), version);
+            return true;
+        } catch (ObjectStore.ConflictException refused) {
+            return false;
+        }
+    }
+
+    private static ByteBuffer text(UUID id) {
+        return ByteBuffer.wrap((id + "\n").getBytes(UTF_8));
+    }
+}
