@@ -8,6 +8,7 @@ const health = require('./health.cjs');
 const { tour } = require('./tour.cjs');
 const pages = require('./pages.cjs');
 const records = require('./records.cjs');
+const { tiered } = require('./tiered.cjs');
 const { views } = require('./views.cjs');
 
 /** Numbers that the edge of their table cuts, in the page: half a number is a wrong number. */
@@ -59,7 +60,7 @@ async function main() {
     const page = await open(browser, { colorScheme: 'light' });
     await pages.empty(page);
     await traffic.start();
-    for (const part of [pages.words, pages.rooms, pages.illness, pages.create, records.produce, records.tail, records.resting, records.texts, views, pages.plots, pages.settings, pages.groups, pages.resets, health.verdict, health.map]) await part(page);
+    for (const part of [pages.words, pages.rooms, pages.illness, pages.create, records.produce, records.tail, records.resting, records.texts, views, tiered, pages.plots, pages.settings, pages.groups, pages.resets, health.verdict, health.map]) await part(page);
     await rest('POST', '/v1/groups/accounting/offsets', { topic: 'invoices', to: 'latest' });
     await pictures(page, '');
     // it leaves a gap in all plots

@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.deploy.command;
 
+import io.sluice.deploy.command.http.HttpAddress;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -120,10 +122,11 @@ public final class TopicsCommand {
         output.printedJson(json);
     }
 
-    @Command(description = "Show the partitions and settings of topics.")
+    @Command(description = "Show the partitions and settings of topics, and the sizes of tiered ones.")
     void describe(
             @Mixin Connection connection,
             @Mixin Output output,
+            @Mixin HttpAddress http,
             @Parameters(paramLabel = "TOPIC", arity = "1..*") List<String> names,
             @Option(names = "--all-configs", description = "Include settings that have their default value.")
                     boolean allConfigs)
@@ -135,6 +138,9 @@ public final class TopicsCommand {
                 PartitionOffsets offsets = PartitionOffsets.of(connection, admin, served(List.of(topic)));
                 Map<String, String> configs =
                         Configs.ofTopic(connection, admin, name).describe(allConfigs);
+                TieredPartitions tiered = Boolean.parseBoolean(configs.get("remote.storage.enable"))
+                        ? TieredPartitions.of(connection, http, output, name)
+                        : TieredPartitions.NONE;
                 json.add(ordered(
                         "topic",
                         name,
@@ -145,12 +151,15 @@ public final class TopicsCommand {
                         "configs",
                         configs,
                         "partitions",
-                        partitionsJson(topic, offsets)));
+                        partitionsJson(topic, offsets, tiered)));
                 if (!output.isJson()) {
                     output.say(name + "  (id " + topic.topicId() + ", " + (offline(topic) == 0 ? "" : "at least ")
                             + plural(offsets.records(), "record") + ")");
                     configs.forEach((key, value) -> output.say("  " + key + " = " + value));
-                    partitionTable(topic, offsets).lines().forEach(line -> output.say("  " + line));
+                    if (!tiered.isEmpty()) {
+                        output.say("  " + tiered.summary(topic.partitions().size()));
+                    }
+                    partitionTable(topic, offsets, tiered).lines().forEach(line -> output.say("  " + line));
                 }
             }
             output.printedJson(json);
@@ -296,26 +305,35 @@ public final class TopicsCommand {
         return String.format(Locale.ROOT, "%,d %s", count, count == 1 ? one : many);
     }
 
-    private static Table partitionTable(TopicDescription topic, PartitionOffsets offsets) {
-        Table table = new Table("PARTITION", "LEADER", "REPLICAS", "IN SYNC", "START", "END");
+    private static Table partitionTable(TopicDescription topic, PartitionOffsets offsets, TieredPartitions tiered) {
+        List<String> header = new ArrayList<>(List.of("PARTITION", "LEADER", "REPLICAS", "IN SYNC", "START", "END"));
+        if (!tiered.isEmpty()) {
+            header.addAll(TieredPartitions.COLUMNS);
+        }
+        Table table = new Table(header.toArray(String[]::new));
         for (TopicPartitionInfo partition : topic.partitions()) {
             TopicPartition key = new TopicPartition(topic.name(), partition.partition());
-            table.row(
+            List<Object> cells = new ArrayList<>(Arrays.asList(
                     partition.partition(),
                     partition.leader() == null ? "none" : partition.leader().idString(),
                     ids(partition.replicas()),
                     ids(partition.isr()),
                     offsets.start().get(key),
-                    offsets.end().get(key));
+                    offsets.end().get(key)));
+            if (!tiered.isEmpty()) {
+                cells.addAll(tiered.cells(partition.partition()));
+            }
+            table.row(cells.toArray());
         }
         return table;
     }
 
-    private static List<Map<String, Object>> partitionsJson(TopicDescription topic, PartitionOffsets offsets) {
+    private static List<Map<String, Object>> partitionsJson(
+            TopicDescription topic, PartitionOffsets offsets, TieredPartitions tiered) {
         List<Map<String, Object>> partitions = new ArrayList<>();
         for (TopicPartitionInfo partition : topic.partitions()) {
             TopicPartition key = new TopicPartition(topic.name(), partition.partition());
-            partitions.add(ordered(
+            Map<String, Object> json = ordered(
                     "partition",
                     partition.partition(),
                     "leader",
@@ -327,7 +345,9 @@ public final class TopicsCommand {
                     "startOffset",
                     offsets.start().get(key),
                     "endOffset",
-                    offsets.end().get(key)));
+                    offsets.end().get(key));
+            json.computeIfAbsent("tier", absent -> tiered.byNumber().get(partition.partition()));
+            partitions.add(json);
         }
         return partitions;
     }

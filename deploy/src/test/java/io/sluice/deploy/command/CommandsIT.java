@@ -4,6 +4,7 @@ package io.sluice.deploy.command;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -12,6 +13,7 @@ import io.sluice.deploy.testing.SluiceTest;
 import io.sluice.log.AbortedTransaction;
 import io.sluice.log.batch.EndMarker;
 import io.sluice.log.transaction.AbortedTransactions;
+import io.sluice.testing.ReservedPorts;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -77,6 +79,51 @@ class CommandsIT {
         assertThat(described.at("/partitions")).hasSize(3);
         assertThat(sluice("topics", "delete", topic)).isEqualTo("deleted " + topic + "\n");
         assertThat(sluice("topics", "list")).doesNotContain(topic);
+    }
+
+    @Test
+    void aTieredTopicIsDescribedWithItsSizes() throws IOException {
+        // Given three segments, of which two are uploaded and leave the disk
+        sluice(
+                "topics",
+                "create",
+                topic,
+                "-c",
+                "remote.storage.enable=true",
+                "-c",
+                "segment.bytes=1048576",
+                "-c",
+                "local.retention.bytes=1");
+        Path input = Files.writeString(folder.resolve("in"), ("v".repeat(600 * 1024) + "\n").repeat(3));
+        sluice("produce", topic, input.toString(), "-z", "none");
+
+        await().untilAsserted(() -> assertThat(sluice("topics", "describe", topic))
+                .contains("  size: 1.8 MiB (1.2 MiB tiered, 600 KiB pending upload), of which 600 KiB on local disk\n")
+                .contains("  START  END  LOCAL START    LOCAL   TIERED  PENDING\n")
+                .contains("      0    3            2  600 KiB  1.2 MiB  600 KiB\n"));
+
+        JsonNode tier = json("topics", "describe", topic, "--json").at("/0/partitions/0/tier");
+        assertThat(tier.path("tieredEndOffset").asLong()).isEqualTo(2);
+        assertThat(tier.path("tieredBytes").asLong())
+                .isPositive()
+                .isEqualTo(2 * tier.path("pendingBytes").asLong());
+    }
+
+    @Test
+    void aTieredTopicIsDescribedWithoutItsSizesIfHttpFails() {
+        sluice("topics", "create", topic, "-c", "remote.storage.enable=true");
+
+        String described = sluice(
+                "topics",
+                "describe",
+                topic,
+                "--http",
+                "http://127.0.0.1:" + ReservedPorts.next(1).get(0));
+
+        assertThat(described).contains("  START  END\n");
+        assertThat(err.toString())
+                .startsWith("sluice: the sizes of " + topic + " are not shown: cannot reach")
+                .hasLineCount(1);
     }
 
     @Test

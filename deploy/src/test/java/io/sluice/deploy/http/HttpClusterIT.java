@@ -59,6 +59,7 @@ class HttpClusterIT {
     static void start() throws Exception {
         BROKERS.addAll(ThreeBrokers.start(data, (builder, index) -> {
             builder.config("sluice.group.lag.interval.ms", "200");
+            builder.config("sluice.tier.store", data.resolve("store").toString());
             if (index == 1) {
                 builder.config("num.partitions", "7");
             }
@@ -186,6 +187,52 @@ class HttpClusterIT {
                     .size();
         }
         assertThat(told).as("each leader alone").isEqualTo(6);
+    }
+
+    @Test
+    void anyNodeTellsTheSizesOfATieredTopic() throws Exception {
+        // Given two segments in each partition. The first is uploaded, and stays on disk too.
+        topic("archive", 1);
+        topic("plain", 1);
+        String tiering = "{\"configs\": {\"remote.storage.enable\": true, \"segment.bytes\": 1048576}}";
+        REST.ask(BROKERS.get(0), "PATCH", "/v1/topics/archive", tiering, 200);
+        Rest.await("every leader has the settings")
+                .until(() -> REST.get(BROKERS.get(0), "/v1/topics/archive?offsets=all")
+                                .findValues("tier")
+                                .size()
+                        == 6);
+        for (int i = 0; i < 12; i++) {
+            String record = "[{\"value\": \"" + "v".repeat(600_000) + "\", \"partition\": " + i % 6 + "}]";
+            REST.ask(BROKERS.get(0), "POST", "/v1/topics/archive/records", record, 200);
+        }
+
+        Rest.await("the uploads").untilAsserted(() -> {
+            for (SluiceBroker broker : BROKERS) {
+                JsonNode partitions =
+                        REST.get(broker, "/v1/topics/archive?offsets=all").path("partitions");
+                long segment = partitions.at("/0/bytes").asLong() / 2;
+                assertThat(partitions.findValuesAsText("tieredEnd")).hasSize(6).containsOnly("1");
+                assertThat(partitions.findValues("tier"))
+                        .map(JsonNode::toString)
+                        .containsOnly(tierSizes(segment));
+                assertThat(REST.get(broker, "/v1/cluster?totals=true").at("/totals/tier"))
+                        .hasToString(tierSizes(6 * segment));
+                assertThat(REST.get(broker, "/v1/overview/topics?names=archive,plain")
+                                .findValues("tier"))
+                        .map(JsonNode::toString)
+                        .containsExactly(tierSizes(6 * segment));
+                assertThat(REST.get(broker, "/v1/nodes?details=true").findValues("uploaded").stream()
+                                .mapToLong(JsonNode::asLong)
+                                .sum())
+                        .isEqualTo(6 * segment);
+            }
+        });
+        assertThat(REST.get(BROKERS.get(0), "/v1/topics/plain?offsets=all").toString())
+                .doesNotContain("tier", "localStart");
+    }
+
+    private static String tierSizes(long each) {
+        return "{\"bytes\":" + each + ",\"pendingBytes\":" + each + "}";
     }
 
     @Test

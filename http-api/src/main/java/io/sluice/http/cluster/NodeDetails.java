@@ -13,6 +13,7 @@ import io.sluice.cluster.config.ResolvedConfig;
 import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.http.forward.OtherNodes;
+import io.sluice.log.LogView;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -75,7 +76,13 @@ final class NodeDetails {
 
     private Map<String, Object> disk() {
         Map<String, Object> disk = new LinkedHashMap<>();
-        disk.put("logs", logBytes());
+        List<LogView> logs = logs();
+        disk.put("logs", logs.stream().mapToLong(LogView::sizeBytes).sum());
+        logs.stream()
+                .filter(log -> log.tier().isTiered())
+                .map(log -> log.sizeBytes() - log.pendingBytes())
+                .reduce(Long::sum)
+                .ifPresent(bytes -> disk.put("uploaded", bytes));
         node.disk()
                 .ifPresentOrElse(
                         space -> {
@@ -88,16 +95,18 @@ final class NodeDetails {
         return disk;
     }
 
-    private long logBytes() {
-        long bytes = 0;
+    private List<LogView> logs() {
+        List<LogView> logs = new ArrayList<>();
         for (TopicInfo topic : node.metadata().topics().values()) {
             for (PartitionInfo partition : topic.partitions()) {
                 PartitionHandle leader = node.leader(topic.id(), partition.partition());
                 PartitionHandle replica = leader == null ? node.follower(topic.id(), partition.partition()) : leader;
-                bytes += replica == null ? 0 : replica.view().sizeBytes();
+                if (replica != null) {
+                    logs.add(replica.view());
+                }
             }
         }
-        return bytes;
+        return logs;
     }
 
     /** What was set, on this node or for all, and is not the default. */

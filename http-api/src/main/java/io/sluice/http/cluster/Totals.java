@@ -9,6 +9,7 @@ import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.cluster.security.acl.Operation;
 import io.sluice.cluster.security.acl.Resource;
 import io.sluice.http.route.Caller;
+import io.sluice.http.topic.TierSizes;
 import io.sluice.log.LogView;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,6 +38,7 @@ final class Totals {
     private long records;
     private long written;
     private long bytes;
+    private TierSizes tier;
 
     private Totals() {}
 
@@ -100,6 +102,7 @@ final class Totals {
                 records += view.highWatermark() - view.logStartOffset();
                 written += view.highWatermark();
                 bytes += view.sizeBytes();
+                tier = TierSizes.sum(tier, TierSizes.of(view));
             }
         }
     }
@@ -116,6 +119,14 @@ final class Totals {
         records += other.path("records").asLong();
         written += other.path("written").asLong();
         bytes += other.path("bytes").asLong();
+        if (other.has("tier")) {
+            JsonNode sizes = other.get("tier");
+            tier = TierSizes.sum(
+                    tier,
+                    new TierSizes(
+                            sizes.path("bytes").asLong(),
+                            sizes.path("pendingBytes").asLong()));
+        }
         other.path("troubled").forEach(name -> underReplicatedTopics.add(name.asText()));
     }
 
@@ -128,6 +139,9 @@ final class Totals {
         description.put("records", records);
         description.put("written", written);
         description.put("bytes", bytes);
+        if (tier != null) {
+            description.put("tier", tier);
+        }
         description.put("leaderless", leaderless);
         description.put("leaderlessTopics", leaderlessTopics.size());
         description.put("underReplicated", underReplicated);

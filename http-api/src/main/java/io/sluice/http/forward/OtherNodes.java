@@ -57,7 +57,7 @@ public final class OtherNodes {
     /** Longer than any answer may take ({@code timeout}, {@code wait}). */
     private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(6);
 
-    private static final int STRICT_BYTES_MAX = 1 << 20;
+    private static final int STRICT_BYTES_MAX = 2 << 20;
     private static final int REPORT_BYTES_MAX = 64 << 20;
     private static final Duration STRICT_TIMEOUT = Duration.ofSeconds(10);
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.overview;
 
+import io.sluice.http.topic.TierSizes;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -18,13 +19,18 @@ record NodeReport(int node, Map<UUID, Topic> topics, List<Group> groups, boolean
      *
      * @param counted how many they are
      * @param written the sum of their high watermarks
+     * @param tier null if none of them is tiered
      */
-    record Topic(int counted, long records, long written, long bytes) {
-        static final Topic NOTHING = new Topic(0, 0, 0, 0);
+    record Topic(int counted, long records, long written, long bytes, TierSizes tier) {
+        static final Topic NOTHING = new Topic(0, 0, 0, 0, null);
 
         Topic plus(Topic other) {
             return new Topic(
-                    counted + other.counted, records + other.records, written + other.written, bytes + other.bytes);
+                    counted + other.counted,
+                    records + other.records,
+                    written + other.written,
+                    bytes + other.bytes,
+                    TierSizes.sum(tier, other.tier));
         }
     }
 

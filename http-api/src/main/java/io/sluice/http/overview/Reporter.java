@@ -7,6 +7,7 @@ import io.sluice.cluster.directory.DiskSpace;
 import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.http.overview.NodeReport.Topic;
+import io.sluice.http.topic.TierSizes;
 import io.sluice.log.LogView;
 import java.time.InstantSource;
 import java.util.HashMap;
@@ -58,7 +59,9 @@ final class Reporter {
                     LogView view = leader.view();
                     long end = view.highWatermark();
                     topics.merge(
-                            topic.id(), new Topic(1, end - view.logStartOffset(), end, view.sizeBytes()), Topic::plus);
+                            topic.id(),
+                            new Topic(1, end - view.logStartOffset(), end, view.sizeBytes(), TierSizes.of(view)),
+                            Topic::plus);
                 }
             }
         }

@@ -118,6 +118,9 @@ record TopicRows(Exchange exchange, MetadataImage image, TopicConfigs configs, L
         entry.put("replicas", row.replicas());
         entry.put("records", row.records());
         entry.put("bytes", row.bytes());
+        if (row.sums().tier() != null) {
+            entry.put("tier", row.sums().tier());
+        }
         entry.put("rate", row.rate());
         entry.put("groups", row.groups());
         entry.put(

@@ -21,7 +21,7 @@ final class LeaderDetails {
     private static final String TOPICS = "topics";
     private static final String PARTITIONS = "partitions";
     private static final String OFFSETS = "offsets";
-    private static final List<String> DETAILS = List.of("inSync", OFFSETS, "bytes");
+    private static final List<String> DETAILS = List.of("inSync", OFFSETS, "bytes", "tier");
 
     /** Descriptions of partitions that one node leads, by the topic's id and their number: a topic that was made anew has another id. */
     private static final class Missing {

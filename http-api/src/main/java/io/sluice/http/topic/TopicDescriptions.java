@@ -101,8 +101,12 @@ final class TopicDescriptions {
         PartitionHandle handle = node.leader(topic.id(), partition.partition());
         if (handle != null) {
             description.put(IN_SYNC, node.inSync(topic.id(), partition.partition()));
-            description.put("offsets", offsets(handle.view()));
-            description.put("bytes", handle.view().sizeBytes());
+            LogView view = handle.view();
+            description.put("offsets", offsets(view));
+            description.put("bytes", view.sizeBytes());
+            if (view.tier().isTiered()) {
+                description.put("tier", TierSizes.of(view));
+            }
         }
         return description;
     }
@@ -110,6 +114,10 @@ final class TopicDescriptions {
     private static Map<String, Object> offsets(LogView view) {
         Map<String, Object> offsets = new LinkedHashMap<>();
         offsets.put("start", view.logStartOffset());
+        if (view.tier().isTiered()) {
+            offsets.put("localStart", view.localStartOffset());
+            offsets.put("tieredEnd", Math.max(view.tier().endOffset(), view.logStartOffset()));
+        }
         offsets.put("highWatermark", view.highWatermark());
         offsets.put("lastStable", view.lastStableOffset());
         offsets.put("end", view.logEndOffset());

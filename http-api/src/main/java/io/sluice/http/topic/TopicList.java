@@ -31,8 +31,8 @@ final class TopicList {
     static final int DETAILED_DEFAULT = 200;
 
     /**
-     * A page with details ends before a topic that would bring it beyond so many partitions, unless that is its first: with about 170 bytes each it is then
-     * below the MiB that nodes take from each other.
+     * A page with details ends before a topic that would bring it beyond so many partitions, unless that is its first: with about 170 bytes each, or 300 if tiered, it is then
+     * below the 2 MiB that nodes take from each other.
      */
     static final int PARTITIONS_MAX = 4_000;
 

@@ -133,7 +133,13 @@ public final class TopicRoutes implements Routes {
         ALL
     }
 
+    /** On the executor, because the sizes of a tiered log may need an index from disk. */
     private CompletionStage<HttpResponse> describe(Exchange exchange) {
+        return CompletableFuture.completedFuture(exchange)
+                .thenComposeAsync(this::described, exchange.caller().timed(executor));
+    }
+
+    private CompletionStage<HttpResponse> described(Exchange exchange) {
         boolean all = exchange.query("configs", Configs.SET) == Configs.ALL;
         Caller caller = exchange.caller();
         if (all) {

@@ -120,6 +120,7 @@ public final class ConsoleRoutes implements Routes {
             "subject.js",
             "subjects.js",
             "tail.js",
+            "tier.js",
             "topic-forms.js",
             "topic.js",
             "topics.js",

@@ -35,8 +35,8 @@ class SnapshotsTest {
     /** Each node leads one partition, and has written so much. */
     private static Snapshot snapshot(long timeMs, long... written) {
         List<NodeReport> reports = LongStream.of(written)
-                .mapToObj(end ->
-                        new NodeReport(1, Map.of(ORDERS.id(), new Topic(1, end, end, end * 10)), List.of(), true, -1))
+                .mapToObj(end -> new NodeReport(
+                        1, Map.of(ORDERS.id(), new Topic(1, end, end, end * 10, null)), List.of(), true, -1))
                 .toList();
         return Snapshot.of(timeMs, List.of(ORDERS), new Reports.Collected<>(reports, new TreeSet<>()));
     }

@@ -104,6 +104,7 @@ class BrowserConsoleIT {
                     .option("--seeds", seeds)
                     .option("--voters", "1,2,3")
                     .option("-D", "sluice.history.interval.ms=5000")
+                    .option("-D", "sluice.tier.store=" + data.resolve("store"))
                     // a setting that differs, for the page to tell
                     .option("-D", "sluice.http.wait.max.ms=" + (i == 1 ? 20_000 : 30_000))
                     .launch());

@@ -34,7 +34,7 @@ public class NodeClient {
     private final Duration held;
 
     /** @param held how long the node may hold a request beyond the timeout */
-    protected NodeClient(Endpoint node, Duration held) {
+    public NodeClient(Endpoint node, Duration held) {
         this.node = node;
         this.held = held;
     }

@@ -29,7 +29,7 @@ export function cluster() {
   const nodes = h('div', { class: 'nodes' });
   const health = verdict();
   const series = { rate: samples.series('rate'), bytes: samples.series('bytes') };
-  const plots = [new Plot('New records in all topics', series.rate, RATE), new Plot('Size of all topics, leaders only', series.bytes, SIZE)];
+  const plots = [new Plot('New records in all topics', series.rate, RATE), new Plot('Size of all topics on disk, leaders only', series.bytes, SIZE)];
   const map = h('div');
   const differences = h('div');
   const different = h('section', { hidden: true }, h('h2', null, 'Settings that differ between nodes'), differences);
@@ -115,11 +115,13 @@ function showFacts(facts, totals) {
   const { cluster: about, nodes } = samples;
   const live = nodes.filter((node) => node.live).length;
   const withInternal = (own, total) => (total > own ? `${count(own)} + ${count(total - own)} internal` : count(own));
+  const atLeast = totals.counted < totals.partitions ? '≥ ' : '';
   const entries = [
     ['Nodes', live === nodes.length ? count(live) : `${live} of ${nodes.length}`, live < nodes.length && 'bad'],
     ['Topics', withInternal(totals.topics, about.topics)],
     ['Partitions', withInternal(totals.partitions, about.partitions)],
-    ['Records', (totals.counted < totals.partitions ? '≥ ' : '') + count(totals.records)],
+    ['Records', atLeast + count(totals.records)],
+    ...(totals.tier ? [['Tiered', atLeast + bytes(totals.tier.bytes)], ['Pending upload', atLeast + bytes(totals.tier.pendingBytes)]] : []),
     ['Without leader', count(totals.leaderless), totals.leaderless > 0 && 'bad'],
     ['Under-replicated', count(totals.underReplicated), totals.underReplicated > 0 && 'warn'],
     ...(about.partitionsSharingRacks ? [['Sharing racks', count(about.partitionsSharingRacks), 'warn']] : []),

@@ -10,6 +10,11 @@ import { deleteTopic, purgeTopic } from './topic-forms.js';
 
 /** What is asked for most: how long, how much, and what then. */
 const IMPORTANT = ['cleanup.policy', 'retention.ms', 'retention.bytes', 'max.message.bytes', 'min.insync.replicas', 'compression.type'];
+/** They say how much of that stays on disk. */
+const OF_TIERED = ['remote.storage.enable', 'local.retention.ms', 'local.retention.bytes'];
+
+/** @param {import('./settings.js').Setting[]} known */
+const important = (known) => (known.some(({ name, value }) => name === 'remote.storage.enable' && value === 'true') ? [...IMPORTANT, ...OF_TIERED] : IMPORTANT);
 
 export function configs(/** @type {string} */ name) {
   const problem = problemLine();
@@ -33,7 +38,7 @@ export function configs(/** @type {string} */ name) {
     h('div', { class: 'tools' }, h('button', { type: 'button', class: 'danger', onclick: () => purgeTopic(name) }, 'Delete records…'), h('button', { type: 'button', class: 'danger', onclick: () => deleteTopic(name) }, 'Delete topic…')));
 
   return {
-    element: h('div', null, h('div', { class: 'topic-actions' }, growing, deleting), settings('topic', topicPath(name), IMPORTANT)),
+    element: h('div', null, h('div', { class: 'topic-actions' }, growing, deleting), settings('topic', topicPath(name), important)),
     update(/** @type {any} */ topic) {
       growing.hidden = !may('ALTER', topic);
       deleting.hidden = !may('DELETE', topic) && !may('DELETE', samples.session);

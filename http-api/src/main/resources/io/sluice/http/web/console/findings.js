@@ -48,22 +48,29 @@ function partitions({ totals }) {
 }
 
 /** @param {Record<string, any>} facts */
-function disks({ details, history }) {
-  const advice = 'Shorten the retention of large topics, delete records, or add space. A full disk refuses new records.';
+function disks({ details, history, totals }) {
+  const advice = totals?.tier
+    ? `Uploaded records leave the disk by themselves, and ${bytes(totals.tier.pendingBytes)} wait for their upload. If that is much, the node's log says why. Otherwise tier more topics, shorten the retention of the others, or add space. A full disk refuses new records.`
+    : 'Shorten the retention of large topics, delete records, or add space. A full disk refuses new records.';
   const largest = [link('largest topics', '#/topics?sort=bytes&order=desc')];
-  return (details ?? []).filter((/** @type {any} */ node) => node.disk?.total).map((/** @type {any} */ { node, disk: { free, total } }) => {
-    const left = secondsLeft(history?.times ?? [], history?.diskFree[node] ?? []);
+  return (details ?? []).filter((/** @type {any} */ node) => node.disk?.total).map((/** @type {any} */ { node, disk: { free, total, uploaded = 0 } }) => {
+    const left = secondsLeft(history?.times ?? [], history?.diskFree[node] ?? [], uploaded);
     if (free >= total * DISK.low && left > DISK.hours * 3_600) return null;
     const when = left <= DISK.hours * 3_600 ? `will be full in about ${seconds(left)}` : 'is nearly full';
     return finding(free < total * DISK.critical || left < 3_600 ? 'bad' : 'warn', `The disk of node ${node} ${when}: ${bytes(free)} of ${bytes(total)} are free`, advice, largest);
   });
 }
 
-/** At the slower rate of the history's two halves, so that one large file is no trend. @param {number[]} times @param {(number | null)[]} free */
-function secondsLeft(times, free) {
+/**
+ * At the slower rate of the history's two halves, so that one large file is no trend.
+ * @param {number[]} times
+ * @param {(number | null)[]} free
+ * @param {number} uploaded what the node can delete when it needs space. If that explains most of the loss, it is no trend either
+ */
+function secondsLeft(times, free, uploaded) {
   const known = times.map((at, i) => ({ at, value: free[i] })).filter(({ value }) => value != null);
   const [first, middle, last] = [known[0], known[known.length >> 1], known.at(-1)];
-  if (known.length < 3 || last.at - first.at < DISK.trendMs) return Infinity;
+  if (known.length < 3 || last.at - first.at < DISK.trendMs || uploaded > (first.value - last.value) / 2) return Infinity;
   const perSecond = Math.min(...[[first, middle], [middle, last]].map(([from, to]) => ((from.value - to.value) * 1_000) / (to.at - from.at)));
   return perSecond > 0 ? last.value / perSecond : Infinity;
 }

@@ -9,7 +9,7 @@ import { samples } from './samples.js';
  * @property {number} replicas
  * @property {string} [version] missing, like the rest, if the node did not answer
  * @property {number} [uptimeSeconds]
- * @property {{ logs: number, free?: number, total?: number }} [disk]
+ * @property {{ logs: number, uploaded?: number, free?: number, total?: number }} [disk]
  * @property {Record<string, string | null>} [settings]
  */
 

@@ -7,7 +7,7 @@ import { settings } from './settings.js';
 export const node = (id) => ({
   title: `Node ${id}`,
   section: 'cluster',
-  element: h('div', null, h('p', { class: 'crumbs' }, h('a', { href: '#/' }, 'Cluster'), ' /'), h('h1', null, `Node ${id}`), settings('node', `v1/nodes/${encodeURIComponent(id)}/configs`, [])),
+  element: h('div', null, h('p', { class: 'crumbs' }, h('a', { href: '#/' }, 'Cluster'), ' /'), h('h1', null, `Node ${id}`), settings('node', `v1/nodes/${encodeURIComponent(id)}/configs`, () => [])),
   update() {},
   close() {},
 });

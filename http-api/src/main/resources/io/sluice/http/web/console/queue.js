@@ -56,7 +56,7 @@ export function queue(/** @type {string} */ name) {
     remove.disabled = state.members > 0;
     letters.update(state.deadLetterTopic);
     configs.hidden = !state.configs;
-    if (state.configs && !configs.firstChild) configs.append(h('h2', null, 'Settings'), ...settings('queue', queuePath(name), IMPORTANT));
+    if (state.configs && !configs.firstChild) configs.append(h('h2', null, 'Settings'), ...settings('queue', queuePath(name), () => IMPORTANT));
   }
 
   return {

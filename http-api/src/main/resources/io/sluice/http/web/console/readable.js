@@ -36,6 +36,7 @@ export function readable(name, value) {
   const bytes = name.endsWith('.bytes');
   if (value === ENDLESS) return name.startsWith('flush.') ? 'never' : 'no limit';
   if (value === '-1' && (time || bytes)) return 'no limit';
+  if (value === '-2' && name.includes('local.retention.')) return `as retention.${time ? 'ms' : 'bytes'}`;
   if (name.endsWith('.ratio')) return `${Number((Number(value) * 100).toFixed(2))} %`;
   const number = Number(value);
   if (number < 1_000 || !(time || bytes)) return null;

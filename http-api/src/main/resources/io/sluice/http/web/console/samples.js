@@ -252,6 +252,7 @@ function sums(topic, at) {
     unknown: topic.partitions.length - known.length,
     leaderless: topic.partitions.filter((partition) => partition.leader == null).length,
     bytes: total((partition) => partition.bytes),
+    tier: known.some((partition) => partition.tier) && { bytes: total((partition) => partition.tier?.bytes ?? 0), pendingBytes: total((partition) => partition.tier?.pendingBytes ?? 0) },
     records: total((partition) => partition.offsets.highWatermark - partition.offsets.start),
   };
 }

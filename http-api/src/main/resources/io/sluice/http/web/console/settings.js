@@ -18,9 +18,9 @@ const acts = (/** @type {Setting} */ entry) => entry.effect === 'acts';
 /**
  * @param {'topic' | 'queue' | 'node'} kind those of a node can only be read
  * @param {string} path of its resource
- * @param {string[]} first the names of the important settings
+ * @param {(known: Setting[]) => string[]} firstOf the names of the important settings
  */
-export function settings(kind, path, first) {
+export function settings(kind, path, firstOf) {
   const important = (/** @type {Setting} */ entry) => (kind === 'node' ? isOwn(entry) : first.includes(entry.name));
   const isOwn = (/** @type {Setting} */ entry) => (kind === 'node' ? entry.source !== 'default' : OWN.includes(entry.source));
   const search = h('input', { type: 'search', placeholder: 'Name', 'aria-label': 'Settings by name', 'data-search': true, oninput: show });
@@ -28,6 +28,8 @@ export function settings(kind, path, first) {
   const problem = problemLine();
   /** @type {Setting[]} */
   let known = [];
+  /** @type {string[]} */
+  let first = [];
   let editable = false;
 
   const columns = [
@@ -53,6 +55,7 @@ export function settings(kind, path, first) {
       const resource = await get(kind === 'node' ? path : `${path}?configs=all`);
       known = resource.configs;
       editable = kind !== 'node' && may('ALTER_CONFIGS', resource);
+      first = firstOf(known);
       known.sort((a, b) => first.indexOf(a.name) - first.indexOf(b.name) || a.name.localeCompare(b.name));
       problem.tell(null);
       show();

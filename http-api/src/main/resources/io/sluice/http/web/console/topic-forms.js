@@ -49,7 +49,7 @@ export function createTopic() {
 export function deleteTopic(/** @type {string} */ name) {
   const entry = samples.topic(name).value;
   confirmed(`Delete ${name}?`, name, 'Delete topic', [
-    h('p', null, 'This deletes the topic ', h('strong', null, name), entry?.records == null ? ' and all of its records' : ` and its ${plural(entry.records, 'record')}`, ' on all nodes. It can\'t be undone.'),
+    h('p', null, 'This deletes the topic ', h('strong', null, name), entry?.records == null ? ' and all of its records' : ` and its ${plural(entry.records, 'record')}`, ` on all nodes${entry?.tier ? ' and in the object store' : ''}. It can't be undone.`),
   ], async (go) => {
     await call('DELETE', topicPath(name));
     announce(`${name} was deleted.`);

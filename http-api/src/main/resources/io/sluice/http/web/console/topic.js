@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /** One topic: a head, and tabs for what can be seen and done. */
-import { bytes, plural, rate } from './format.js';
+import { plural, rate } from './format.js';
 import { h, mark, renew, say } from './dom.js';
 import { failureLine } from './forms.js';
 import { isShown, mapLink } from './navigation.js';
@@ -12,6 +12,7 @@ import { consumers } from './group-list.js';
 import { partitions } from './partitions.js';
 import { produce } from './produce.js';
 import { tail } from './tail.js';
+import { sizeOf } from './tier.js';
 
 /** With the rights of which a tab needs one. @type {[string, string, (name: string, view: URLSearchParams, ...rest: string[]) => any, ...string[]][]} */
 const TABS = [
@@ -66,6 +67,6 @@ export function topic(name, view, tab, ...rest) {
 }
 
 function told(entry) {
-  const parts = [plural(entry.partitions.length, 'partition'), plural(entry.replicas, 'replica'), plural(entry.records, 'record'), bytes(entry.bytes), rate(entry.rate)];
+  const parts = [plural(entry.partitions.length, 'partition'), plural(entry.replicas, 'replica'), plural(entry.records, 'record'), sizeOf(entry), rate(entry.rate)];
   return parts.join(' · ');
 }

@@ -8,11 +8,12 @@ import { trend } from './plot.js';
 import { duration } from './readable.js';
 import { isRestricted } from './rights.js';
 import { samples } from './samples.js';
+import { sizeOf } from './tier.js';
 import { createTopic } from './topic-forms.js';
 
 /**
  * @typedef {{ name: string, internal: boolean, partitions: number, counted: number, replicas: number, records: number | null, bytes: number | null, rate: number | null, groups: number,
- *   compact?: boolean, retentionMs?: number, retentionBytes?: number, rates: number[] | null }} Row
+ *   tier?: import('./tier.js').Tier, compact?: boolean, retentionMs?: number, retentionBytes?: number, rates: number[] | null }} Row
  */
 
 const pageOf = (/** @type {Row} */ topic) => `#/topics/${encodeURIComponent(topic.name)}`;
@@ -30,7 +31,7 @@ export function topics(address) {
     { title: 'Keeps', hint: 'Retention and compaction', kind: 'wide whole', cell: keeps },
     { title: 'Groups', by: 'groups', hint: 'Consumer groups and queues that read it', kind: 'number wide', cell: (topic, before) => (topic.groups ? link(before, `${pageOf(topic)}/consumers`, count(topic.groups)) : '0') },
     { title: 'Records', by: 'records', hint: 'Counted by offsets: a topic with compaction or transactions has fewer records', kind: 'number', cell: (topic) => atLeast(topic) + count(topic.records) },
-    { title: 'Size', by: 'bytes', kind: 'number', cell: (topic) => atLeast(topic) + bytes(topic.bytes) },
+    { title: 'Size', by: 'bytes', hint: 'On the disks of the leaders', kind: 'number', cell: (topic) => atLeast(topic) + sizeOf(topic) },
     { title: 'Rate', by: 'rate', hint: 'New records per second', kind: 'number', cell: (topic) => rate(topic.rate) },
     { title: 'Last hour', kind: 'wide plotted', cell: (topic, before) => trend(before, list.page.times, topic.rates, RATE, `Records per second over time, now ${rate(topic.rate)}`) },
   ];
@@ -56,7 +57,7 @@ export function topics(address) {
 /** @param {Row} topic @param {Element} before */
 function nameOf(topic, before) {
   const anchor = link(before, pageOf(topic) + (topic.internal ? '/partitions' : ''), topic.name);
-  mark(anchor, 'data-tag', topic.internal && 'internal');
+  mark(anchor, 'data-tag', (topic.internal && 'internal') || (topic.tier && 'tiered'));
   return anchor;
 }
 
