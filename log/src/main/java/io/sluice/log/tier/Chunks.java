@@ -54,7 +54,10 @@ final class Chunks implements HeaderVisitor {
         crc.update(buffer.slice(at, batch.sizeInBytes()));
         lastHeader.put(0, buffer, at, BatchHeader.SIZE);
         bytes += batch.sizeInBytes();
-        chunkMaxTimestampMs = Math.max(chunkMaxTimestampMs, batch.maxTimestampMs());
+        if (!batch.isControl()) {
+            // With the times of markers, a search for a time after all records would download every chunk.
+            chunkMaxTimestampMs = Math.max(chunkMaxTimestampMs, batch.maxTimestampMs());
+        }
         producers.copied(buffer, at, nowMs);
         producers.written();
         if (bytes - chunkPosition >= tier.settings().chunkBytes()) {

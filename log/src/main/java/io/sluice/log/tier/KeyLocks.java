@@ -49,7 +49,8 @@ final class KeyLocks {
         }
         try (FileChannel channel = FileChannel.open(file, CREATE, WRITE)) {
             while (channel.tryLock() == null) {
-                if (System.nanoTime() - startNanos > WAIT_MAX.toNanos() || Thread.currentThread().isInterrupted()) {
+                if (System.nanoTime() - startNanos > WAIT_MAX.toNanos()
+                        || Thread.currentThread().isInterrupted()) {
                     throw heldTooLong(file);
                 }
                 LockSupport.parkNanos(PAUSE.toNanos());

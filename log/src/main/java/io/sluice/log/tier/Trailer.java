@@ -39,6 +39,7 @@ public record Trailer(
     /**
      * A run of whole batches, which is downloaded as one.
      *
+     * @param maxTimestampMs of its records, without markers; -1 if there is none
      * @param crc CRC32C of its bytes
      */
     public record Chunk(long baseOffset, long endOffset, int position, int bytes, long maxTimestampMs, int crc) {}
