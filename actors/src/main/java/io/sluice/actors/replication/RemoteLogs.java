@@ -55,6 +55,7 @@ public interface RemoteLogs {
      * What the broker says.
      *
      * @param error {@code NONE}; {@code OFFSET_OUT_OF_RANGE} for an offset below the log's start or beyond its end; {@code KAFKA_STORAGE_ERROR} where the disk failed;
+     *     {@link #DOWNLOADING};
      *     whatever else means that the broker does not lead the partition, can't be reached, or has too much to do: the offsets say nothing then
      * @param leaderEpoch that it leads in
      * @param endOffset up to where the bound allows to read
@@ -75,6 +76,9 @@ public interface RemoteLogs {
             List<AbortedTransaction> aborted,
             Runnable release) {
         public static final long NOT_FOUND = -1;
+
+        /** The broker has begun to download what was asked for from the object store. Ask again after a pause. */
+        public static final ErrorCode DOWNLOADING = ErrorCode.OFFSET_MOVED_TO_TIERED_STORAGE;
 
         /** Without aborted transactions. */
         public Answer(

@@ -1,16 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.subscription;
 
+import io.sluice.actors.download.Downloads;
 import io.sluice.actors.partition.DataWaiter;
 import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.log.LogView;
+import io.sluice.log.NotCachedException;
 import io.sluice.log.OffsetOutOfRangeException;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.function.Supplier;
 
 /** Reads a replica of this node through its published view. */
 final class LocalPartitionReader implements PartitionReader {
@@ -20,6 +21,7 @@ final class LocalPartitionReader implements PartitionReader {
     private final Executor blocking;
     private final SharedBatches.Readers shared;
     private volatile Wakeups wakeups;
+    private volatile boolean left;
 
     /** @param blocking may wait for the disk */
     LocalPartitionReader(
@@ -47,18 +49,24 @@ final class LocalPartitionReader implements PartitionReader {
             return CompletableFuture.completedFuture(null);
         }
         if (position instanceof StartPosition.Timestamp timestamp) {
-            return onDisk(() -> offsetOf(view, timestamp.timestampMs()));
+            return onDisk(() -> offsetOf(timestamp.timestampMs()));
         }
         return CompletableFuture.completedFuture(
                 position == StartPosition.Earliest.INSTANCE ? view.logStartOffset() : endOf(view));
     }
 
-    private Long offsetOf(LogView view, long timestampMs) {
+    private Long offsetOf(long timestampMs) throws NotCachedException {
+        LogView view = handle.view();
         try {
             LogView.TimestampedOffset found = view.offsetForTimestamp(timestampMs, isolation.bound());
             return found == null ? endOf(view) : found.offset();
         } catch (OffsetOutOfRangeException deletedMeanwhile) {
             return null;
+        } catch (NotCachedException download) {
+            if (left || handle.isClosed()) {
+                return null;
+            }
+            throw download;
         } catch (IOException failure) {
             if (handle.isClosed()) {
                 return null;
@@ -158,6 +166,8 @@ final class LocalPartitionReader implements PartitionReader {
         } catch (OffsetOutOfRangeException deletedMeanwhile) {
             long start = handle.view().logStartOffset();
             return offset < start ? new PartitionRead.BelowStart(start) : PartitionRead.Moved.INSTANCE;
+        } catch (NotCachedException download) {
+            return new PartitionRead.Downloading(Downloads.await(download));
         } catch (IOException failure) {
             if (handle.isClosed()) {
                 return PartitionRead.Moved.INSTANCE;
@@ -173,6 +183,7 @@ final class LocalPartitionReader implements PartitionReader {
 
     @Override
     public void close(DataWaiter waiter) {
+        left = true;
         Wakeups known = wakeups;
         if (known != null) {
             known.forget(waiter);
@@ -180,24 +191,18 @@ final class LocalPartitionReader implements PartitionReader {
         shared.leave();
     }
 
-    private <T> CompletionStage<T> onDisk(Supplier<T> task) {
+    private <T> CompletionStage<T> onDisk(Downloads.Read<T> task) {
         CompletableFuture<T> result = new CompletableFuture<>();
-        try {
-            blocking.execute(() -> run(task, result));
-        } catch (RuntimeException stopping) {
-            result.completeExceptionally(failed("reading", stopping));
-        }
+        CompletableFuture<T> unused = Downloads.retry(blocking, Long.MAX_VALUE, task)
+                .whenComplete((value, failure) -> {
+                    if (failure == null) {
+                        result.complete(value);
+                    } else {
+                        result.completeExceptionally(
+                                failure instanceof SubscriptionException ? failure : failed("reading", failure));
+                    }
+                });
         return result;
-    }
-
-    private <T> void run(Supplier<T> task, CompletableFuture<T> result) {
-        try {
-            result.complete(task.get());
-        } catch (SubscriptionException failure) {
-            result.completeExceptionally(failure);
-        } catch (RuntimeException | Error failure) {
-            result.completeExceptionally(failed("reading", failure));
-        }
     }
 
     private SubscriptionException failed(String doing, Throwable cause) {

@@ -2,6 +2,7 @@
 package io.sluice.actors.subscription;
 
 import java.util.List;
+import java.util.concurrent.CompletionStage;
 
 /** What a {@link PartitionReader} has found. */
 public sealed interface PartitionRead {
@@ -34,6 +35,13 @@ public sealed interface PartitionRead {
 
     /** The offset is not there at the leader: it is of another log than this one. */
     record BeyondEnd(long logEndOffset) implements PartitionRead {}
+
+    /**
+     * The records are on their way from the object store. The read has ended, so that it keeps no other from starting.
+     *
+     * @param retry completes when it is time to read again; never fails
+     */
+    record Downloading(CompletionStage<?> retry) implements PartitionRead {}
 
     /** This reader can't tell any more: look for the partition again. */
     enum Moved implements PartitionRead {

@@ -2,6 +2,7 @@
 package io.sluice.actors.subscription;
 
 import io.sluice.actors.partition.PartitionHandle;
+import io.sluice.log.LogView;
 import java.lang.ref.SoftReference;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -63,7 +64,7 @@ public final class RangeReader {
 
     private CompletionStage<DecodedBatch> read(long offset, int attempt) {
         PartitionDirectory.Leader leader = leader();
-        PartitionReader reader = open(leader, attempt == 0);
+        PartitionReader reader = open(leader, offset, attempt == 0);
         if (reader == null) {
             return retry(offset, attempt);
         }
@@ -79,6 +80,12 @@ public final class RangeReader {
                         return CompletableFuture.completedFuture(
                                 new DecodedBatch(offset, deleted.logStartOffset(), List.of(), 0));
                     }
+                    if (read instanceof PartitionRead.Downloading && attempt == MAX_ATTEMPTS) {
+                        throw new SubscriptionException(
+                                SubscriptionException.Code.LEADER_NOT_AVAILABLE,
+                                "offset " + offset + " of " + partition.name()
+                                        + " has not yet arrived from the object store");
+                    }
                     if (read instanceof PartitionRead.BeyondEnd) {
                         throw new SubscriptionException(
                                 SubscriptionException.Code.OFFSET_OUT_OF_RANGE,
@@ -93,15 +100,20 @@ public final class RangeReader {
                 });
     }
 
-    private PartitionReader open(PartitionDirectory.Leader leader, boolean followerWillDo) {
+    private PartitionReader open(PartitionDirectory.Leader leader, long offset, boolean followerWillDo) {
         PartitionHandle handle =
                 engine.directory().handle(partition.topicId(), partition.name().partition());
-        if (handle != null && (followerWillDo || handle.leads())) {
+        // The leader has downloaded the tiered records that it has locked. A follower would download them again.
+        if (handle != null && (handle.leads() || (followerWillDo && !isOnlyInStore(handle.view(), offset)))) {
             return engine.local(partition, Isolation.READ_UNCOMMITTED);
         }
         return leader.broker() == SubscriptionException.NO_BROKER
                 ? null
                 : engine.remote(partition, Isolation.READ_UNCOMMITTED, leader);
+    }
+
+    private static boolean isOnlyInStore(LogView view, long offset) {
+        return view.tier().isTiered() && offset < view.localStartOffset();
     }
 
     private CompletionStage<DecodedBatch> retry(long offset, int attempt) {

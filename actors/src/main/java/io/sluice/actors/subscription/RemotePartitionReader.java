@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.subscription;
 
+import io.sluice.actors.download.Downloads;
 import io.sluice.actors.partition.DataWaiter;
 import io.sluice.actors.partition.TopicPartition;
 import io.sluice.actors.replication.RemoteLogs;
@@ -11,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Reads a partition from the broker that leads it. It is of one term of that leader: an answer of another one, or none, closes it.
@@ -18,6 +20,9 @@ import java.util.concurrent.Executor;
  * <p>Subscribers of this node that read the same partition share what comes, as they do with a local one.
  */
 final class RemotePartitionReader implements PartitionReader {
+    /** While the leader downloads, it is asked again after pauses that double from this one. */
+    private static final long MIN_PAUSE_MS = 10;
+
     private final TopicPartition partition;
     private final ReplicaKey key;
     private final Isolation isolation;
@@ -31,6 +36,8 @@ final class RemotePartitionReader implements PartitionReader {
     /** Up to where it is known that may be read. */
     private volatile long end = -1;
 
+    private volatile long pauseMs = MIN_PAUSE_MS;
+    private volatile boolean left;
     private CompletableFuture<Answer> waiting;
 
     /** @param blocking decodes */
@@ -63,10 +70,32 @@ final class RemotePartitionReader implements PartitionReader {
         RemoteLogs.Question question = position instanceof StartPosition.Timestamp timestamp
                 ? new RemoteLogs.Find(key, isolation.bound(), timestamp.timestampMs())
                 : new RemoteLogs.Read(key, isolation.bound(), 0, 0);
-        return ask(question).thenApply(answer -> {
-            answer.release().run();
-            return placed(position, answer);
-        });
+        CompletableFuture<Long> offset = new CompletableFuture<>();
+        find(question, position, offset);
+        return offset;
+    }
+
+    private void find(RemoteLogs.Question question, StartPosition position, CompletableFuture<Long> offset) {
+        CompletableFuture<?> unused = ask(question)
+                .thenAccept(answer -> {
+                    answer.release().run();
+                    if (answer.error() == Answer.DOWNLOADING && !closed && !left) {
+                        pause().thenRun(() -> find(question, position, offset));
+                    } else {
+                        offset.complete(placed(position, answer));
+                    }
+                })
+                .whenComplete((nothing, failure) -> {
+                    if (failure != null) {
+                        offset.completeExceptionally(failure);
+                    }
+                });
+    }
+
+    private CompletionStage<Void> pause() {
+        long ms = pauseMs;
+        pauseMs = Math.min(2 * ms, Downloads.MAX_WAIT_MS);
+        return new CompletableFuture<Void>().completeOnTimeout(null, ms, TimeUnit.MILLISECONDS);
     }
 
     private Long placed(StartPosition position, Answer answer) {
@@ -108,6 +137,8 @@ final class RemotePartitionReader implements PartitionReader {
             throw failed("reading at offset " + offset);
         } else if (!isOfThisTerm(answer)) {
             return PartitionRead.Moved.INSTANCE;
+        } else if (answer.error() == Answer.DOWNLOADING) {
+            return new PartitionRead.Downloading(pause());
         } else if (answer.error() == ErrorCode.OFFSET_OUT_OF_RANGE) {
             return offset < answer.logStartOffset()
                     ? new PartitionRead.BelowStart(answer.logStartOffset())
@@ -137,7 +168,9 @@ final class RemotePartitionReader implements PartitionReader {
 
     /** Whether it says something about the log that this reader reads. */
     private boolean isOfThisTerm(Answer answer) {
-        boolean told = answer.error() == ErrorCode.NONE || answer.error() == ErrorCode.OFFSET_OUT_OF_RANGE;
+        boolean told = answer.error() == ErrorCode.NONE
+                || answer.error() == ErrorCode.OFFSET_OUT_OF_RANGE
+                || answer.error() == Answer.DOWNLOADING;
         return told && answer.leaderEpoch() == leader.epoch();
     }
 
@@ -146,6 +179,9 @@ final class RemotePartitionReader implements PartitionReader {
     }
 
     private void noted(Answer answer) {
+        if (answer.error() != Answer.DOWNLOADING) {
+            pauseMs = MIN_PAUSE_MS;
+        }
         if (isOfThisTerm(answer)) {
             end = answer.endOffset();
         } else if (answer.error() != ErrorCode.KAFKA_STORAGE_ERROR) {
@@ -183,6 +219,7 @@ final class RemotePartitionReader implements PartitionReader {
 
     @Override
     public void close(DataWaiter waiter) {
+        left = true;
         forgetWaiting();
         shared.leave();
     }

@@ -38,7 +38,7 @@ public final class SubscriptionException extends RuntimeException {
         /** The stored records are damaged. */
         CORRUPT_BATCH,
 
-        /** The disk failed. */
+        /** The disk failed, or an object in the store is damaged or missing. */
         READ_FAILED,
 
         /** The group refused this member, or its leader sent an invalid assignment. */

@@ -396,6 +396,11 @@ final class SubscriptionLogic extends TimerGraphStageLogic {
             core.readDone(order, List.of(), false);
         } else if (read instanceof PartitionRead.Batches batches) {
             took(slot, order, batches);
+        } else if (read instanceof PartitionRead.Downloading downloading) {
+            slot.lookups = 0;
+            // Meanwhile its place and its room in the buffer serve the other partitions.
+            core.lost(order);
+            later(downloading.retry(), (nothing, never) -> core.found(slot.index));
         } else if (read instanceof PartitionRead.BelowStart below) {
             slot.lookups = 0;
             core.deleted(order, below.logStartOffset());

@@ -6,10 +6,15 @@ import static io.sluice.actors.subscription.LogRig.positions;
 import static io.sluice.actors.subscription.LogRig.upTo;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.actors.coordinator.Answer;
+import io.sluice.actors.group.ClusterView.Topic;
 import io.sluice.actors.group.GroupAccess;
 import io.sluice.actors.partition.DataWaiter;
 import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.actors.replication.RemoteLogs;
+import io.sluice.actors.replication.RemoteLogs.Await;
+import io.sluice.actors.replication.RemoteLogs.Find;
+import io.sluice.actors.replication.RemoteLogs.Read;
 import io.sluice.actors.subscription.SubscriptionEvent.Gap;
 import io.sluice.actors.subscription.SubscriptionEvent.GapReason;
 import io.sluice.actors.subscription.SubscriptionException.Code;
@@ -52,6 +57,11 @@ class RemoteSubscriptionTest implements PartitionDirectory, RemoteLogs {
     private volatile BooleanSupplier broken = () -> false;
 
     private volatile ErrorCode readError = ErrorCode.NONE;
+
+    /** The partitions below this one wait for the object store. */
+    private volatile int downloading;
+
+    private final AtomicInteger putOff = new AtomicInteger();
 
     @TempDir
     Path folder;
@@ -133,6 +143,10 @@ class RemoteSubscriptionTest implements PartitionDirectory, RemoteLogs {
 
     private Answer answer(PartitionHandle handle, Question question) {
         LogView view = handle.view();
+        if (question.key().partition() < downloading && !(question instanceof Read read && read.maxBytes() == 0)) {
+            putOff.incrementAndGet();
+            return told(handle, view, Answer.DOWNLOADING, Answer.NOT_FOUND, null);
+        }
         try {
             if (question instanceof Find find) {
                 LogView.TimestampedOffset found = view.offsetForTimestamp(find.timestampMs(), find.bound());
@@ -345,6 +359,44 @@ class RemoteSubscriptionTest implements PartitionDirectory, RemoteLogs {
 
         // Then
         Awaitility.await().untilAsserted(() -> assertThat(waiting).hasValue(0));
+    }
+
+    @Test
+    void partitionsThatWaitForDownloadsDoNotHoldUpALiveOne() throws Exception {
+        // Given
+        int cold = SubscriptionSettings.MAX_READS + 1;
+        for (int partition = 0; partition < cold; partition++) {
+            there.append(partition, "old");
+            there.grow();
+        }
+        downloading = cold;
+        Subscriber subscriber = subscribe(StartPosition.earliest());
+        there.append(cold, "live");
+        assertThat(subscriber.values(1)).containsExactly("live");
+
+        // When
+        downloading = 0;
+
+        // Then
+        assertThat(subscriber.values(cold)).containsOnly("old");
+        assertThat(meters.lookups.sum()).as("no reader was given up").isZero();
+    }
+
+    @Test
+    void aStartByTimeWaitsForItsDownload() throws Exception {
+        // Given
+        there.append(0, BatchBuilder.create().add(1_000, null, bytes("a")));
+        there.append(0, BatchBuilder.create().add(2_000, null, bytes("b")));
+        downloading = 1;
+        Subscriber subscriber = subscribe(new StartPosition.Timestamp(1_500));
+        Awaitility.await().until(() -> putOff.get() > 2);
+
+        // When
+        downloading = 0;
+
+        // Then
+        assertThat(subscriber.started()).isEqualTo(positions(1));
+        assertThat(meters.lookups.sum()).as("no reader was given up").isZero();
     }
 
     @Test

@@ -20,6 +20,9 @@ final class ProducerLog {
     /** Headers that one lookup may read: other producers may have written any amount between two batches. */
     static final int STEPS_MAX = 1_000_000;
 
+    /** Batches in the object store also cost a step for so many bytes, so that one lookup downloads about 64 MB at most. */
+    private static final int TIERED_BYTES_PER_STEP = 64;
+
     /** The search goes back in windows of offsets that double, so a retry reads little. */
     private static final int WINDOW_MIN = 16;
 
@@ -125,7 +128,8 @@ final class ProducerLog {
                     return;
                 }
                 slice.scan(batch -> {
-                    spend(1);
+                    boolean tiered = batch.lastOffset() < view.localStartOffset();
+                    spend(tiered ? 1 + batch.sizeInBytes() / TIERED_BYTES_PER_STEP : 1);
                     boolean more = batch.baseOffset() < end && (!isOwn(batch) || visitor.test(header(batch)));
                     next[0] = more ? batch.lastOffset() + 1 : end;
                     return next[0] < end;
@@ -171,7 +175,9 @@ final class ProducerLog {
             throw new ProduceException(
                     ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER,
                     "The producer's numbers are used, but their records were not found within " + STEPS_MAX
-                            + " batches. Ask where to continue, or use a new name.");
+                            + " batches"
+                            + (view.tier().isTiered() ? ", or 64 MB in the object store" : "")
+                            + ". Ask where to continue, or use a new name.");
         }
     }
 

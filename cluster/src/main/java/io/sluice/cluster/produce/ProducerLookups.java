@@ -3,6 +3,7 @@ package io.sluice.cluster.produce;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.sluice.actors.download.Downloads;
 import io.sluice.actors.partition.DataWaiter;
 import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.cluster.produce.ProducerLog.Header;
@@ -10,6 +11,7 @@ import io.sluice.cluster.produce.ProducerLookup.Kind;
 import io.sluice.cluster.produce.ProducerLookup.Result;
 import io.sluice.log.ErrorCode;
 import io.sluice.log.LogView;
+import io.sluice.log.NotCachedException;
 import io.sluice.log.batch.Decompressor;
 import io.sluice.log.producer.BatchMetadata;
 import io.sluice.log.producer.Sequences;
@@ -26,6 +28,9 @@ public final class ProducerLookups {
             Result.failed(ErrorCode.NOT_LEADER_OR_FOLLOWER, "The partition's leader has changed: try again.");
     private static final Result NOT_COMMITTED = Result.failed(
             ErrorCode.REQUEST_TIMED_OUT, "The producer's last records have not reached enough replicas: try again.");
+    private static final Result NOT_DOWNLOADED = Result.failed(
+            ErrorCode.REQUEST_TIMED_OUT,
+            "The producer's earlier records have not arrived from the object store: try again.");
 
     private final Executor blocking;
     private final int decompressedBytesMax;
@@ -66,10 +71,17 @@ public final class ProducerLookups {
         } else if (lookup.kind() == Kind.LAST_NUMBER || (last == null && lookup.kind() != Kind.COPIES)) {
             return CompletableFuture.completedFuture(result(last, lookup, List.of()));
         } else if (last == null) {
-            return CompletableFuture.supplyAsync(() -> read(leader, null, lookup), blocking);
+            return search(leader, null, lookup);
         }
         return committed(leader, last.lastOffset(), lookup.timeoutMs())
-                .thenApplyAsync(done -> read(leader, last, lookup), blocking);
+                .thenCompose(done -> search(leader, last, lookup));
+    }
+
+    private CompletionStage<Result> search(PartitionHandle leader, BatchMetadata last, ProducerLookup lookup) {
+        return Downloads.retry(blocking, lookup.timeoutMs(), () -> read(leader, last, lookup))
+                .exceptionallyCompose(failure -> failure instanceof NotCachedException
+                        ? CompletableFuture.completedFuture(NOT_DOWNLOADED)
+                        : CompletableFuture.failedFuture(failure));
     }
 
     /** Also completes when the time or the leadership is over. */
@@ -83,7 +95,7 @@ public final class ProducerLookups {
                         .thenRun(() -> leader.cancel(waiter));
     }
 
-    private Result read(PartitionHandle leader, BatchMetadata last, ProducerLookup lookup) {
+    private Result read(PartitionHandle leader, BatchMetadata last, ProducerLookup lookup) throws NotCachedException {
         LogView view = leader.view();
         if (last != null && view.highWatermark() <= last.lastOffset()) {
             return leader.isClosed() ? NOT_LEADER : NOT_COMMITTED;
@@ -104,6 +116,11 @@ public final class ProducerLookups {
             return log.isExhausted() && lookup.kind() == Kind.COPIES
                     ? result(last, lookup, List.of())
                     : new Result(-1, true, List.of(), undecided);
+        } catch (NotCachedException download) {
+            if (leader.isClosed()) {
+                return NOT_LEADER;
+            }
+            throw download;
         } catch (IOException e) {
             return leader.isClosed()
                     ? NOT_LEADER

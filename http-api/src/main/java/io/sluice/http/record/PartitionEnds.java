@@ -11,6 +11,7 @@ import io.sluice.http.route.ProblemException;
 import io.sluice.http.route.ProblemKind;
 import io.sluice.log.LogView;
 import io.sluice.log.LogView.Bound;
+import io.sluice.log.NotCachedException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -36,7 +37,7 @@ public final class PartitionEnds {
         this.node = node;
         this.finder = finder;
         this.others = others;
-        this.reader = new RecordReader(ReadLimits.of(node.settings()).decompressedBytesMax());
+        this.reader = new RecordReader(ReadLimits.of(node.settings()));
         this.blocking = blocking;
     }
 
@@ -61,11 +62,11 @@ public final class PartitionEnds {
         boolean here = node.leader(topic.id(), partition) != null;
         int leader = node.leadership(topic.id(), partition).brokerId();
         return here || leader < 0 || !others.knows(leader)
-                ? CompletableFuture.supplyAsync(() -> here(topic, partition, offset), blocking)
+                ? reader.retrying(blocking, () -> here(topic, partition, offset))
                 : ask(leader, topicName, partition, offset);
     }
 
-    private Place here(TopicInfo topic, int partition, String offset) {
+    private Place here(TopicInfo topic, int partition, String offset) throws NotCachedException {
         PartitionHandle handle = finder.readable(topic, partition);
         LogView view = handle.view();
         ReadQuery query = ReadQuery.one(offset, BYTES_MAX, Bound.HIGH_WATERMARK);

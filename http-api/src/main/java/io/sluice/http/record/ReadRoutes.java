@@ -21,6 +21,7 @@ import io.sluice.http.route.ProblemKind;
 import io.sluice.http.route.Right;
 import io.sluice.http.route.Routes;
 import io.sluice.log.LogView;
+import io.sluice.log.NotCachedException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -54,7 +55,7 @@ public final class ReadRoutes implements Routes {
         this.finder = finder;
         this.others = others;
         this.limits = ReadLimits.of(node.settings());
-        this.reader = new RecordReader(limits.decompressedBytesMax());
+        this.reader = new RecordReader(limits);
         this.waits = waits;
         this.memory = memory;
         this.schemas = SchemaRecords.of(node, memory);
@@ -82,10 +83,10 @@ public final class ReadRoutes implements Routes {
         } else if (query.timestampMs() == ReadQuery.NO_TIMESTAMP) {
             return read(exchange, topic, partition, query);
         }
-        return CompletableFuture.supplyAsync(
+        return reader.retrying(
+                        exchange.caller().timed(blocking),
                         () -> query.at(reader.offsetOf(
-                                finder.readable(topic, partition).view(), query)),
-                        exchange.caller().timed(blocking))
+                                finder.readable(topic, partition).view(), query)))
                 .thenCompose(found -> read(exchange, topic, partition, found));
     }
 
@@ -120,8 +121,9 @@ public final class ReadRoutes implements Routes {
     private CompletionStage<HttpResponse> page(Exchange exchange, TopicInfo topic, int partition, ReadQuery query) {
         PartitionHandle handle = finder.readable(topic, partition);
         LogView view = handle.view();
+        // A read that has waited for the object store needs a new view.
         return query.offset() <= view.logEndOffset()
-                ? page(exchange, topic, partition, query, () -> view)
+                ? page(exchange, topic, partition, query, view.tier().isTiered() ? handle::view : () -> view)
                 : beyondEnd(exchange, topic, partition, query, handle);
     }
 
@@ -148,27 +150,32 @@ public final class ReadRoutes implements Routes {
     private CompletionStage<HttpResponse> page(
             Exchange exchange, TopicInfo topic, int partition, ReadQuery query, Supplier<LogView> view) {
         Executor timed = exchange.caller().timed(blocking);
-        return CompletableFuture.completedFuture(view)
-                .thenComposeAsync(
-                        log -> {
-                            MemoryBudget.Hold hold =
-                                    memory.hold((long) JSON_FACTOR * query.bytesMax(), exchange.peer());
-                            return CompletableFuture.completedFuture(log)
-                                    .thenCompose(same -> decoded(topic, reader.read(log.get(), query), query, timed))
-                                    .thenApply(page -> {
-                                        byte[] json = RecordJson.page(
-                                                topic.name(), TopicIds.text(topic.id()), partition, page, query);
-                                        hold.becomes(json.length);
-                                        exchange.caller().charge(QuotaType.FETCH, json.length);
-                                        return Answers.held(ContentTypes.APPLICATION_JSON, json, hold);
-                                    })
-                                    .whenComplete((response, failure) -> {
-                                        if (failure != null) {
-                                            hold.close();
-                                        }
-                                    });
-                        },
-                        timed);
+        return reader.retrying(timed, () -> respond(exchange, topic, partition, query, view.get(), timed))
+                .thenCompose(response -> response);
+    }
+
+    private CompletionStage<HttpResponse> respond(
+            Exchange exchange, TopicInfo topic, int partition, ReadQuery query, LogView view, Executor timed)
+            throws NotCachedException {
+        MemoryBudget.Hold hold = memory.hold((long) JSON_FACTOR * query.bytesMax(), exchange.peer());
+        try {
+            return decoded(topic, reader.read(view, query), query, timed)
+                    .thenApply(page -> {
+                        byte[] json = RecordJson.page(topic.name(), TopicIds.text(topic.id()), partition, page, query);
+                        hold.becomes(json.length);
+                        exchange.caller().charge(QuotaType.FETCH, json.length);
+                        return Answers.held(ContentTypes.APPLICATION_JSON, json, hold);
+                    })
+                    .whenComplete((response, failure) -> {
+                        if (failure != null) {
+                            hold.close();
+                        }
+                    });
+        } catch (NotCachedException | RuntimeException | Error failure) {
+            // So a read that waits for the object store holds no memory.
+            hold.close();
+            throw failure;
+        }
     }
 
     private CompletionStage<ReadPage> decoded(TopicInfo topic, ReadPage page, ReadQuery query, Executor executor) {

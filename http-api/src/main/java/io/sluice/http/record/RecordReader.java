@@ -1,11 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.record;
 
+import io.sluice.actors.download.Downloads;
 import io.sluice.actors.subscription.StoredBatches;
 import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemException;
 import io.sluice.http.route.ProblemKind;
 import io.sluice.log.LogView;
+import io.sluice.log.NotCachedException;
 import io.sluice.log.OffsetOutOfRangeException;
 import io.sluice.log.batch.Batch;
 import io.sluice.log.batch.CorruptBatchException;
@@ -18,6 +20,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 
 /** Reads records out of a log's view. Reads files: not for a thread that must not block. Thread-safe. */
 final class RecordReader {
@@ -28,9 +33,26 @@ final class RecordReader {
     private static final int RECORD_OVERHEAD_BYTES = 64;
 
     private final Decompressors decompressors;
+    private final long storeTimeoutMs;
 
-    RecordReader(int decompressedBytesMax) {
-        this.decompressors = new Decompressors(decompressedBytesMax);
+    RecordReader(ReadLimits limits) {
+        this.decompressors = new Decompressors(limits.decompressedBytesMax());
+        this.storeTimeoutMs = limits.storeTimeoutMs();
+    }
+
+    /** Runs a read on the executor, and again after each download that it needs. Nothing blocks. */
+    <T> CompletionStage<T> retrying(Executor executor, Downloads.Read<T> read) {
+        return Downloads.retry(executor, storeTimeoutMs, read)
+                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
+                        failure instanceof NotCachedException ? notDownloaded() : failure));
+    }
+
+    private ProblemException notDownloaded() {
+        return Problem.of(
+                        ProblemKind.BUSY,
+                        "The records have not arrived from the object store within " + storeTimeoutMs
+                                + " ms (sluice.http.request.timeout.ms). Try again.")
+                .asException();
     }
 
     /** What is being gathered. */
@@ -73,10 +95,12 @@ final class RecordReader {
     }
 
     /** The first offset at or after the query's timestamp; what comes next if there is none. */
-    long offsetOf(LogView view, ReadQuery query) {
+    long offsetOf(LogView view, ReadQuery query) throws NotCachedException {
         try {
             LogView.TimestampedOffset found = view.offsetForTimestamp(query.timestampMs(), query.bound());
             return found == null ? query.end(view) : found.offset();
+        } catch (NotCachedException download) {
+            throw download;
         } catch (IOException e) {
             throw unreadable(e);
         }
@@ -88,7 +112,7 @@ final class RecordReader {
     }
 
     /** @throws ProblemException if the offset is not in the log, or the log can't be read */
-    ReadPage read(LogView view, ReadQuery query) {
+    ReadPage read(LogView view, ReadQuery query) throws NotCachedException {
         long end = query.end(view);
         long from = query.resolved(view);
         if (from < view.logStartOffset() || from > view.logEndOffset()) {
@@ -99,6 +123,8 @@ final class RecordReader {
             for (int slice = 0; slice < SLICES_MAX && page.records.isEmpty() && page.next < end; slice++) {
                 gather(page, view);
             }
+        } catch (NotCachedException download) {
+            throw download;
         } catch (OffsetOutOfRangeException e) {
             throw outOfRange(", and not " + from, view, end);
         } catch (IOException e) {

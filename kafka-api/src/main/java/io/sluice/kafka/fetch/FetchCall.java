@@ -2,6 +2,7 @@
 package io.sluice.kafka.fetch;
 
 import io.netty.util.concurrent.ScheduledFuture;
+import io.sluice.actors.download.Downloads;
 import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
@@ -9,8 +10,10 @@ import io.sluice.kafka.api.LedPartitions;
 import io.sluice.kafka.api.Reply;
 import io.sluice.kafka.api.RequestContext;
 import io.sluice.log.LogView;
+import io.sluice.log.NotCachedException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -22,9 +25,11 @@ import org.apache.kafka.common.message.FetchRequestData;
  * <pre>
  *   LOOKING --- enough bytes, an error, or no wait asked for ---> ANSWERED
  *      ^  |                                                          ^
- *      |  +--- not enough, or  ---> WAITING --- time is up, a newer fetch of the session, or the connection is gone
- *      |       a position in doubt     |
- *      +--- a partition called --------+
+ *      |  +--- not enough, not ---> WAITING --- time is up, a newer fetch of the session, or the connection is gone
+ *      |       downloaded, or a        |
+ *      |       position in doubt       |
+ *      +--- a partition called, -------+
+ *           or a download ended
  * </pre>
  *
  * Everything but {@link #wake} runs on the request's event loop, under the session's lock.
@@ -48,6 +53,9 @@ final class FetchCall {
 
     /** Null as long as there are none. */
     private DoubtfulPositions doubts;
+
+    /** Ends the wait for downloads; null if there is none. */
+    private CompletableFuture<Void> downloadWait;
 
     /** The session has a newer fetch, or the client is gone: this one has nothing to say any more. */
     private boolean superseded;
@@ -101,7 +109,7 @@ final class FetchCall {
     private void onDeadline() {
         synchronized (session) {
             if (!answered) {
-                answer(superseded ? List.of() : readAll());
+                answer(superseded ? List.of() : readAll(new ResponseRoom(maxBytes)));
             }
         }
     }
@@ -146,22 +154,49 @@ final class FetchCall {
 
     private void lookAgain() {
         session.waits().takeCalls();
+        endDownloadWait();
         if (!isDue()) {
             await();
             return;
         }
-        List<PartitionRead> reads = readAll();
+        ResponseRoom room = new ResponseRoom(maxBytes);
+        List<PartitionRead> reads = readAll(room);
         if (doubts != null && doubts.areOpen()) {
             reads.forEach(PartitionRead::release);
             await();
-            return;
+        } else if (!room.downloads().isEmpty() && mayWait() && reads.stream().noneMatch(PartitionRead::endsWait)) {
+            await();
+            awaitDownloads(room.downloads());
+        } else {
+            answer(reads);
         }
-        answer(reads);
+    }
+
+    private void awaitDownloads(List<NotCachedException> downloads) {
+        CompletableFuture<Void> stop = new CompletableFuture<>();
+        downloadWait = stop;
+        CompletableFuture<?> unused = Downloads.any(downloads, stop).thenRun(() -> {
+            if (!stop.isDone()) {
+                wake();
+            }
+        });
+    }
+
+    /** The downloads go on, for the next fetch. */
+    private void endDownloadWait() {
+        if (downloadWait != null) {
+            downloadWait.complete(null);
+            downloadWait = null;
+        }
+    }
+
+    private boolean mayWait() {
+        return maxWaitMs > 0 && minBytes > 0 && handler.mayWait(waiting);
     }
 
     /** Whether to answer now: something is wrong, enough is there, or nothing may be waited for. Partitions that don't exist keep nobody from waiting for the others. */
     private boolean isDue() {
-        if (maxWaitMs <= 0 || minBytes <= 0 || session.size() == 0 || !handler.mayWait(waiting)) {
+        if (!mayWait() || session.size() == 0) {
             return true;
         }
         MetadataImage image = handler.node().metadata();
@@ -229,6 +264,7 @@ final class FetchCall {
 
     private void answer(List<PartitionRead> reads) {
         answered = true;
+        endDownloadWait();
         if (waiting) {
             handler.waitEnds();
             deadline.cancel(false);
@@ -256,10 +292,9 @@ final class FetchCall {
         reply.send(new FetchResponse(context, handler.services(), session.id(), reads));
     }
 
-    private List<PartitionRead> readAll() {
+    private List<PartitionRead> readAll(ResponseRoom room) {
         MetadataImage image = handler.node().metadata();
         List<PartitionRead> reads = new ArrayList<>();
-        ResponseRoom room = new ResponseRoom(maxBytes);
         for (FetchPartition partition : session.partitions()) {
             if (incremental && reader.isQuiet(partition, image) && partition.sentHighWatermark >= 0) {
                 continue;

@@ -94,6 +94,14 @@ record PartitionRead(
         return slice == null ? 0 : slice.length();
     }
 
+    /** Whether the client should get this without waiting for other partitions. */
+    boolean endsWait() {
+        return length() > 0
+                || (error != ErrorCode.NONE && !isOfUnknown())
+                || diverging != null
+                || preferredReplica != HERE;
+    }
+
     /** Whether a client that knows what it was told last must be told this. */
     boolean isNews() {
         return length() > 0

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.fetch;
 
+import io.sluice.actors.download.Downloads;
 import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.Node.Leadership;
@@ -13,6 +14,7 @@ import io.sluice.log.LogSlice;
 import io.sluice.log.LogView;
 import io.sluice.log.LogView.Bound;
 import io.sluice.log.LogView.EpochEnd;
+import io.sluice.log.NotCachedException;
 import io.sluice.log.OffsetOutOfRangeException;
 import java.io.IOException;
 import java.util.List;
@@ -151,21 +153,28 @@ final class PartitionReader {
         }
         try {
             LogSlice slice = view.read(partition.fetchOffset, room.bytes(partition), room.isEmpty(), bound);
-            room.take(partition, slice.length());
             if (slice.length() == 0) {
+                room.take(partition, 0);
                 slice.release();
                 return PartitionRead.empty(partition, view, committedOnly);
             }
-            return PartitionRead.of(partition, view, slice, committedOnly ? abortedIn(slice, partition, view) : null);
+            List<AbortedTransaction> aborted = committedOnly ? abortedIn(slice, partition, view) : null;
+            room.take(partition, slice.length());
+            return PartitionRead.of(partition, view, slice, aborted);
+        } catch (NotCachedException download) {
+            room.awaits(partition, download);
+            return PartitionRead.empty(partition, view, committedOnly);
         } catch (OffsetOutOfRangeException e) {
             return PartitionRead.failed(partition, ErrorCode.OFFSET_OUT_OF_RANGE, null);
         } catch (IOException e) {
-            LOG.error(
-                    "fetch failed: topic={} partition={} offset={}",
-                    partition.key.topic(),
-                    partition.key.partition(),
-                    partition.fetchOffset,
-                    e);
+            if (!Downloads.isDamage(e, view, partition.fetchOffset)) {
+                LOG.error(
+                        "fetch failed: topic={} partition={} offset={}",
+                        partition.key.topic(),
+                        partition.key.partition(),
+                        partition.fetchOffset,
+                        e);
+            }
             return PartitionRead.failed(partition, ErrorCode.KAFKA_STORAGE_ERROR, null);
         }
     }

@@ -3,6 +3,9 @@ package io.sluice.kafka.fetch;
 
 import io.sluice.log.LogView;
 import io.sluice.log.LogView.Bound;
+import io.sluice.log.NotCachedException;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * The room that is left in a response. It takes whole batches only, because clients fail on the beginning of one. The first batch is taken however large it is, so that
@@ -13,8 +16,14 @@ final class ResponseRoom {
     private boolean empty = true;
     private boolean scarce;
 
+    /** What is left for partitions that wait for a download. They take no room from those that have records now. */
+    private long leftForDownloads;
+
+    private List<NotCachedException> downloads = List.of();
+
     ResponseRoom(int bytes) {
         this.left = bytes;
+        this.leftForDownloads = bytes;
     }
 
     /** Whether nothing is in it yet. */
@@ -32,10 +41,26 @@ final class ResponseRoom {
      * each other's next batch would cost a read, mostly for nothing.
      */
     boolean mayTake(FetchPartition partition, LogView view, Bound bound) {
+        if (!downloads.isEmpty() && leftForDownloads <= 0 && partition.fetchOffset < view.localStartOffset()) {
+            return false;
+        }
         if (empty) {
             return true;
         }
         return bytes(partition) > 0 && (!scarce || view.bytesFrom(partition.fetchOffset, bound) <= left);
+    }
+
+    /** A partition gives nothing before a download has ended. No more are started than a response could hold. */
+    void awaits(FetchPartition partition, NotCachedException download) {
+        if (downloads.isEmpty()) {
+            downloads = new ArrayList<>();
+        }
+        downloads.add(download);
+        leftForDownloads -= Math.max(1, partition.maxBytes);
+    }
+
+    List<NotCachedException> downloads() {
+        return downloads;
     }
 
     /** A partition has given so many bytes: 0 if its next batch does not fit. */

@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.offset;
 
+import io.sluice.actors.download.Downloads;
+import io.sluice.actors.partition.PartitionHandle;
+import io.sluice.cluster.Node;
+import io.sluice.cluster.config.ConfigResolver;
 import io.sluice.kafka.api.ApiHandler;
 import io.sluice.kafka.api.HandlerServices;
 import io.sluice.kafka.api.LedPartitions;
@@ -9,6 +13,7 @@ import io.sluice.log.ErrorCode;
 import io.sluice.log.LogView;
 import io.sluice.log.LogView.Bound;
 import io.sluice.log.LogView.TimestampedOffset;
+import io.sluice.log.NotCachedException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,7 +34,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * ListOffsets: both ends of a log are known without reading; a timestamp is looked up in the files, on the pool for blocking
- * work, one task a request.
+ * work, one task a request. Look-ups that need the object store are repeated together after a download has ended.
  */
 final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestData, ListOffsetsResponseData> {
     private static final Logger LOG = LoggerFactory.getLogger(ListOffsetsHandler.class);
@@ -43,22 +48,29 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestData, Lis
     private static final long EARLIEST = -2;
     private static final long MAX_TIMESTAMP = -3;
     private static final long EARLIEST_LOCAL = -4;
+    private static final long LATEST_TIERED = -5;
+    private static final long EARLIEST_PENDING_UPLOAD = -6;
+
+    /** Applies to requests without a timeout of their own. */
+    private static final String STORE_TIMEOUT = "remote.list.offsets.request.timeout.ms";
 
     /** Older versions don't know {@code OFFSET_NOT_AVAILABLE}. */
     private static final short NOT_AVAILABLE = 5;
 
-    /** Special timestamps, by the version that brought them; {@code -5} is the latest tiered, {@code -6} the earliest pending upload. */
-    private static final Map<Long, Integer> SINCE =
-            Map.of(LATEST, 1, EARLIEST, 1, MAX_TIMESTAMP, 7, EARLIEST_LOCAL, 8, -5L, 9, -6L, 11);
+    /** Special timestamps, by the version that brought them. */
+    private static final Map<Long, Integer> SINCE = Map.of(
+            LATEST, 1, EARLIEST, 1, MAX_TIMESTAMP, 7, EARLIEST_LOCAL, 8, LATEST_TIERED, 9, EARLIEST_PENDING_UPLOAD, 11);
 
     private static final long UNKNOWN = -1;
 
     private final LedPartitions partitions;
     private final Executor blocking;
+    private final Node node;
 
     ListOffsetsHandler(HandlerServices services) {
         this.partitions = new LedPartitions(services.node());
         this.blocking = services.blocking();
+        this.node = services.node();
     }
 
     @Override
@@ -67,7 +79,7 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestData, Lis
     }
 
     /** A look-up that has to read files. */
-    private record Search(LogView view, Bound bound, long timestamp, ListOffsetsPartitionResponse answer) {}
+    private record Search(PartitionHandle handle, Bound bound, long timestamp, ListOffsetsPartitionResponse answer) {}
 
     @Override
     public CompletionStage<ListOffsetsResponseData> handle(RequestContext context, ListOffsetsRequestData request) {
@@ -93,9 +105,18 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestData, Lis
                 }
             }
         }
-        CompletionStage<ListOffsetsResponseData> found =
-                searches.isEmpty() ? CompletableFuture.completedFuture(response) : search(searches, response);
+        CompletionStage<ListOffsetsResponseData> found = searches.isEmpty()
+                ? CompletableFuture.completedFuture(response)
+                : search(searches, timeoutMs(request), response);
         return context.apiVersion() >= LEADER_EPOCHS ? found : found.thenApply(ListOffsetsHandler::withoutEpochs);
+    }
+
+    private long timeoutMs(ListOffsetsRequestData request) {
+        return request.timeoutMs() > 0
+                ? request.timeoutMs()
+                : Long.parseLong(new ConfigResolver(node.settings())
+                        .brokerKey(node.metadata(), STORE_TIMEOUT)
+                        .value());
     }
 
     private static ListOffsetsResponseData withoutEpochs(ListOffsetsResponseData response) {
@@ -136,45 +157,84 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestData, Lis
             boolean committed = bound == Bound.LAST_STABLE_OFFSET;
             answer.setOffset(committed ? view.lastStableOffset() : view.highWatermark())
                     .setLeaderEpoch(found.handle().leaderEpoch());
-        } else if (timestamp == EARLIEST || timestamp == EARLIEST_LOCAL) {
-            answer.setOffset(view.logStartOffset()).setLeaderEpoch(view.epochAt(view.logStartOffset()));
         } else if (timestamp >= 0 || timestamp == MAX_TIMESTAMP) {
-            searches.add(new Search(view, bound, timestamp, answer));
+            searches.add(new Search(found.handle(), bound, timestamp, answer));
+        } else {
+            long offset = boundary(view, timestamp);
+            answer.setOffset(offset).setLeaderEpoch(offset == UNKNOWN ? (int) UNKNOWN : view.epochAt(offset));
         }
     }
 
-    private CompletionStage<ListOffsetsResponseData> search(List<Search> searches, ListOffsetsResponseData response) {
-        CompletableFuture<ListOffsetsResponseData> done = new CompletableFuture<>();
-        try {
-            blocking.execute(() -> {
-                try {
-                    searches.forEach(ListOffsetsHandler::search);
-                    done.complete(response);
-                } catch (RuntimeException e) {
-                    done.completeExceptionally(e);
-                }
-            });
-        } catch (RejectedExecutionException e) {
-            // The pool's queue is full: a client asks again after this error.
-            searches.forEach(search -> refuse(search.answer(), ErrorCode.LEADER_NOT_AVAILABLE));
-            done.complete(response);
+    /** As in Kafka, the two offsets of the store are unknown until something is uploaded. */
+    private static long boundary(LogView view, long timestamp) {
+        long tieredEnd = view.tier().endOffset();
+        if (timestamp == EARLIEST) {
+            return view.logStartOffset();
+        } else if (timestamp == EARLIEST_LOCAL) {
+            return view.localStartOffset();
+        } else if (tieredEnd == 0) {
+            return UNKNOWN;
         }
-        return done;
+        return timestamp == LATEST_TIERED ? tieredEnd - 1 : Math.max(tieredEnd, view.logStartOffset());
     }
 
-    private static void search(Search search) {
+    private CompletionStage<ListOffsetsResponseData> search(
+            List<Search> open, long timeoutMs, ListOffsetsResponseData response) {
+        return Downloads.retry(blocking, timeoutMs, () -> searchAll(open, response))
+                .exceptionallyCompose(failure -> {
+                    // The store is slow, or the pool's queue is full: a client asks again after these errors.
+                    if (failure instanceof NotCachedException) {
+                        open.forEach(search -> refuse(search.answer(), ErrorCode.REQUEST_TIMED_OUT));
+                    } else if (failure instanceof RejectedExecutionException) {
+                        open.forEach(search -> refuse(search.answer(), ErrorCode.LEADER_NOT_AVAILABLE));
+                    } else {
+                        return CompletableFuture.failedFuture(failure);
+                    }
+                    return CompletableFuture.completedFuture(response);
+                });
+    }
+
+    /** Leaves those in the list that wait for a download. All of their downloads have begun then. */
+    private static ListOffsetsResponseData searchAll(List<Search> open, ListOffsetsResponseData response)
+            throws NotCachedException {
+        List<Search> all = List.copyOf(open);
+        open.clear();
+        NotCachedException last = null;
+        for (Search search : all) {
+            try {
+                search(search);
+            } catch (NotCachedException download) {
+                open.add(search);
+                last = download;
+            }
+        }
+        if (last != null) {
+            throw last;
+        }
+        return response;
+    }
+
+    private static void search(Search search) throws NotCachedException {
+        LogView view = search.handle().view();
         try {
             TimestampedOffset found = search.timestamp() == MAX_TIMESTAMP
-                    ? search.view().offsetOfMaxTimestamp(search.bound())
-                    : search.view().offsetForTimestamp(search.timestamp(), search.bound());
+                    ? view.offsetOfMaxTimestamp(search.bound())
+                    : view.offsetForTimestamp(search.timestamp(), search.bound());
             if (found != null) {
                 search.answer()
                         .setTimestamp(found.timestampMs())
                         .setOffset(found.offset())
                         .setLeaderEpoch(found.leaderEpoch());
             }
+        } catch (NotCachedException download) {
+            if (!search.handle().isClosed()) {
+                throw download;
+            }
+            refuse(search.answer(), ErrorCode.NOT_LEADER_OR_FOLLOWER);
         } catch (IOException e) {
-            LOG.error("could not find the offset of a timestamp: timestamp={}", search.timestamp(), e);
+            if (!Downloads.isDamage(e, view, view.logStartOffset())) {
+                LOG.error("could not find the offset of a timestamp: timestamp={}", search.timestamp(), e);
+            }
             refuse(search.answer(), ErrorCode.KAFKA_STORAGE_ERROR);
         }
     }

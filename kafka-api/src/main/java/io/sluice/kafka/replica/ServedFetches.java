@@ -9,6 +9,7 @@ import io.sluice.cluster.Node;
 import io.sluice.kafka.api.ConnectionStates;
 import io.sluice.kafka.api.Reply;
 import io.sluice.log.LogView;
+import io.sluice.log.NotCachedException;
 import io.sluice.log.OffsetOutOfRangeException;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -154,8 +155,8 @@ final class ServedFetches implements ConnectionStates.State, ServedLink.Answers 
                     fetch.key(),
                     fetch.answer(),
                     LinkAnswer.slice(fetch.view(), offset, partitionMaxBytes, LogView.Bound.LOG_END));
-        } catch (OffsetOutOfRangeException e) {
-            // Deleted or cut off since the partition answered. It will say so to the next fetch.
+        } catch (OffsetOutOfRangeException | NotCachedException e) {
+            // Deleted, evicted or cut off since the partition answered. It will say so to the next fetch.
             return new ServedPart(fetch.key(), fetch.answer(), null);
         } catch (IOException e) {
             LOG.error(

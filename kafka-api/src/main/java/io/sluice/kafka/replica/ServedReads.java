@@ -2,11 +2,13 @@
 package io.sluice.kafka.replica;
 
 import io.netty.channel.EventLoop;
+import io.sluice.actors.download.Downloads;
 import io.sluice.actors.partition.DataWaiter;
 import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.actors.replication.RemoteLogs.Answer;
 import io.sluice.actors.replication.RemoteLogs.Await;
 import io.sluice.actors.replication.RemoteLogs.Find;
+import io.sluice.actors.replication.RemoteLogs.Question;
 import io.sluice.actors.replication.RemoteLogs.Read;
 import io.sluice.actors.replication.RemoteLogs.When;
 import io.sluice.actors.replication.ReplicaKey;
@@ -19,6 +21,7 @@ import io.sluice.log.BatchTimes;
 import io.sluice.log.ErrorCode;
 import io.sluice.log.LogSlice;
 import io.sluice.log.LogView;
+import io.sluice.log.NotCachedException;
 import io.sluice.log.OffsetOutOfRangeException;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -43,7 +46,9 @@ import org.slf4j.LoggerFactory;
  *                +--- cancelled, or the connection has ended ---> given up
  * </pre>
  *
- * A read is done when its answer leaves, so that what is ready holds no file. All but what comes home by {@link ServedLink#run} on the connection's event loop.
+ * Nothing waits for the object store here, because it would hold one of the other broker's places for reads. That broker is told to ask again.
+ *
+ * <p>A read is done when its answer leaves, so that what is ready holds no file. All but what comes home by {@link ServedLink#run} on the connection's event loop.
  */
 final class ServedReads implements ConnectionStates.State, ServedLink.Answers {
     private static final Logger LOG = LoggerFactory.getLogger(ServedReads.class);
@@ -164,13 +169,20 @@ final class ServedReads implements ConnectionStates.State, ServedLink.Answers {
             // Its reader asks again, and is told where the log begins by then.
             return notLed(number);
         } catch (IOException failure) {
-            LOG.error(
-                    "could not read records for another broker: partition={} offset={}",
-                    handle.partition(),
-                    read.offset(),
-                    failure);
-            return LogReadPart.failed(number, ErrorCode.KAFKA_STORAGE_ERROR);
+            return failed(number, read, handle, view, failure);
         }
+    }
+
+    private static LogReadPart failed(
+            long number, Question question, PartitionHandle handle, LogView view, IOException failure) {
+        if (failure instanceof NotCachedException) {
+            return LogReadPart.of(
+                    number, Answer.DOWNLOADING, handle.leaderEpoch(), view, question.bound(), Answer.NOT_FOUND, null);
+        }
+        if (!Downloads.isDamage(failure, view, question instanceof Read read ? read.offset() : view.logStartOffset())) {
+            LOG.error("could not read {} for another broker: {}", handle.partition(), question, failure);
+        }
+        return LogReadPart.failed(number, ErrorCode.KAFKA_STORAGE_ERROR);
     }
 
     /** Releases the slice if it fails. */
@@ -262,12 +274,7 @@ final class ServedReads implements ConnectionStates.State, ServedLink.Answers {
         } catch (OffsetOutOfRangeException deletedMeanwhile) {
             return notLed(number);
         } catch (IOException failure) {
-            LOG.error(
-                    "could not find a timestamp for another broker: partition={} timestamp={}",
-                    handle.partition(),
-                    find.timestampMs(),
-                    failure);
-            return LogReadPart.failed(number, ErrorCode.KAFKA_STORAGE_ERROR);
+            return failed(number, find, handle, view, failure);
         }
     }
 
@@ -279,12 +286,7 @@ final class ServedReads implements ConnectionStates.State, ServedLink.Answers {
         } catch (OffsetOutOfRangeException deletedMeanwhile) {
             return notLed(number);
         } catch (IOException failure) {
-            LOG.error(
-                    "could not read the time of a batch for another broker: partition={} offset={}",
-                    handle.partition(),
-                    when.offset(),
-                    failure);
-            return LogReadPart.failed(number, ErrorCode.KAFKA_STORAGE_ERROR);
+            return failed(number, when, handle, view, failure);
         }
     }
 

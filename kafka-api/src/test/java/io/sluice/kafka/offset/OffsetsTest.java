@@ -9,8 +9,10 @@ import io.sluice.kafka.testing.Broker;
 import io.sluice.kafka.testing.FakePartition;
 import io.sluice.kafka.testing.RawClient;
 import io.sluice.log.ErrorCode;
+import io.sluice.log.TierMark;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.message.DeleteRecordsRequestData;
 import org.apache.kafka.common.message.DeleteRecordsRequestData.DeleteRecordsPartition;
@@ -27,6 +29,7 @@ import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetFor
 import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderTopic;
 import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData;
 import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData.EpochEndOffset;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -39,6 +42,7 @@ class OffsetsTest {
     private Broker broker;
     private RawClient client;
     private FakePartition orders;
+    private int timeoutMs;
 
     @BeforeEach
     void start() throws Exception {
@@ -64,6 +68,7 @@ class OffsetsTest {
             throws Exception {
         ListOffsetsRequestData request = new ListOffsetsRequestData()
                 .setReplicaId(-1)
+                .setTimeoutMs(timeoutMs)
                 .setTopics(List.of(new ListOffsetsTopic()
                         .setName("orders")
                         .setPartitions(List.of(new ListOffsetsPartition()
@@ -118,6 +123,44 @@ class OffsetsTest {
         assertThat(offset((short) 11, -9, 1, -1).errorCode())
                 .as("of a partition that is not there")
                 .isEqualTo(ErrorCode.UNSUPPORTED_VERSION.code());
+    }
+
+    @Test
+    void theOffsetsOfTheStoreAreUnknownUntilSomethingIsUploaded() throws Exception {
+        orders.tier = new TierMark(1, 0, 0);
+        assertThat(offset((short) 11, -5).offset()).isEqualTo(-1);
+        assertThat(offset((short) 11, -6).offset()).isEqualTo(-1);
+
+        orders.tier = new TierMark(1, 3, 100);
+        orders.localStart = 2;
+
+        assertThat(offset((short) 11, -2).offset()).isZero();
+        assertThat(offset((short) 11, -4).offset()).isEqualTo(2);
+        assertThat(offset((short) 11, -5).offset()).isEqualTo(2);
+        assertThat(offset((short) 11, -6).offset()).isEqualTo(3);
+    }
+
+    @Test
+    void aSearchWaitsForItsDownload() throws Exception {
+        orders.localStart = 2;
+        FutureTask<ListOffsetsPartitionResponse> found = new FutureTask<>(() -> offset((short) 9, 1_001));
+        new Thread(found).start();
+        Awaitility.await().until(() -> orders.download.getNumberOfDependents() > 0);
+
+        orders.download.complete(null);
+
+        assertThat(found.get().offset()).isZero();
+    }
+
+    @Test
+    void aSearchEndsAtTheTimeoutOfItsRequest() throws Exception {
+        orders.localStart = 2;
+        timeoutMs = 20;
+
+        ListOffsetsPartitionResponse answer = offset((short) 10, 1_001);
+
+        assertThat(answer.errorCode()).isEqualTo(ErrorCode.REQUEST_TIMED_OUT.code());
+        Awaitility.await().until(() -> orders.download.getNumberOfDependents() == 0);
     }
 
     @Test

@@ -5,14 +5,21 @@ import io.sluice.actors.partition.AppendReply;
 import io.sluice.actors.partition.DataWaiter;
 import io.sluice.actors.partition.InSync;
 import io.sluice.actors.partition.PartitionHandle;
+import io.sluice.actors.partition.PartitionHandle.ProducerInfo;
 import io.sluice.actors.partition.TopicPartition;
 import io.sluice.log.AbortedTransaction;
 import io.sluice.log.AppendOrigin;
 import io.sluice.log.AppendResult;
 import io.sluice.log.ErrorCode;
+import io.sluice.log.LogCorruptException;
 import io.sluice.log.LogSlice;
 import io.sluice.log.LogView;
+import io.sluice.log.LogView.Bound;
+import io.sluice.log.LogView.EpochEnd;
+import io.sluice.log.LogView.TimestampedOffset;
+import io.sluice.log.NotCachedException;
 import io.sluice.log.OffsetOutOfRangeException;
+import io.sluice.log.TierMark;
 import io.sluice.log.producer.BatchMetadata;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -71,6 +78,19 @@ public final class FakePartition implements PartitionHandle, AutoCloseable {
 
     /** Reads fail while true, as on a broken disk. */
     public volatile boolean unreadable;
+
+    /** Offsets below it are in the object store only. */
+    public volatile long localStart;
+
+    public volatile TierMark tier = TierMark.NONE;
+
+    /** Reads below the local start wait for it, and fail after it if the object is damaged. */
+    public final CompletableFuture<Void> download = new CompletableFuture<>();
+
+    public volatile boolean damaged;
+
+    /** Reads and searches that needed the object store. */
+    public final AtomicInteger tieredReads = new AtomicInteger();
 
     /** Keeps appends from being answered while true. */
     public volatile boolean stalled;
@@ -280,6 +300,27 @@ public final class FakePartition implements PartitionHandle, AutoCloseable {
         }
 
         @Override
+        public long localStartOffset() {
+            return Math.max(logStartOffset, localStart);
+        }
+
+        @Override
+        public TierMark tier() {
+            return tier;
+        }
+
+        private void requireLocal(long offset) throws IOException {
+            if (offset < localStart) {
+                tieredReads.incrementAndGet();
+                if (!download.isDone()) {
+                    throw new NotCachedException(download);
+                } else if (damaged) {
+                    throw new LogCorruptException("the object is damaged");
+                }
+            }
+        }
+
+        @Override
         public long highWatermark() {
             return Math.min(end, committedMax);
         }
@@ -312,6 +353,7 @@ public final class FakePartition implements PartitionHandle, AutoCloseable {
             if (offset < logStartOffset || offset > end) {
                 throw new OffsetOutOfRangeException("offset " + offset);
             }
+            requireLocal(offset);
             long position = -1;
             long length = 0;
             long base = offset;
@@ -347,7 +389,8 @@ public final class FakePartition implements PartitionHandle, AutoCloseable {
         }
 
         @Override
-        public TimestampedOffset offsetForTimestamp(long timestampMs, Bound bound) {
+        public TimestampedOffset offsetForTimestamp(long timestampMs, Bound bound) throws IOException {
+            requireLocal(logStartOffset);
             return batches.stream()
                     .filter(batch -> batch.maxTimestampMs() >= timestampMs)
                     .findFirst()

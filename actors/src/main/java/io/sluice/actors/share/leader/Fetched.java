@@ -14,6 +14,10 @@ import java.util.List;
 public record Fetched(ErrorCode error, String message, List<AcquiredRange> ranges, List<LogSlice> slices) {
     public static final Fetched NOTHING = failed(ErrorCode.NONE, null);
 
+    /** Unlike other storage errors, this one does not pass by itself. */
+    static final Fetched DAMAGED = failed(
+            ErrorCode.KAFKA_STORAGE_ERROR, "An object in the store is damaged or missing; see the broker's log.");
+
     public static Fetched failed(ErrorCode error, String message) {
         return new Fetched(error, message, List.of(), List.of());
     }

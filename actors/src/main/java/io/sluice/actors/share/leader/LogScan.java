@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.share.leader;
 
+import io.sluice.actors.download.Downloads;
 import io.sluice.actors.partition.PartitionHandle;
+import io.sluice.actors.share.AcquiredRange;
 import io.sluice.actors.share.ShareConfig;
 import io.sluice.actors.share.core.Acquisition;
 import io.sluice.actors.share.core.DeliveryWindow;
@@ -9,6 +11,7 @@ import io.sluice.actors.share.core.Demand;
 import io.sluice.log.ErrorCode;
 import io.sluice.log.LogSlice;
 import io.sluice.log.LogView;
+import io.sluice.log.NotCachedException;
 import io.sluice.log.OffsetOutOfRangeException;
 import io.sluice.log.batch.Batch;
 import io.sluice.log.transaction.AbortedBatches;
@@ -25,6 +28,9 @@ final class LogScan {
     /** Bounds the work for records that are scattered over the log. */
     private static final int MAX_READS = 128;
 
+    /** The records from this offset on are in the object store. None of them is locked before it has arrived. */
+    record Missing(long offset, NotCachedException download) {}
+
     private final PartitionHandle partition;
     private final LogView view;
     private final ShareConfig config;
@@ -33,6 +39,7 @@ final class LogScan {
     private final List<LogSlice> slices = new ArrayList<>();
     private long bytes;
     private boolean full;
+    private Missing missing;
 
     /** The bytes of the current slice that were scanned, and those up to the last batch that was taken. */
     private int scanned;
@@ -48,7 +55,7 @@ final class LogScan {
     }
 
     Fetched run(long nowMs) {
-        ErrorCode error = ErrorCode.NONE;
+        Fetched otherwise = Fetched.NOTHING;
         acquisition.skipTo(view.logStartOffset());
         try {
             for (int reads = 0; reads < MAX_READS && !full && acquisition.next() < config.endOf(view); reads++) {
@@ -56,11 +63,23 @@ final class LogScan {
             }
         } catch (OffsetOutOfRangeException deleted) {
             LOG.debug("Records of {} were deleted during a share fetch", partition.partition());
+        } catch (NotCachedException download) {
+            missing = new Missing(acquisition.next(), download);
         } catch (IOException failure) {
-            LOG.error("Could not read {} for a share group: {}", partition.partition(), failure.toString());
-            error = ErrorCode.KAFKA_STORAGE_ERROR;
+            if (Downloads.isDamage(failure, view, acquisition.next())) {
+                otherwise = Fetched.DAMAGED;
+            } else {
+                LOG.error("Could not read {} for a share group: {}", partition.partition(), failure.toString());
+                otherwise = Fetched.failed(ErrorCode.KAFKA_STORAGE_ERROR, null);
+            }
         }
-        return new Fetched(slices.isEmpty() ? error : ErrorCode.NONE, null, acquisition.finish(nowMs), slices);
+        List<AcquiredRange> ranges = acquisition.finish(nowMs);
+        return slices.isEmpty() ? otherwise : new Fetched(ErrorCode.NONE, null, ranges, slices);
+    }
+
+    /** What has ended {@link #run}; null if it was no download. */
+    Missing missing() {
+        return missing;
     }
 
     private void read() throws IOException {

@@ -10,6 +10,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import io.sluice.actors.dispatch.PartitionCaller;
+import io.sluice.actors.download.Downloads;
 import io.sluice.actors.partition.DataWaiter;
 import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.actors.share.ShareConfig;
@@ -25,8 +26,11 @@ import io.sluice.actors.share.state.StateRequest;
 import io.sluice.actors.share.state.StateResponse;
 import io.sluice.log.ErrorCode;
 import io.sluice.log.LogView;
+import io.sluice.log.NotCachedException;
 import java.time.Duration;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,6 +61,7 @@ final class SharePartition extends AbstractOnMessageBehavior<SharePartition.Comm
         SERVE,
         DATA_AVAILABLE,
         AWAIT_AGAIN,
+        DOWNLOAD_ENDED,
         TICK,
         READ,
         WRITE,
@@ -98,6 +103,9 @@ final class SharePartition extends AbstractOnMessageBehavior<SharePartition.Comm
 
     private long awaitedOffset;
 
+    /** The first offset that waits for a download, if there is one. */
+    private long missingOffset = DeliveryWindow.NONE;
+
     private SharePartition(
             ActorContext<Command> context,
             TimerScheduler<Command> timers,
@@ -115,8 +123,7 @@ final class SharePartition extends AbstractOnMessageBehavior<SharePartition.Comm
         this.gauges = new WindowGauges(node.metrics());
         this.usedMs = node.clock().millis();
         handle.attach(self);
-        context.pipeToSelf(
-                OffsetReset.initialOffset(config(), partition.view(), usedMs, node.background()), Positioned::new);
+        context.pipeToSelf(OffsetReset.initialOffset(handle, node, usedMs, LOAD_TIMEOUT_MS), Positioned::new);
     }
 
     static Behavior<Command> create(ShareHandle handle, ShareContext node, Runnable unregister) {
@@ -160,7 +167,15 @@ final class SharePartition extends AbstractOnMessageBehavior<SharePartition.Comm
 
     Fetched fetch(Demand demand) {
         usedMs = nowMs;
-        Fetched fetched = new LogScan(partition, partition.view(), window, demand).run(nowMs);
+        LogScan scan = new LogScan(partition, partition.view(), window, demand);
+        Fetched fetched = scan.run(nowMs);
+        if (scan.missing() != null) {
+            if (missingOffset == DeliveryWindow.NONE) {
+                CompletableFuture<?> unused =
+                        Downloads.await(scan.missing().download()).thenRun(() -> tell(Task.DOWNLOAD_ENDED));
+            }
+            missingOffset = scan.missing().offset();
+        }
         publish();
         return fetched;
     }
@@ -195,8 +210,10 @@ final class SharePartition extends AbstractOnMessageBehavior<SharePartition.Comm
         reply.accept(response);
     }
 
+    /** Consumers wait for a download as they wait for new records. */
     private void publish() {
-        handle.publish(window.nextOffset(), window.config());
+        long next = window.nextOffset();
+        handle.publish(next == missingOffset ? DeliveryWindow.NONE : next, window.config());
     }
 
     private void serve() {
@@ -253,6 +270,7 @@ final class SharePartition extends AbstractOnMessageBehavior<SharePartition.Comm
             case SERVE -> {}
             case DATA_AVAILABLE -> onDataAvailable();
             case AWAIT_AGAIN -> awaited = null;
+            case DOWNLOAD_ENDED -> missingOffset = DeliveryWindow.NONE;
             case TICK -> onTick();
             case READ -> read();
             case WRITE -> write();
@@ -284,14 +302,18 @@ final class SharePartition extends AbstractOnMessageBehavior<SharePartition.Comm
     // the stored state
 
     private void onPositioned(Positioned positioned) {
-        if (positioned.failure() == null) {
+        Throwable failure =
+                positioned.failure() instanceof CompletionException wrapped ? wrapped.getCause() : positioned.failure();
+        LogView view = partition.view();
+        if (failure == null) {
             initialOffset = positioned.initialOffset();
             read();
+        } else if (failure instanceof NotCachedException) {
+            close(ErrorCode.KAFKA_STORAGE_ERROR, "The search for share.auto.offset.reset waits for the object store.");
+        } else if (Downloads.isDamage(failure, view, view.logStartOffset())) {
+            close(Fetched.DAMAGED.error(), Fetched.DAMAGED.message());
         } else {
-            LOG.error(
-                    "Could not apply share.auto.offset.reset {}: {}",
-                    name(),
-                    positioned.failure().toString());
+            LOG.error("Could not apply share.auto.offset.reset {}: {}", name(), failure.toString());
             close(ErrorCode.KAFKA_STORAGE_ERROR, "The broker could not find the offset for share.auto.offset.reset.");
         }
     }

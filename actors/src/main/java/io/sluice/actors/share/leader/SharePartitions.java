@@ -149,7 +149,9 @@ public final class SharePartitions {
         Demand demand = new Demand(request.owner(), request.maxRecords(), request.maxBytes(), true, false, lockMs, 0);
         open(request.key()).fetch(demand, fetched -> {
             fetched.releaseSlices();
-            reply.accept(new ShareResponse.Acquired(fetched.error(), fetched.message(), lockMs, fetched.ranges()));
+            // Queues retry storage errors silently, but their clients must hear of damage.
+            ErrorCode error = fetched.equals(Fetched.DAMAGED) ? ErrorCode.CORRUPT_MESSAGE : fetched.error();
+            reply.accept(new ShareResponse.Acquired(error, fetched.message(), lockMs, fetched.ranges()));
         });
     }
 
