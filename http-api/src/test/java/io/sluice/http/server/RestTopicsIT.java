@@ -252,7 +252,7 @@ class RestTopicsIT {
         assertThat(effects)
                 .containsEntry("retention.ms", "acts")
                 .containsEntry("preallocate", "none")
-                .containsEntry("remote.storage.enable", "unsupported");
+                .containsEntry("remote.storage.enable", "acts");
     }
 
     @Test
