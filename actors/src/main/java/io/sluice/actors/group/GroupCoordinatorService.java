@@ -149,6 +149,15 @@ public final class GroupCoordinatorService implements LeaderService, GroupCoordi
                 (error, groups) -> reply.accept(new GroupResponse.Listed(error, groups)));
     }
 
+    /** The groups of one partition of {@link #TOPIC} that have one of these types. Unlike {@link #list}, it fails if that coordinator is not here. */
+    public void listIn(int partition, Set<String> types, Consumer<GroupResponse.Listed> reply) {
+        coordinators.ask(
+                partition,
+                (shard, nowMs) -> reply.accept(
+                        new GroupResponse.Listed(ErrorCode.NONE, shard.groups().list(Set.of(), types))),
+                error -> reply.accept(new GroupResponse.Listed(error, List.of())));
+    }
+
     @Override
     public void endTransaction(TransactionMarker marker, Consumer<ErrorCode> reply) {
         coordinators.ask(

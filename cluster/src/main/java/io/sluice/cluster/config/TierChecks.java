@@ -14,6 +14,7 @@ final class TierChecks {
     /** The value of a local retention that stands for the total one. */
     static final long AS_TOTAL = -2;
 
+    private static final String RESTORE = "sluice.tier.restore";
     private static final String COPY_DISABLE = "remote.log.copy.disable";
     private static final String DELETE_ON_DISABLE = "remote.log.delete.on.disable";
     private static final String SET_STORE =
@@ -30,6 +31,9 @@ final class TierChecks {
 
     static void checkStart(BrokerSettings settings, Findings findings) {
         findings.check(settings::tierLocation);
+        if (!settings.string(RESTORE).matches("[\\w-]+")) {
+            findings.refuse(RESTORE + "=" + settings.string(RESTORE) + ": must be true, false or the id of a cluster");
+        }
         if (settings.hasTierStore()) {
             return;
         }

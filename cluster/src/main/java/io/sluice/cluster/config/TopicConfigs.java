@@ -85,13 +85,13 @@ public final class TopicConfigs {
                     generation,
                     TierImage.isEnabled(configs),
                     key("remote.log.copy.disable").booleanValue(),
-                    local("retention.ms"),
-                    local("retention.bytes"),
+                    local("local.retention.ms", "retention.ms"),
+                    local("local.retention.bytes", "retention.bytes"),
                     uploadMs);
         }
 
-        private long local(String totalKey) {
-            long local = key("local." + totalKey).longValue();
+        private long local(String localKey, String totalKey) {
+            long local = key(localKey).longValue();
             return local == TierChecks.AS_TOTAL ? Math.max(-1, key(totalKey).longValue()) : local;
         }
 

@@ -21,6 +21,7 @@ import io.sluice.cluster.metadata.MetadataFormatException;
 import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.security.acl.AclFilter;
 import io.sluice.log.ErrorCode;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.UUID;
 
@@ -53,6 +54,8 @@ import java.util.UUID;
  *  19 to 23                see {@link SecurityCodec}
  *  24 SetTierStore         uuid id                                                             i16 error
  *  25 ForgetTiered         uuid topicId, i32 generation                                        i16 error
+ *  26 Restore              as 1, then list of bytes (records of the metadata)                  i16 error
+ *  27 FinishRestore                                                                            i16 error
  *
  *   endpoint       string listener, string host, i32 port
  *   newTopic       string name, i32 partitions, i16 replicationFactor, list of (list of i32), map configs
@@ -101,7 +104,9 @@ public final class ControllerCodec {
         ALTER_QUOTAS(22),
         LOG_OUT(23),
         SET_TIER_STORE(24),
-        FORGET_TIERED(25);
+        FORGET_TIERED(25),
+        RESTORE(26),
+        FINISH_RESTORE(27);
 
         private final byte number;
         private final byte version;
@@ -156,6 +161,10 @@ public final class ControllerCodec {
                 return SET_TIER_STORE;
             } else if (request instanceof ControllerRequest.ForgetTiered) {
                 return FORGET_TIERED;
+            } else if (request instanceof ControllerRequest.Restore) {
+                return RESTORE;
+            } else if (request instanceof ControllerRequest.FinishRestore) {
+                return FINISH_RESTORE;
             }
             return ofOthers(request);
         }
@@ -190,7 +199,10 @@ public final class ControllerCodec {
         Type type = Type.of(request);
         ByteWriter out = new ByteWriter().i8(type.number()).i8(type.versionOf(request));
         if (request instanceof ControllerRequest.Bootstrap bootstrap) {
-            out.string(bootstrap.clusterId()).i32(bootstrap.placementGroups()).i32List(bootstrap.brokers());
+            write(out, bootstrap);
+        } else if (request instanceof ControllerRequest.Restore restore) {
+            write(out, restore.bootstrap());
+            out.list(restore.backup(), (to, record) -> to.bytes(MetadataCodec.encode(record)));
         } else if (request instanceof ControllerRequest.RegisterBroker broker) {
             out.i32(broker.id())
                     .string(broker.host())
@@ -262,7 +274,11 @@ public final class ControllerCodec {
 
     private static ControllerRequest<?> decode(Type type, byte version, ByteReader in) {
         return switch (type) {
-            case BOOTSTRAP -> new ControllerRequest.Bootstrap(in.string(), in.i32(), in.i32List());
+            case BOOTSTRAP -> bootstrap(in);
+            case RESTORE ->
+                new ControllerRequest.Restore(
+                        bootstrap(in), in.list(each -> MetadataCodec.decode(ByteBuffer.wrap(each.bytes()))));
+            case FINISH_RESTORE -> new ControllerRequest.FinishRestore();
             case REGISTER_BROKER ->
                 new ControllerRequest.RegisterBroker(
                         in.i32(),
@@ -320,7 +336,9 @@ public final class ControllerCodec {
                     CONTINUE_BALANCING,
                     CONFIRM_SET,
                     SET_TIER_STORE,
-                    FORGET_TIERED -> out.i16(((ErrorCode) answer).code());
+                    FORGET_TIERED,
+                    RESTORE,
+                    FINISH_RESTORE -> out.i16(((ErrorCode) answer).code());
             case CREATE_TOPICS, CREATE_PARTITIONS, DELETE_TOPICS ->
                 out.list((List<TopicResult>) answer, ControllerCodec::write);
             case CREATE_INTERNAL_TOPIC -> write(out, (TopicResult) answer);
@@ -358,7 +376,9 @@ public final class ControllerCodec {
                         CONTINUE_BALANCING,
                         CONFIRM_SET,
                         SET_TIER_STORE,
-                        FORGET_TIERED -> ErrorCode.of(in.i16());
+                        FORGET_TIERED,
+                        RESTORE,
+                        FINISH_RESTORE -> ErrorCode.of(in.i16());
                 case CREATE_TOPICS, CREATE_PARTITIONS, DELETE_TOPICS -> in.list(ControllerCodec::topicResult);
                 case CREATE_INTERNAL_TOPIC -> topicResult(in);
                 case ALTER_CONFIGS -> in.list(ControllerCodec::configResult);
@@ -394,6 +414,14 @@ public final class ControllerCodec {
             throw new MetadataFormatException("a broker can't support level " + min + " to " + max);
         }
         return new MetadataLevels(min, max);
+    }
+
+    private static void write(ByteWriter out, ControllerRequest.Bootstrap bootstrap) {
+        out.string(bootstrap.clusterId()).i32(bootstrap.placementGroups()).i32List(bootstrap.brokers());
+    }
+
+    private static ControllerRequest.Bootstrap bootstrap(ByteReader in) {
+        return new ControllerRequest.Bootstrap(in.string(), in.i32(), in.i32List());
     }
 
     static void write(ByteWriter out, Outcome outcome) {

@@ -96,6 +96,11 @@ public final class ControllerCore {
             return TierChanges.decide(image, set);
         } else if (request instanceof ControllerRequest.ForgetTiered forget) {
             return TierChanges.decide(image, forget);
+        } else if (request instanceof ControllerRequest.Restore restore) {
+            Decision<ErrorCode> plain = bootstrap(image, restore.bootstrap());
+            return image.clusterId() == null ? ClusterRestore.decide(plain.records(), restore.backup(), rules) : plain;
+        } else if (request instanceof ControllerRequest.FinishRestore) {
+            return ClusterRestore.finish(image);
         } else if (request instanceof ControllerRequest.DescribeQuorum describe) {
             return Decision.nothing(describe.refused(ErrorCode.LEADER_NOT_AVAILABLE, null));
         } else {

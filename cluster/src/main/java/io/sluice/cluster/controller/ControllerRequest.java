@@ -14,6 +14,7 @@ import io.sluice.cluster.metadata.Controller.TopicResult;
 import io.sluice.cluster.metadata.Controller.UserChange;
 import io.sluice.cluster.metadata.MetadataImage.Endpoint;
 import io.sluice.cluster.metadata.MetadataLevels;
+import io.sluice.cluster.metadata.MetadataRecord;
 import io.sluice.cluster.metadata.TierImage;
 import io.sluice.cluster.quota.QuotaChange;
 import io.sluice.cluster.security.Identity;
@@ -256,6 +257,22 @@ public sealed interface ControllerRequest<R> {
 
     /** The objects of an ended generation are deleted. Says nothing new when it is told again. */
     record ForgetTiered(TierImage.Ended ended) implements ControllerRequest<ErrorCode> {
+        @Override
+        public ErrorCode refused(ErrorCode error, String message) {
+            return error;
+        }
+    }
+
+    /** A {@link Bootstrap} that also creates what the records of a backup describe. It restores nothing into a cluster that exists. */
+    record Restore(Bootstrap bootstrap, List<MetadataRecord> backup) implements ControllerRequest<ErrorCode> {
+        @Override
+        public ErrorCode refused(ErrorCode error, String message) {
+            return error;
+        }
+    }
+
+    /** The committed offsets are restored too. Says nothing new when it is told again. */
+    record FinishRestore() implements ControllerRequest<ErrorCode> {
         @Override
         public ErrorCode refused(ErrorCode error, String message) {
             return error;

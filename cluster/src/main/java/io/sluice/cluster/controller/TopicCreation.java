@@ -12,6 +12,7 @@ import io.sluice.cluster.metadata.MetadataRecord;
 import io.sluice.cluster.metadata.TierImage;
 import io.sluice.cluster.metadata.TopicNames;
 import io.sluice.cluster.security.EngineResources;
+import io.sluice.cluster.security.acl.Resource;
 import io.sluice.log.ErrorCode;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -134,6 +135,7 @@ final class TopicCreation {
         if (rules.internalTopics().named(topic.name()).isPresent()) {
             TierChanges.checkInternal(configs);
         } else if (!rules.internalTopics().unreserved().containsKey(topic.name())
+                && !EngineResources.isOfQuery(Resource.topic(topic.name()), image)
                 && rules.in(image).tiersByDefault(configs)) {
             // It is stored with the topic, so that a later change of the default turns nothing off.
             wanted.put(TierImage.ENABLE, "true");

@@ -49,6 +49,7 @@ import java.util.List;
  *  20 TierEnabled           uuid topicId, i32 generation
  *  21 TierEnded             uuid topicId, i32 generation
  *  22 TierForgotten         uuid topicId, i32 generation
+ *  23 RestoringSet          i8 restoring
  *
  *   string      i32 length in bytes (-1: null, where ? stands), UTF-8
  *   bytes       i32 length, then the bytes
@@ -87,7 +88,8 @@ public final class MetadataCodec {
         TIER_STORE_SET(19),
         TIER_ENABLED(20),
         TIER_ENDED(21),
-        TIER_FORGOTTEN(22);
+        TIER_FORGOTTEN(22),
+        RESTORING_SET(23);
 
         final short number;
 
@@ -183,6 +185,8 @@ public final class MetadataCodec {
             ended(begin(out, Type.TIER_ENDED), end.ended());
         } else if (record instanceof MetadataRecord.TierForgotten forgotten) {
             ended(begin(out, Type.TIER_FORGOTTEN), forgotten.ended());
+        } else if (record instanceof MetadataRecord.RestoringSet set) {
+            begin(out, Type.RESTORING_SET).i8(set.restoring() ? 1 : 0);
         }
     }
 
@@ -267,6 +271,7 @@ public final class MetadataCodec {
             case TIER_ENABLED -> new MetadataRecord.TierEnabled(in.uuid(), in.i32());
             case TIER_ENDED -> new MetadataRecord.TierEnded(ended(in));
             case TIER_FORGOTTEN -> new MetadataRecord.TierForgotten(ended(in));
+            case RESTORING_SET -> new MetadataRecord.RestoringSet(in.i8() != 0);
         };
     }
 

@@ -112,4 +112,7 @@ public sealed interface MetadataRecord {
 
     /** The objects of a generation are deleted. */
     record TierForgotten(TierImage.Ended ended) implements TierRecord {}
+
+    /** A restore from a backup begins or ends. No node becomes ready in between. */
+    record RestoringSet(boolean restoring) implements TierRecord {}
 }

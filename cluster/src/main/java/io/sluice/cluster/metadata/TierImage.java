@@ -17,12 +17,13 @@ import java.util.UUID;
  * @param storeId is also in the store, so that a node can tell the right store from another one; null until it is set
  * @param generations by topic id: how often tiering was enabled. It stays when tiering is turned off
  * @param ended whose objects are still to be deleted
+ * @param restoring the topics are back from a backup, and their committed offsets are not yet
  */
-public record TierImage(UUID storeId, Map<UUID, Integer> generations, Set<Ended> ended) {
+public record TierImage(UUID storeId, Map<UUID, Integer> generations, Set<Ended> ended, boolean restoring) {
     /** The topic setting that turns tiering on. */
     public static final String ENABLE = "remote.storage.enable";
 
-    public static final TierImage EMPTY = new TierImage(null, Map.of(), Set.of());
+    public static final TierImage EMPTY = new TierImage(null, Map.of(), Set.of(), false);
 
     /** A generation of a topic that was deleted, or whose tiering was turned off. */
     public record Ended(UUID topicId, int generation) {}
@@ -43,6 +44,7 @@ public record TierImage(UUID storeId, Map<UUID, Integer> generations, Set<Ended>
             return this;
         }
         UUID newStoreId = storeId;
+        boolean newRestoring = restoring;
         Map<UUID, Integer> newGenerations = new HashMap<>(generations);
         Set<Ended> newEnded = new HashSet<>(ended);
         for (MetadataRecord record : records) {
@@ -54,11 +56,13 @@ public record TierImage(UUID storeId, Map<UUID, Integer> generations, Set<Ended>
                 newEnded.add(end.ended());
             } else if (record instanceof MetadataRecord.TierForgotten forgotten) {
                 newEnded.remove(forgotten.ended());
+            } else if (record instanceof MetadataRecord.RestoringSet set) {
+                newRestoring = set.restoring();
             } else if (record instanceof MetadataRecord.TopicDeleted deleted) {
                 newGenerations.remove(deleted.topicId());
             }
         }
-        TierImage after = new TierImage(newStoreId, Map.copyOf(newGenerations), Set.copyOf(newEnded));
+        TierImage after = new TierImage(newStoreId, Map.copyOf(newGenerations), Set.copyOf(newEnded), newRestoring);
         return after.equals(this) ? this : after;
     }
 
@@ -73,6 +77,9 @@ public record TierImage(UUID storeId, Map<UUID, Integer> generations, Set<Ended>
         ended.stream()
                 .sorted(Comparator.comparing(Ended::topicId).thenComparingInt(Ended::generation))
                 .forEach(one -> records.add(new MetadataRecord.TierEnded(one)));
+        if (restoring) {
+            records.add(new MetadataRecord.RestoringSet(true));
+        }
         return records;
     }
 }

@@ -10,6 +10,7 @@ import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.cluster.NodeOptions;
 import io.sluice.cluster.SluiceNode;
 import io.sluice.cluster.StartupException;
+import io.sluice.cluster.backup.Restore;
 import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.config.InvalidConfigException;
 import io.sluice.cluster.controller.ControllerRequest;
@@ -48,11 +49,13 @@ public final class NodeStart {
 
     private final NodeParts parts;
     private final RunningNode node;
+    private final Restore restore;
     private final CompletableFuture<Void> failed = new CompletableFuture<>();
 
     NodeStart(NodeParts parts, RunningNode node) {
         this.parts = parts;
         this.node = node;
+        this.restore = new Restore(parts.context, parts.tier::get, parts.groups.access, parts.controllers::isHere);
     }
 
     public static SluiceNode open(NodeOptions options) {
@@ -96,9 +99,11 @@ public final class NodeStart {
         node.whenDowned().thenRun(() -> failed.completeExceptionally(StartupException.passing(DECLARED_DEAD)));
         parts.security.start();
         parts.router.tell(new ReplicaRouter.Listen(replicas.host(), replicas.port()));
-        CompletableFuture<Void> ready = ClusterJoin.enter(parts.system, parts.options.settings(), parts.directory)
+        CompletableFuture<Void> ready = restore.prepare(parts.directory.clusterId())
+                .thenCompose(nothing -> ClusterJoin.enter(parts.system, parts.options.settings(), parts.directory))
                 .thenRun(parts::startMetadata)
                 .thenCompose(nothing -> metadata(clients))
+                .thenCompose(nothing -> restore.finish(node::isStopping))
                 .thenCompose(nothing -> partitions())
                 .toCompletableFuture();
         return CompletableFuture.anyOf(ready, failed)
@@ -123,8 +128,9 @@ public final class NodeStart {
                 settings.placementGroups(),
                 settings.cluster().voters());
         return node.registration
-                .askUntilAnswered(bootstrap, METADATA_TIMEOUT_MS)
+                .askUntilAnswered(restore.firstRequest(bootstrap), METADATA_TIMEOUT_MS)
                 .thenAccept(NodeStart::check)
+                .thenRun(restore::checkCluster)
                 .thenRun(() -> parts.directory.joinCluster(parts.images.image().clusterId()))
                 .thenRun(() -> FirstUsers.warnIfMissing(
                         settings.security(), parts.security.image().users()))

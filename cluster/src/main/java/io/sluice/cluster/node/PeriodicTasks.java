@@ -5,6 +5,7 @@ import akka.actor.Cancellable;
 import akka.actor.typed.ActorRef;
 import io.sluice.actors.partition.PartitionCommand;
 import io.sluice.actors.partition.PartitionHandle;
+import io.sluice.cluster.backup.Backups;
 import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.directory.DiskGuard;
 import io.sluice.cluster.group.Backlogs;
@@ -61,6 +62,9 @@ final class PeriodicTasks {
         if (settings.logCleanerEnable()) {
             every(Duration.ofMillis(settings.logCleanerBackoffMs()), this::compact);
         }
+        Backups backups =
+                new Backups(parts.context, parts.tier::get, parts.groups.coordinators, parts.controllers::isHere);
+        every(backups.tickInterval(), backups::tick);
         watchGroups();
         parts.services.started(this::every);
     }

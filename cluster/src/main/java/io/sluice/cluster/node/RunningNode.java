@@ -370,6 +370,10 @@ final class RunningNode implements SluiceNode {
         stop();
     }
 
+    boolean isStopping() {
+        return stopping.get();
+    }
+
     boolean isStarted() {
         return started;
     }

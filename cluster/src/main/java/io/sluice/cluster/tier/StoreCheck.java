@@ -41,6 +41,8 @@ final class StoreCheck {
         UUID expected = identity.storeId();
         if (expected != null) {
             compare(readId(), expected);
+        } else {
+            requireNoBackup();
         }
         if (!probed) {
             probe();
@@ -51,6 +53,14 @@ final class StoreCheck {
             compare(own, identity.propose(own));
         }
         return expected != null || adopts;
+    }
+
+    /** With {@code sluice.cluster.id}, a new cluster may have the id of a lost one, whose backup it would overwrite. */
+    private void requireNoBackup() throws IOException {
+        if (!store.list(identity.clusterId() + "/backup/", "").isEmpty() && identity.storeId() == null) {
+            throw new IOException("it has the backup of an earlier cluster with the id " + identity.clusterId()
+                    + ". Start with --restore and an empty data folder, or set another sluice.tier.store");
+        }
     }
 
     private void compare(UUID found, UUID expected) throws WrongStoreException {

@@ -73,8 +73,6 @@ class ConfigChangesTest {
                 .isEqualTo("retention.ms=soon: must be a whole number, at least -1");
         assertThat(topic(Map.of(), set("retention.ms", null)).error()).isEqualTo(ErrorCode.INVALID_CONFIG);
         assertThat(topic(Map.of(), set("segment.bytes", "14")).error()).isEqualTo(ErrorCode.INVALID_CONFIG);
-        assertThat(topic(Map.of(), set("remote.storage.enable", "true")).error())
-                .isEqualTo(ErrorCode.INVALID_CONFIG);
         assertThat(topic(Map.of(), new ConfigOp("retention.ms", Operation.APPEND, "5"))
                         .message())
                 .isEqualTo(

@@ -19,7 +19,9 @@ import io.sluice.cluster.metadata.InternalTopic;
 import io.sluice.cluster.metadata.MetadataFormatException;
 import io.sluice.cluster.metadata.MetadataImage.Endpoint;
 import io.sluice.cluster.metadata.MetadataLevels;
+import io.sluice.cluster.metadata.MetadataRecord;
 import io.sluice.cluster.metadata.SecuritySamples;
+import io.sluice.cluster.metadata.TierImage;
 import io.sluice.cluster.security.Identity;
 import io.sluice.cluster.security.ScramMechanism;
 import io.sluice.cluster.security.acl.AclFilter;
@@ -79,6 +81,11 @@ class ControllerCodecTest {
             new ControllerRequest.UnregisterBroker(3),
             new ControllerRequest.ContinueBalancing(List.of(4, 5)),
             new ControllerRequest.DescribeQuorum(),
+            new ControllerRequest.SetTierStore(ID),
+            new ControllerRequest.ForgetTiered(new TierImage.Ended(ID, 2)),
+            new ControllerRequest.Restore(
+                    new ControllerRequest.Bootstrap("c", 8, List.of(1)), List.of(new MetadataRecord.TierStoreSet(ID))),
+            new ControllerRequest.FinishRestore(),
             new ControllerRequest.ConfirmSet(ID, 3, 4),
             new ControllerRequest.SetFeature(ClusterFeature.TRANSACTION, (short) 1, true, false),
             new ControllerRequest.RaiseLevel((short) 3, true));

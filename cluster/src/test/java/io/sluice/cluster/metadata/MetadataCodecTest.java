@@ -31,6 +31,11 @@ class MetadataCodecTest {
                 new MetadataRecord.ClientQuotaSet(SecuritySamples.QUOTA),
                 new MetadataRecord.ClusterSecretSet(new ClusterSecret(Secret.of("1"), Secret.of("2"), Secret.of("3"))),
                 new MetadataRecord.KafkaGroupPlacement(),
+                new MetadataRecord.TierStoreSet(ID),
+                new MetadataRecord.TierEnabled(ID, 3),
+                new MetadataRecord.TierEnded(new TierImage.Ended(ID, 2)),
+                new MetadataRecord.TierForgotten(new TierImage.Ended(ID, 1)),
+                new MetadataRecord.RestoringSet(true),
                 new MetadataRecord.LogoutsSet(Principal.user("a"), new Logouts(List.of(1L, 2L), 3)),
                 new MetadataRecord.ClusterCreated("kXb2tV5oQzK0pJ7H1n6v9w", 64),
                 new MetadataRecord.BrokerRegistered(1, "höst", 9092, null, 17, ID, MetadataLevels.FIRST),
@@ -110,6 +115,24 @@ class MetadataCodecTest {
         assertThat(MetadataCodec.encode(new MetadataRecord.UserSet("a", List.of(SecuritySamples.SHA_512))))
                 .asHexString()
                 .isEqualTo("000E 00 0000000161 00000001 02 00001000 0000000131 0000000132 0000000133".replace(" ", ""));
+    }
+
+    @Test
+    void theBytesOfTieringStayWhatTheyAre() {
+        String id = "0102030405060708090a0b0c0d0e0f10";
+        assertThat(Stream.of(
+                                new MetadataRecord.TierStoreSet(ID),
+                                new MetadataRecord.TierEnabled(ID, 3),
+                                new MetadataRecord.TierEnded(new TierImage.Ended(ID, 2)),
+                                new MetadataRecord.TierForgotten(new TierImage.Ended(ID, 1)),
+                                new MetadataRecord.RestoringSet(true))
+                        .map(record -> HexFormat.of().formatHex(MetadataCodec.encode(record))))
+                .containsExactly(
+                        "001300" + id,
+                        "001400" + id + "00000003",
+                        "001500" + id + "00000002",
+                        "001600" + id + "00000001",
+                        "00170001");
     }
 
     @Test

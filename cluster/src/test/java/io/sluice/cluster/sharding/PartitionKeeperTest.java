@@ -17,6 +17,7 @@ import io.sluice.cluster.metadata.Controller.ResourceType;
 import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
 import io.sluice.cluster.metadata.MetadataImage.Reassignment;
 import io.sluice.cluster.metadata.MetadataRecord;
+import io.sluice.cluster.metadata.TierImage;
 import io.sluice.log.LogConfig;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
@@ -169,6 +170,21 @@ class PartitionKeeperTest {
         assertThat(ofAnotherBroker).isEmpty();
         assertThat(told(TOPIC, 0)).singleElement().isInstanceOf(PartitionCommand.Configure.class);
         assertThat(told(OTHER, 0)).singleElement().isInstanceOf(PartitionCommand.Configure.class);
+    }
+
+    @Test
+    void aNewGenerationIsToldAlthoughTheSettingsAreTheSameAgain() {
+        // Given
+        MetadataRecord on =
+                new MetadataRecord.ConfigSet(ResourceType.TOPIC, TOPIC.toString(), Map.of(TierImage.ENABLE, "true"));
+        MetadataRecord off = new MetadataRecord.ConfigSet(ResourceType.TOPIC, TOPIC.toString(), Map.of());
+        publish(created(TOPIC, on(0, 1)), on, new MetadataRecord.TierEnabled(TOPIC, 1));
+
+        // When
+        publish(off, on, new MetadataRecord.TierEnabled(TOPIC, 2));
+
+        // Then
+        assertThat(told(TOPIC, 0)).singleElement().isInstanceOf(PartitionCommand.Configure.class);
     }
 
     @Test

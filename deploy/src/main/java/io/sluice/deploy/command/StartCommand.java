@@ -121,6 +121,15 @@ final class StartCommand implements Callable<Integer> {
     private boolean kafkaVariables;
 
     @Option(
+            names = "--restore",
+            fallbackValue = "true",
+            arity = "0..1",
+            paramLabel = "CLUSTER_ID",
+            description =
+                    "Restore the tiered topics of a lost cluster from sluice.tier.store; give it to every node. The id is needed if the store has several clusters. A node that has data ignores it.")
+    private String restore;
+
+    @Option(
             names = "--check",
             description =
                     "Only check the settings: print each warning and refusal, and exit with 0 or 2. Opens no port and writes nothing.")
@@ -290,6 +299,7 @@ final class StartCommand implements Callable<Integer> {
                 .setAddress("--akka", "sluice.cluster.listen", akka)
                 .set("--seeds", "sluice.cluster.seeds", seeds)
                 .set("--voters", "sluice.cluster.voters", voters)
+                .set("--restore", "sluice.tier.restore", restore)
                 .sources());
         BrokerSettings settings = BrokerSettings.read(allDefaults, sources, findings);
         NodePorts.check(settings, InstantSource.system(), findings);

@@ -47,8 +47,6 @@ class ConfigurationDocTest {
                 table(ConfigCatalog.GROUP, key -> key.effect() == Effect.ACTS),
                 "topic keys without effect",
                 list(ConfigCatalog.TOPIC, key -> key.effect() == Effect.NONE),
-                "topic keys not supported",
-                list(ConfigCatalog.TOPIC, key -> key.effect() == Effect.UNSUPPORTED),
                 "broker keys",
                 table(
                         ConfigCatalog.BROKER,

@@ -185,7 +185,6 @@ class TopicsTest {
         refused(with(topic("x", 1, 1), "retention.msec", "1"), ErrorCode.INVALID_CONFIG);
         refused(with(topic("x", 1, 1), "retention.ms", "soon"), ErrorCode.INVALID_CONFIG);
         refused(with(topic("x", 1, 1), "retention.ms", null), ErrorCode.INVALID_CONFIG);
-        refused(with(topic("x", 1, 1), "remote.storage.enable", "true"), ErrorCode.INVALID_CONFIG);
         assertThat(fixture.controller.asked).isEmpty();
     }
 

@@ -65,7 +65,8 @@ final class TopicCopies {
         Map<String, Topic> created = here.create(topics.values().stream()
                 .filter(topic -> !existing.containsKey(topic.name()))
                 .map(topic -> new NewTopic(mirror.copyOf(topic.name()), topic.partitions(), (short)
-                        TopicSettings.replicas(topic.replicas(), nodes)))
+                                TopicSettings.replicas(topic.replicas(), nodes))
+                        .configs(TopicSettings.atCreation(topic)))
                 .toList());
         Map<String, Map<String, String>> changes = new HashMap<>();
         Map<String, List<String>> notCopied = new TreeMap<>();

@@ -15,7 +15,7 @@ record TopicSettings(Topic source, Topic copy) {
     /** A copy that validates would refuse old records, and those whose schemas are not here yet. */
     private static final String VALIDATION = "confluent\\.(key|value)\\..*|sluice\\.schema\\.validation\\..*";
 
-    /** The settings that MirrorMaker must not copy: it knows neither the replicas nor what Sluice lacks. */
+    /** The settings that MirrorMaker must not copy: it knows neither the replicas, nor the store, nor what Sluice lacks. */
     static final String HIDDEN_FROM_CONNECTOR =
             ".*\\.throttled\\.replicas,remote\\..*,local\\.retention\\..*,unclean\\..*,"
                     + "min\\.insync\\.replicas,message\\.timestamp\\..*,message\\.format\\.version,message\\.downconversion\\.enable,"
@@ -33,7 +33,10 @@ record TopicSettings(Topic source, Topic copy) {
     private static final long SEGMENT_BYTES_MIN = 1 << 20;
 
     /** Sluice knows these, but has no such feature. */
-    private static final Pattern UNSUPPORTED = Pattern.compile("remote\\..*|local\\.retention\\..*|unclean\\..*");
+    private static final Pattern UNSUPPORTED = Pattern.compile("unclean\\..*");
+
+    /** Each cluster has its own store, or none. */
+    private static final String TIERING = "remote\\..*|local\\.retention\\..*";
 
     /** With the source's values, the copy would replace the timestamps of old records, or refuse them. */
     private static final Map<String, String> UNTIL_FINISH =
@@ -46,6 +49,12 @@ record TopicSettings(Topic source, Topic copy) {
     static int replicas(int ofSource, int nodes) {
         int replicas = Math.min(ofSource, nodes);
         return replicas > 1 ? replicas : -1;
+    }
+
+    /** With {@code sluice.tier.default}, a copy that is not compacted from the start would be tiered, and refuse compaction later. */
+    static Map<String, String> atCreation(Topic source) {
+        String policy = source.settings().getOrDefault("cleanup.policy", "");
+        return policy.contains("compact") ? Map.of("cleanup.policy", policy) : Map.of();
     }
 
     /** Why a copy that exists already would refuse the mirror's records, and what to do. */
@@ -105,6 +114,8 @@ record TopicSettings(Topic source, Topic copy) {
                 lines.add(key + "=" + value + " (the copy has " + wanted.get(key) + ")");
             } else if (isChosen && key.matches(VALIDATION)) {
                 lines.add(key + "=" + value + " (set it when the records and their schemas are here)");
+            } else if (isChosen && key.matches(TIERING)) {
+                lines.add(key + "=" + value + " (set it here if the copy is to be tiered)");
             } else if (isChosen && !key.equals(DIFFERENCE_MAX)) {
                 lines.add(key + "=" + value + " (Sluice lacks it)");
             }
@@ -122,6 +133,7 @@ record TopicSettings(Topic source, Topic copy) {
         wanted.keySet()
                 .removeIf(key -> isLocal(key)
                         || key.matches(VALIDATION)
+                        || key.matches(TIERING)
                         || UNSUPPORTED.matcher(key).matches());
         wanted.computeIfPresent(MIN_ISR, (key, value) -> Integer.parseInt(value) <= copy.replicas() ? value : null);
         wanted.computeIfPresent(

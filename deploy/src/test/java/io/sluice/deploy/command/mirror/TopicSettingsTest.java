@@ -85,6 +85,14 @@ class TopicSettingsTest {
     }
 
     @Test
+    void onlyACompactedCopyGetsItsPolicyAtOnceSoThatItIsNotTieredByDefault() {
+        assertThat(TopicSettings.atCreation(Topics.orders(1, 1, "cleanup.policy=compact,delete")))
+                .isEqualTo(Map.of("cleanup.policy", "compact,delete"));
+        assertThat(TopicSettings.atCreation(Topics.orders(1, 1, "cleanup.policy=delete")))
+                .isEmpty();
+    }
+
+    @Test
     void whatSluiceLacksIsListed() {
         Topic source = Topics.orders(
                 1,
@@ -100,7 +108,7 @@ class TopicSettingsTest {
         assertThat(settings.notCopied())
                 .containsExactly(
                         "new.feature=1 (Sluice lacks it)",
-                        "remote.storage.enable=true (Sluice lacks it)",
+                        "remote.storage.enable=true (set it here if the copy is to be tiered)",
                         "segment.bytes=1000 (the copy has 1048576)");
     }
 
