@@ -1,52 +1,52 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.deploy.http;
 
-import org.junit.jupiter.api.AfterAll;
-import java.util.ArrayList;
-import org.junit.jupiter.api.BeforeAll;
-import org.apache.kafka.clients.consumer.ConsumerRecords;
-import java.time.Duration;
-import java.nio.file.Files;
-import java.util.function.Function;
-import java.util.HashMap;
-import java.net.http.HttpResponse;
-import java.io.IOException;
-import com.fasterxml.jackson.databind.JsonNode;
-import org.apache.kafka.clients.producer.KafkaProducer;
-import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import io.sluice.testing.node.Readiness;
-import io.sluice.deploy.testing.SluiceBroker;
-import java.util.stream.Stream;
-import org.apache.kafka.common.serialization.StringDeserializer;
-import org.apache.kafka.common.serialization.StringSerializer;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import java.util.UUID;
-import org.junit.jupiter.params.provider.ValueSource;
+import static io.sluice.deploy.http.Rest.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import static io.sluice.deploy.http.Rest.await;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.actors.subscription.Isolation;
 import io.sluice.actors.subscription.SubscriptionException;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.admin.OffsetSpec;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.clients.consumer.KafkaShareConsumer;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.TopicPartition;
+import io.sluice.deploy.testing.SluiceBroker;
+import io.sluice.log.LogView;
+import io.sluice.testing.LogLines;
+import io.sluice.testing.node.Readiness;
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import io.sluice.testing.LogLines;
-import io.sluice.log.LogView;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reads records that are only in the object store, in every way. The first node leads them; the second asks it. */
 @Tag("slow")
@@ -69,7 +69,9 @@ class TieredReadersIT {
         brokers = ThreeBrokers.start(data, (builder, index) -> builder.config("sluice.tier.store", store.toString())
                 .config("sluice.tier.upload.ms", "1")
                 .config("log.retention.check.interval.ms", "100")
-                .config("group.share.min.heartbeat.interval.ms", "200").config("group.share.heartbeat.interval.ms", "200").config("sluice.http.request.timeout.ms", "2000"));
+                .config("group.share.min.heartbeat.interval.ms", "200")
+                .config("group.share.heartbeat.interval.ms", "200")
+                .config("sluice.http.request.timeout.ms", "2000"));
         leader = brokers.get(0);
         admin = Admin.create(Map.of("bootstrap.servers", leader.bootstrap()));
     }
@@ -105,7 +107,8 @@ class TieredReadersIT {
             List<String> expected = isolation == Isolation.READ_COMMITTED ? kept : all;
             for (SluiceBroker broker : List.of(brokers.get(1), leader)) {
                 assertThat(new Readers(REST, broker, "ledger", isolation).all(expected.size()))
-                        .allSatisfy((way, read) -> assertThat(read).as("%s, %s", way, isolation).isEqualTo(expected));
+                        .allSatisfy((way, read) ->
+                                assertThat(read).as("%s, %s", way, isolation).isEqualTo(expected));
             }
             assertThat(consume("ledger", isolation, expected.size())).isEqualTo(expected);
         }
@@ -124,8 +127,10 @@ class TieredReadersIT {
         assertThat(offset("times", OffsetSpec.earliestLocal())).isEqualTo(4);
         assertThat(offset("times", OffsetSpec.latestTiered())).isEqualTo(3);
         assertThat(offset("times", OffsetSpec.earliestPendingUpload())).isEqualTo(4);
-        assertThat(REST.get(leader, records("times", "timestamp:1500")).findValuesAsText("value")).startsWith("b");
-        assertThat(REST.send(brokers.get(1), "GET", "/v1/topics/times/stream?limit=1&from=timestamp:500", null).body())
+        assertThat(REST.get(leader, records("times", "timestamp:1500")).findValuesAsText("value"))
+                .startsWith("b");
+        assertThat(REST.send(brokers.get(1), "GET", "/v1/topics/times/stream?limit=1&from=timestamp:500", null)
+                        .body())
                 .contains("\"value\":\"a\"");
     }
 
@@ -163,7 +168,9 @@ class TieredReadersIT {
         }
 
         try (LogLines log = new LogLines("io.sluice")) {
-            assertThat(REST.ask(leader, "GET", records(topic, "0"), null, 500).path("detail").asText())
+            assertThat(REST.ask(leader, "GET", records(topic, "0"), null, 500)
+                            .path("detail")
+                            .asText())
                     .contains(object.getFileName().toString(), "is " + topic);
             for (SluiceBroker broker : brokers.subList(0, 2)) {
                 assertThatThrownBy(new Readers(REST, broker, topic, Isolation.READ_COMMITTED).publisher(1)::get)
@@ -174,7 +181,8 @@ class TieredReadersIT {
             assertThat(lease(topic, topic, 30_000).body()).contains("damaged or missing");
             assertThat(log.containing("ould not read")).isEmpty();
         }
-        assertThat(REST.get(leader, records(topic, "1")).findValuesAsText("value")).startsWith("b");
+        assertThat(REST.get(leader, records(topic, "1")).findValuesAsText("value"))
+                .startsWith("b");
     }
 
     @Test
@@ -193,10 +201,13 @@ class TieredReadersIT {
             readers.put("consumer", THREADS.submit(() -> consume("away", Isolation.READ_COMMITTED, 4)));
             readers.put("share group", THREADS.submit(() -> share("recent", "away", 4)));
 
-            assertThat(REST.ask(leader, "GET", records("away", "0"), null, 503).path("detail").asText())
+            assertThat(REST.ask(leader, "GET", records("away", "0"), null, 503)
+                            .path("detail")
+                            .asText())
                     .contains("object store");
             assertThat(lease("waiting", "away", 500).body()).contains("\"records\":[]");
-            assertThat(readers).allSatisfy((way, read) -> assertThat(read).as(way).isNotDone());
+            assertThat(readers)
+                    .allSatisfy((way, read) -> assertThat(read).as(way).isNotDone());
         } finally {
             Files.move(elsewhere, store);
         }
@@ -207,10 +218,28 @@ class TieredReadersIT {
         assertThat(lease("waiting", "away", 30_000).body()).contains("\"value\":\"a\"", "\"count\":1,");
     }
 
+    @Test
+    void aQueueThatHasAStartOffsetDoesNotNeedTheStoreForItsResetPolicy() throws Exception {
+        tiered("live");
+        group("started", "by_duration:P100000D");
+        admin.alterShareGroupOffsets("started", Map.of(new TopicPartition("live", 0), 4L))
+                .all()
+                .get();
+        Path elsewhere = Files.move(store, data.resolve("elsewhere"));
+        try {
+            REST.ask(leader, "POST", "/v1/topics/live/records", "[{\"value\":\"e\"}]", 200);
+
+            assertThat(lease("started", "live", 30_000).body()).contains("\"value\":\"e\"");
+        } finally {
+            Files.move(elsewhere, store);
+        }
+    }
+
     /** One replica on the first node. Each record with a later time begins a segment. */
     private static void topic(String name) throws Exception {
         admin.createTopics(List.of(new NewTopic(name, Map.of(0, List.of(1)))
-                        .configs(Map.of("remote.storage.enable", "true", "local.retention.ms", "1", "segment.ms", "1"))))
+                        .configs(
+                                Map.of("remote.storage.enable", "true", "local.retention.ms", "1", "segment.ms", "1"))))
                 .all()
                 .get();
         Readiness.awaitTopic(brokers.stream().map(each -> each.broker().node()).toList(), name);
@@ -228,7 +257,8 @@ class TieredReadersIT {
     }
 
     private static void awaitEvicted(String topic, long end) {
-        await("the records of " + topic + " have left the disk").until(() -> view(topic).localStartOffset() == end);
+        await("the records of " + topic + " have left the disk")
+                .until(() -> view(topic).localStartOffset() == end);
     }
 
     private static LogView view(String topic) {
@@ -241,7 +271,9 @@ class TieredReadersIT {
 
     private static List<Path> segments(String topic) throws IOException {
         try (Stream<Path> files = Files.walk(store)) {
-            return files.filter(file -> file.toString().matches(".*" + id(topic) + ".*\\.segment")).sorted().toList();
+            return files.filter(file -> file.toString().matches(".*" + id(topic) + ".*\\.segment"))
+                    .sorted()
+                    .toList();
         }
     }
 
@@ -251,7 +283,10 @@ class TieredReadersIT {
 
     private static long offset(String topic, OffsetSpec spec) throws Exception {
         TopicPartition partition = new TopicPartition(topic, 0);
-        return admin.listOffsets(Map.of(partition, spec)).partitionResult(partition).get().offset();
+        return admin.listOffsets(Map.of(partition, spec))
+                .partitionResult(partition)
+                .get()
+                .offset();
     }
 
     private static void group(String name, String reset) throws Exception {
