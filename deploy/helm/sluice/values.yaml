@@ -26,6 +26,20 @@ storage:
   # "" is the cluster's default class
   class: ""
 
+# Where tiered topics keep their history.
+tier:
+  # s3://BUCKET/PREFIX, or a folder that extraVolumeMounts shares between all pods
+  store: ""
+  # "" is Amazon S3
+  endpoint: ""
+  region: us-east-1
+  # most other servers need true
+  pathStyle: false
+  # a Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY
+  secretName: ""
+  # instead of the Secret: the role of the service account or of the machine
+  credentialsChain: false
+
 resources:
   requests:
     cpu: 500m

@@ -71,6 +71,24 @@ sluice.security.bootstrap.file: /run/sluice/login/first-users
 authorizer.class.name: org.apache.kafka.metadata.authorizer.StandardAuthorizer
 {{- end -}}
 
+{{/* The settings of the store for tiered topics, without its keys. */}}
+{{- define "sluice.tierSettings" -}}
+sluice.tier.store: {{ .store | quote }}
+{{- if hasPrefix "s3://" .store }}
+{{- if eq (empty .secretName) (empty .credentialsChain) }}
+{{- fail "tier.store: a bucket needs either tier.secretName or tier.credentialsChain" }}
+{{- end }}
+{{- with .endpoint }}
+sluice.tier.s3.endpoint: {{ . | quote }}
+{{- end }}
+{{- with .region }}
+sluice.tier.s3.region: {{ . | quote }}
+{{- end }}
+sluice.tier.s3.path.style: {{ .pathStyle | default false | quote }}
+sluice.tier.s3.credentials.chain: {{ .credentialsChain | default false | quote }}
+{{- end }}
+{{- end -}}
+
 {{/* Not empty if the service can be reached from outside the Kubernetes cluster. */}}
 {{- define "sluice.outsideWarning" -}}
 {{- if ne .Values.service.type "ClusterIP" -}}

@@ -21,6 +21,9 @@ data:
     {{- if include "sluice.secured" . }}
     {{- $settings = mergeOverwrite (include "sluice.securitySettings" . | fromYaml) $settings }}
     {{- end }}
+    {{- if (.Values.tier).store }}
+    {{- $settings = mergeOverwrite (include "sluice.tierSettings" .Values.tier | fromYaml) $settings }}
+    {{- end }}
     {{- range $key, $value := $settings }}
     {{ $key }}={{ if kindIs "float64" $value }}{{ if eq $value (floor $value) }}{{ int64 $value }}{{ else }}{{ $value }}{{ end }}{{ else }}{{ $value }}{{ end }}
     {{- end }}

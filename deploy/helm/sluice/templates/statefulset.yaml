@@ -1,5 +1,6 @@
 {{- $name := include "sluice.fullname" . }}
 {{- $secured := include "sluice.secured" . }}
+{{- $bucketSecret := (.Values.tier).secretName }}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -141,6 +142,10 @@ spec:
                 --kafka 0.0.0.0:9092 --http 0.0.0.0:8080 \
                 -D "advertised.listeners=PLAINTEXT://$POD_NAME.{{ include "sluice.podDomain" . }}:9092"
                 {{- end }}
+                {{- if $bucketSecret }} \
+                -D 'sluice.tier.s3.access.key=${file:/run/sluice/s3/AWS_ACCESS_KEY_ID}' \
+                -D 'sluice.tier.s3.secret.key=${file:/run/sluice/s3/AWS_SECRET_ACCESS_KEY}'
+                {{- end }}
           env:
             - name: POD_NAME
               valueFrom:
@@ -210,6 +215,11 @@ spec:
             - name: login
               mountPath: /run/sluice/login
             {{- end }}
+            {{- if $bucketSecret }}
+            - name: s3
+              mountPath: /run/sluice/s3
+              readOnly: true
+            {{- end }}
             {{- with .Values.extraVolumeMounts }}
             {{- toYaml . | nindent 12 }}
             {{- end }}
@@ -234,6 +244,12 @@ spec:
           emptyDir:
             medium: Memory
             sizeLimit: 1Mi
+        {{- end }}
+        {{- with $bucketSecret }}
+        - name: s3
+          secret:
+            secretName: {{ . | quote }}
+            defaultMode: 288 # 0440
         {{- end }}
         {{- with .Values.extraVolumes }}
         {{- toYaml . | nindent 8 }}

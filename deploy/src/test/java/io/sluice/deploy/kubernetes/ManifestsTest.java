@@ -49,6 +49,7 @@ class ManifestsTest {
                 "discovery: kubernetes-api",
                 "{nodes: 1, voters: 1, podDisruptionBudget: false, networkPolicy: false}",
                 "serviceAccount: {create: false, name: theirs}",
+                "tier: {store: 's3://archive', region: eu-west-1, credentialsChain: true}",
                 SECURED,
                 EVERYTHING
             })
@@ -144,6 +145,24 @@ class ManifestsTest {
     }
 
     @Test
+    void theKeysOfABucketComeFromItsSecret() throws Exception {
+        Release release = Release.of(Chart.render("orders", SECURED + """
+                tier: {store: "s3://archive/a", endpoint: "https://minio:9000", pathStyle: true, secretName: keys}
+                """));
+
+        release.check();
+        assertThat(release.settings())
+                .containsEntry("sluice.tier.store", "s3://archive/a")
+                .containsEntry("sluice.tier.s3.endpoint", "https://minio:9000")
+                .containsEntry("sluice.tier.s3.path.style", "true")
+                .containsEntry("sluice.tier.s3.credentials.chain", "false");
+        assertThat(release.startOf(0))
+                .contains(
+                        "sluice.tier.s3.access.key=${file:/run/sluice/s3/AWS_ACCESS_KEY_ID}",
+                        "sluice.tier.s3.secret.key=${file:/run/sluice/s3/AWS_SECRET_ACCESS_KEY}");
+    }
+
+    @Test
     void withStaticSeedsANodeListensUnderTheNameThatTheSeedsHave() throws Exception {
         Release release = Release.of(Chart.render("sluice", "{}"));
 
@@ -162,6 +181,8 @@ class ManifestsTest {
                 "nodes: 2 | voters: 3, but there are only 2 nodes",
                 "voters: 2 | voters",
                 "tls: {secretName: only} | set both or neither",
+                "tier: {store: 's3://archive'} | needs either tier.secretName or tier.credentialsChain",
+                "tier: {store: archive} | store",
                 "discovery: dns | discovery",
                 "storage: {size: much} | size",
                 "replicas: 3 | replicas",

@@ -278,7 +278,7 @@ final class Release {
         for (int i = start.indexOf("-D"); i >= 0 && i < start.size(); i += 2) {
             assertThat(start.get(i)).isEqualTo("-D");
             String[] setting = start.get(i + 1).split("=", 2);
-            settings.put(setting[0], setting[1]);
+            settings.put(setting[0], setting[1].replaceAll("\\$\\{file:/run/sluice/.*}", "from-a-secret"));
         }
         settings.put("node.id", start.get(start.indexOf("--node") + 1));
         settings.put("sluice.cluster.listen", start.get(start.indexOf("--akka") + 1));
