@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs the servers that the soak tests of connectors start: mysql, mongodb and seaweedfs from conda-forge, opensearch from Maven.
+# Installs the servers that the tests of connectors and of S3 start: mysql, mongodb and seaweedfs from conda-forge, opensearch from Maven.
 # Usage: system-tests/install-servers.sh NAME...     They go to system-tests/target/clients.
 # Needs micromamba and Maven. install-clients.sh installs PostgreSQL.
 # shellcheck disable=SC2317 # servers are installed by name

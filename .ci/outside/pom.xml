@@ -31,6 +31,7 @@
   <dependencies>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-client</artifactId><version>${sluice.version}</version></dependency>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-deploy</artifactId><version>${sluice.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>io.sluice</groupId><artifactId>sluice-s3</artifactId><version>${sluice.version}</version><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><version>5.14.4</version><scope>test</scope></dependency>
   </dependencies>
 

@@ -46,6 +46,7 @@ record Wiring(List<Part> parts) {
         return NodeOptions.of(settings, settings.dataDirectory())
                 .withAdvertised(first.host().isEmpty() ? "127.0.0.1" : first.host(), first.port())
                 .withReplicaFetches(ReplicaFetcher.factory(ReplicaFetchLimits.of(settings), metrics))
+                .withBuckets(S3Buckets.of(settings))
                 .withMetrics(metrics)
                 .withClock(clock)
                 .withServices(parts.stream().map(Part::service).toList());

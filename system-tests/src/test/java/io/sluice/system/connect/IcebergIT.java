@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.sluice.system.clients.Command;
 import io.sluice.system.clients.Installed;
 import io.sluice.system.clients.Postgres;
+import io.sluice.testing.SeaweedFs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,7 +59,7 @@ class IcebergIT {
         Map<String, String> worker =
                 Map.of("sluice.connect.java.options", ConnectNode.QUICK_JVM + " " + NO_METADATA_SERVICE);
         try (var postgres = new Postgres(database);
-                var s3 = new SeaweedFs(storage);
+                var s3 = new SeaweedFs(storage, "Admin");
                 var node = ConnectNode.start(data, worker)) {
             postgres.sql("postgres", "CREATE USER iceberg PASSWORD 'word-of-the-catalog';");
             postgres.sql("postgres", "CREATE DATABASE lake OWNER iceberg;");
