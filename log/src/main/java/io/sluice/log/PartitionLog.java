@@ -279,7 +279,7 @@ public final class PartitionLog implements AutoCloseable {
         try {
             cutAt(localStartOffset());
             writer.restartAt(offset, epochBefore);
-            tier.forget();
+            tier.startOver();
             restarted(offset, offset);
         } catch (IOException e) {
             writer.fail(e);

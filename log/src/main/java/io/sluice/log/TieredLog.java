@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.log;
 
+import io.sluice.log.producer.ProducerSnapshot;
+
 import io.sluice.log.append.LogWriter;
 import io.sluice.log.epoch.LeaderEpochHistory;
 import io.sluice.log.file.DiskFullException;
@@ -169,8 +171,14 @@ public final class TieredLog {
         forget();
     }
 
+    /** The log has lost its history, but stays tiered: an unclean election must still ask the store. */
+    void startOver() throws IOException {
+        forget();
+        followConfig();
+    }
+
     /** Nothing is known of the store any more. */
-    void forget() throws IOException {
+    private void forget() throws IOException {
         if (stored.isTiered()) {
             folder.deleteTier();
         }
@@ -221,14 +229,13 @@ public final class TieredLog {
         writer.requireIntact();
         long highWatermark = view().highWatermark();
         long wanted = Math.min(offset, Math.min(mark.endOffset(), highWatermark));
-        long snapshot = folder.newestSnapshot(highWatermark);
-        int count = segmentsBelow(Math.min(wanted, snapshot));
+        ProducerSnapshot snapshot = segmentsBelow(wanted) == 0 ? null : folder.readSnapshot(highWatermark);
+        int count = snapshot == null ? 0 : segmentsBelow(Math.min(wanted, snapshot.logEndOffset()));
         boolean heldBack = count < segmentsBelow(wanted);
         if (count > 0) {
             long localStart = segments.array()[count].baseOffset();
             log.settleCompaction();
-            folder.forceSnapshot(snapshot);
-            store(log.logStartOffset(), localStart, checkpoints.epochs());
+            store(log.logStartOffset(), checkpoints.epochs(), snapshot.rewoundTo(localStart));
             segments.deleteOldest(count);
             folder.deleteSnapshotsBelow(localStart);
             LOG.debug(
@@ -249,8 +256,10 @@ public final class TieredLog {
         return count;
     }
 
-    private void store(long logStartOffset, long localStart, LeaderEpochHistory epochs) throws IOException {
-        folder.writeTier(new TierFile(mark, logStartOffset, localStart, epochs.truncateFromEnd(localStart)));
+    /** @param producers as of the new local start */
+    private void store(long logStartOffset, LeaderEpochHistory epochs, ProducerSnapshot producers) throws IOException {
+        long localStart = producers.logEndOffset();
+        folder.writeTier(new TierFile(mark, logStartOffset, localStart, epochs.truncateFromEnd(localStart), producers));
         stored = mark;
         evictedBefore = localStart;
     }
@@ -270,11 +279,10 @@ public final class TieredLog {
         try {
             log.settleCompaction();
             checkpoints.beforeCut(offset);
-            folder.writeSnapshot(trailer.producers());
             folder.deleteEpochs();
             know(next);
             LeaderEpochHistory epochs = trailer.epochs().truncateFromStart(logStartOffset);
-            store(logStartOffset, offset, epochs);
+            store(logStartOffset, epochs, trailer.producers());
             folder.writeLogStart(logStartOffset, true);
             writer.continueAt(offset, epochs);
             log.restarted(logStartOffset, offset);
@@ -288,7 +296,7 @@ public final class TieredLog {
     void close() throws IOException {
         try {
             if (mark.endOffset() > 0 && !mark.equals(stored) && writer.isIntact()) {
-                store(log.logStartOffset(), evictedBefore, checkpoints.epochs());
+                store(log.logStartOffset(), checkpoints.epochs(), folder.readTier().producers());
             }
         } catch (DiskFullException full) {
             LOG.debug("{}: no space for the tiered end", folder.path());

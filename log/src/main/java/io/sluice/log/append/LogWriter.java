@@ -113,12 +113,24 @@ public final class LogWriter {
         recordAborts();
         if (segments.active() != activeBefore) {
             storeAborted(endBefore);
+            if (config.tier().enabled() && endBefore < segments.active().baseOffset()) {
+                snapshotForEviction();
+            }
         }
         if (unforcedSinceMs < 0) {
             unforcedSinceMs = context.clock().millis();
         }
         if (logEndOffset - durability.forcedUpTo() >= config.flushMessages()) {
             force();
+        }
+    }
+
+    /** The snapshot of a roll in the middle of a write lies inside the complete segment, which needs a later one to go. */
+    private void snapshotForEviction() {
+        try {
+            folder.writeSnapshot(producers, logEndOffset);
+        } catch (IOException e) {
+            LOG.warn("{}: could not write a producer snapshot: {}", folder.path(), e.getMessage());
         }
     }
 
@@ -163,10 +175,9 @@ public final class LogWriter {
                     pending.sizeInBytes(batch),
                     pending.maxTimestampMs(batch),
                     config.indexIntervalBytes());
-            if (pending.leaderEpoch(batch) != lastEpoch) {
-                lastEpoch = pending.leaderEpoch(batch);
-                checkpoints.epochBegins(lastEpoch, pending.baseOffset(batch));
-            }
+            // Also for the epoch of the batch before, which the history forgets if all of its records are deleted.
+            lastEpoch = pending.leaderEpoch(batch);
+            checkpoints.epochBegins(lastEpoch, pending.baseOffset(batch));
         }
         active.publish();
         logEndOffset = active.endOffset();
@@ -293,13 +304,17 @@ public final class LogWriter {
 
     /** Continues a log without visible records at a later offset. See {@link io.sluice.log.PartitionLog#restartAt}. */
     public void restartAt(long offset, int epochBefore) throws IOException {
+        if (epochBefore < 0) {
+            // The last epoch here may be higher than those of the records to come, which would then be taken for it.
+            folder.deleteEpochs();
+        }
         folder.writeLogStart(offset, true);
         // The markers of transactions that are open here may be among the skipped records.
         folder.deleteSnapshotsBeyond(-1);
         continueAt(
                 offset,
                 epochBefore < 0
-                        ? checkpoints.epochs().truncateFromEnd(offset + 1).truncateFromStart(offset)
+                        ? LeaderEpochHistory.EMPTY
                         : LeaderEpochHistory.EMPTY.assign(epochBefore, offset));
     }
 
@@ -310,7 +325,7 @@ public final class LogWriter {
         durability.truncatedTo(offset);
         segments.roll(offset);
         segments.deleteOldest(segments.array().length - 1);
-        folder.deleteSnapshotsBelow(offset);
+        folder.deleteSnapshotsBelow(offset + 1);
         context.files().forceDirectory(folder.path());
         logEndOffset = offset;
         checkpoints.change(epochs);

@@ -49,6 +49,9 @@ public record ProducerSnapshot(
     /** No transaction was ever aborted. */
     public static final long NO_ABORT = Long.MAX_VALUE;
 
+    /** Of a log without records. */
+    public static final ProducerSnapshot EMPTY = new ProducerSnapshot(0, NO_ABORT, Map.of(), List.of());
+
     private static final CheckedFormat FORMAT = new CheckedFormat("producer snapshot", 0x534C5053, (short) 2);
     private static final CheckedFormat VERSION_1 = new CheckedFormat(FORMAT.name(), FORMAT.magic(), (short) 1);
     private static final int HEAD_BYTES = 20;
@@ -59,6 +62,26 @@ public record ProducerSnapshot(
     public ProducerSnapshot {
         producers = Collections.unmodifiableMap(new LinkedHashMap<>(producers));
         unconfirmed = List.copyOf(unconfirmed);
+    }
+
+    /**
+     * What a replay can begin with at an earlier offset, below which all transactions have ended. It lacks the batches
+     * that later ones have pushed out, so the replay is exact again when it has passed this snapshot.
+     */
+    public ProducerSnapshot rewoundTo(long offset) {
+        Map<Long, ProducerState> earlier = new LinkedHashMap<>();
+        producers.forEach((id, state) -> earlier.put(
+                id,
+                new ProducerState(
+                        state.epoch(),
+                        state.lastSeenMs(),
+                        state.coordinatorEpoch(),
+                        state.lastMarkerOffset(),
+                        ProducerState.NO_TRANSACTION,
+                        state.batches().stream()
+                                .filter(batch -> batch.lastOffset() < offset)
+                                .toList())));
+        return new ProducerSnapshot(offset, NO_ABORT, earlier, List.of());
     }
 
     /** The file's content, ready to be read. */

@@ -22,6 +22,8 @@ public final class Checkpoints {
     public Checkpoints(LogFolder folder, Recovered recovered) {
         this.folder = folder;
         this.epochs = recovered.epochs();
+        this.epochsUnsaved = recovered.epochsUnsaved();
+        this.epochsUnforced = epochsUnsaved;
         this.recoveryPoint = recovered.recoveryPoint();
         this.marked = recovered.cleanStop();
     }

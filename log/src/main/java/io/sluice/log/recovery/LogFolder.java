@@ -132,7 +132,7 @@ public final class LogFolder {
      *
      * @return null if there is none
      */
-    ProducerSnapshot readSnapshot(long upTo) throws IOException {
+    public ProducerSnapshot readSnapshot(long upTo) throws IOException {
         List<Long> offsets = snapshotOffsets();
         offsets.sort(Comparator.reverseOrder());
         for (long offset : offsets) {
@@ -155,32 +155,13 @@ public final class LogFolder {
         files.writeAtomically(file, producers.encode(logEndOffset), false);
         List<Long> offsets = snapshotOffsets();
         offsets.sort(Comparator.reverseOrder());
-        // A tiered log can't replay what it has evicted. It deletes its snapshots with their segments.
-        long keptFrom = readTier().mark().isTiered() ? readTier().evictedBefore() : Long.MAX_VALUE;
+        // An eviction needs one below the high watermark, so a tiered log deletes its snapshots with their segments.
+        TierFile tier = readTier();
+        long keptFrom = tier.mark().isTiered() ? tier.evictedBefore() : Long.MAX_VALUE;
         for (int i = SNAPSHOTS_KEPT; i < offsets.size(); i++) {
             if (offsets.get(i) < keptFrom) {
                 deleteSnapshot(offsets.get(i));
             }
-        }
-    }
-
-    /** Stores a snapshot from the object store, so that it survives a power loss. */
-    public void writeSnapshot(ProducerSnapshot snapshot) throws IOException {
-        Path file = folder.resolve(SegmentFiles.name(snapshot.logEndOffset(), SNAPSHOT_ENDING));
-        files.essential().writeAtomically(file, ProducerSnapshot.encode(snapshot), true);
-    }
-
-    /** The offset of the newest snapshot that is not beyond an offset; -1 if there is none. */
-    public long newestSnapshot(long upTo) throws IOException {
-        return snapshotOffsets().stream()
-                .filter(offset -> offset <= upTo)
-                .max(Long::compare)
-                .orElse(-1L);
-    }
-
-    public void forceSnapshot(long offset) throws IOException {
-        try (LogFile file = files.open(folder.resolve(SegmentFiles.name(offset, SNAPSHOT_ENDING)))) {
-            file.force();
         }
     }
 
@@ -193,7 +174,7 @@ public final class LogFolder {
     }
 
     /** @throws LogCorruptException if it is damaged: without it, the log would give up its history in the store */
-    TierFile readTier() throws IOException {
+    public TierFile readTier() throws IOException {
         ByteBuffer content = files.readWhole(folder.resolve(TIER));
         return content == null
                 ? TierFile.NONE

@@ -15,6 +15,7 @@ import java.util.List;
  * @param lastEpoch leader epoch of the last batch, -1 if unknown
  * @param recoveryPoint everything below it is forced to disk
  * @param cleanStop the folder says that the log was closed; the mark must go before anything is written
+ * @param epochsUnsaved their file may lack what recovery has learnt from the batches, or may not be forced
  */
 public record Recovered(
         List<Segment> segments,
@@ -24,5 +25,6 @@ public record Recovered(
         long recoveryPoint,
         boolean cleanStop,
         LeaderEpochHistory epochs,
+        boolean epochsUnsaved,
         ProducerStates producers,
         TierFile tier) {}

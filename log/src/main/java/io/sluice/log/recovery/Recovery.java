@@ -67,7 +67,7 @@ public final class Recovery {
         if (entries.isEmpty()) {
             files.makeDirectories(path);
             return new Recovered(
-                    List.of(), 0, 0, -1, 0, false, epochs, Replay.run(context, folder, List.of(), 0), TierFile.NONE);
+                    List.of(), 0, 0, -1, 0, false, epochs, false, Replay.run(context, folder, List.of(), 0), TierFile.NONE);
         }
         for (LogFiles.Entry entry : entries) {
             if (SegmentFiles.baseOffset(entry.name(), SegmentFiles.LOG_ENDING) >= 0) {
@@ -97,7 +97,8 @@ public final class Recovery {
         if (!clean) {
             folder.deleteSnapshotsBeyond(endOffset);
         }
-        if (stored == null) {
+        boolean rebuilds = stored == null || beginsTooLate(stored, logStart);
+        if (rebuilds) {
             rebuildEpochs();
         }
         epochs = tier.epochsWith(epochs).truncateFromEnd(endOffset).truncateFromStart(logStart);
@@ -112,8 +113,15 @@ public final class Recovery {
                 recoveryPoint,
                 stop != null,
                 epochs,
+                stored != null && (!clean || rebuilds),
                 Replay.run(context, folder, segments, endOffset),
                 tier);
+    }
+
+    /** A power loss can undo a move of the log start, and keep the history that was cut there. */
+    private boolean beginsTooLate(LeaderEpochHistory history, long logStart) {
+        long first = segments.isEmpty() ? endOffset : Math.max(logStart, segments.get(0).baseOffset());
+        return first < endOffset && history.lastEpoch() >= 0 && history.epochAt(first) < 0;
     }
 
     /** Drops the segments if none has a record of the local log, and returns the log start. */

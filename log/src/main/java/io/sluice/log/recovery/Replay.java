@@ -33,8 +33,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class Replay {
     private static final Logger LOG = LoggerFactory.getLogger(Replay.class);
-    private static final ProducerSnapshot EMPTY =
-            new ProducerSnapshot(0, ProducerSnapshot.NO_ABORT, Map.of(), List.of());
 
     /** A segment whose file does not have these transactions. */
     private record Rebuilt(Segment segment, long endOffset, AbortedTransactions aborted) {}
@@ -59,17 +57,23 @@ public final class Replay {
     /** Returns the producers as of the log's end, and gives each segment its aborted transactions. */
     public static ProducerStates run(LogContext context, LogFolder folder, List<Segment> segments, long endOffset)
             throws IOException {
-        boolean usesSnapshot =
-                !segments.isEmpty() || (endOffset > 0 && folder.readTier().evictedBefore() == endOffset);
+        ProducerSnapshot first = first(folder, segments.isEmpty() ? endOffset : segments.get(0).baseOffset());
         for (long upTo = endOffset; ; ) {
-            ProducerSnapshot snapshot = usesSnapshot ? folder.readSnapshot(upTo) : null;
-            Replay replay = new Replay(context, snapshot == null ? EMPTY : snapshot);
+            ProducerSnapshot snapshot = segments.isEmpty() ? null : folder.readSnapshot(upTo);
+            Replay replay = new Replay(
+                    context, snapshot == null || snapshot.logEndOffset() <= first.logEndOffset() ? first : snapshot);
             if (replay.read(segments, endOffset)) {
                 replay.publish(folder.path());
                 return replay.states;
             }
             upTo = replay.snapshot.logEndOffset() - 1;
         }
+    }
+
+    /** What a replay of all segments begins with. A tiered log remembers the producers of its evicted records. */
+    private static ProducerSnapshot first(LogFolder folder, long firstOffset) throws IOException {
+        TierFile tier = firstOffset == 0 ? TierFile.NONE : folder.readTier();
+        return tier.evictedBefore() == firstOffset ? tier.producers() : ProducerSnapshot.EMPTY;
     }
 
     /** False if the snapshot is not usable. */

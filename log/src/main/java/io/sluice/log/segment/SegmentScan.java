@@ -17,7 +17,7 @@ public final class SegmentScan {
 
     private final LogFile file;
     private final long fileBytes;
-    private ByteBuffer window = ByteBuffer.allocate(WINDOW_BYTES).limit(0);
+    private ByteBuffer window;
     private long windowAt;
     private int readAheadBytes = WINDOW_BYTES;
 
@@ -25,6 +25,7 @@ public final class SegmentScan {
     public SegmentScan(LogFile file, long fileBytes) {
         this.file = file;
         this.fileBytes = fileBytes;
+        this.window = ByteBuffer.allocate((int) Math.min(WINDOW_BYTES, fileBytes)).limit(0);
     }
 
     /**

@@ -146,13 +146,14 @@ public final class SegmentSet {
     }
 
     /**
-     * Cuts the log at an offset: later segments go, newest first, so that a crash in between leaves no gap.
+     * Cuts the log at an offset: later segments go, newest first, so that a crash or a power loss in between leaves no gap.
      */
     public void truncateTo(long offset) throws IOException {
         List<Segment> kept = new ArrayList<>(Arrays.asList(segments));
         while (kept.size() > 1 && active(kept).baseOffset() >= offset) {
             kept.remove(kept.size() - 1).delete();
             segments = kept.toArray(new Segment[0]);
+            files.forceDirectory(folder);
         }
         Segment last = active();
         if (last.baseOffset() > offset) {
