@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.partition;
 
+import io.sluice.actors.partition.PartitionHandle.ProducerInfo;
+import io.sluice.actors.tier.Tiering;
+
 import akka.actor.typed.ActorRef;
 import io.sluice.actors.dispatch.PartitionCaller;
 import io.sluice.log.AppendOrigin;
@@ -20,7 +23,7 @@ import java.util.function.Consumer;
  * caller that sends when the actor is gone sees the closed handle after its send, and takes its own message back; message and actor
  * agree by a claim on the message who answers.
  */
-final class ReadablePartition implements PartitionHandle {
+final class ReadablePartition implements PartitionHandle, Tiering.Leader {
     /** How long a marker waits for its commit. After that its sender retries. */
     private static final int MARKER_TIMEOUT_MS = 20_000;
 

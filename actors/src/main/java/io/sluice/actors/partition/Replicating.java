@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.partition;
 
+import io.sluice.actors.tier.Tiering;
+
 import akka.actor.typed.Behavior;
 import akka.actor.typed.PostStop;
 import akka.actor.typed.Signal;
@@ -40,7 +42,7 @@ final class Replicating extends Phase {
         super(actor, node, spec);
         this.store = store;
         this.upkeep = new LogUpkeep(actor, node, spec, store);
-        this.tiering = new Tiering(actor, node, spec, store);
+        this.tiering = new Tiering(new TierHost(actor, node, spec.partition(), store), spec.partition(), store.isTiered());
         this.replication = new Replication(actor, node, spec, store, tiering, this);
         replication.start();
     }
@@ -89,8 +91,11 @@ final class Replicating extends Phase {
             tiering.maintain();
         } else if (message instanceof PartitionEvent.TierStepDone done) {
             onTier(done.completion());
+        } else if (message instanceof PartitionCommand.DeleteRecords) {
+            term.onMessage(message);
+            tiering.maintain();
         } else if (message instanceof PartitionCommand.FreeDisk request) {
-            onTier(() -> tiering.freeDisk(request));
+            onTier(() -> tiering.freeDisk(request.beforeOffset(), request.roll()));
         } else if (message == PartitionCommand.Compact.INSTANCE) {
             upkeep.compact(replication.hasAllReplicas());
             term.logChanged();

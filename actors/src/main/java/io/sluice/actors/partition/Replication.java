@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.partition;
 
+import io.sluice.actors.tier.Tiering;
+
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
 import io.sluice.actors.replication.FetchReply;
@@ -41,11 +43,6 @@ final class Replication {
     private static final long RETRY_MAX_MS = 1_000;
     private static final Duration SPREAD = Duration.ofMillis(20);
 
-    /** A batch's base offset and length come before what its length counts. */
-    private static final int BATCH_LENGTH_AT = 8;
-
-    private static final int BATCH_OVERHEAD = 12;
-
     private record Asked(long number, FetchReply reply) {}
 
     private final ActorContext<PartitionCommand> actor;
@@ -53,6 +50,7 @@ final class Replication {
     private final PartitionSpec spec;
     private final PartitionStore store;
     private final Tiering tiering;
+    private final StoredReplicaLog replicaLog;
     private final Replicating owner;
     private final ReplicaKey key;
     private final ReplicaCore core;
@@ -82,6 +80,7 @@ final class Replication {
         this.spec = spec;
         this.store = store;
         this.tiering = tiering;
+        this.replicaLog = new StoredReplicaLog(store, tiering);
         this.owner = owner;
         this.key = new ReplicaKey(spec.partition().topicId(), spec.partition().partition());
         this.minInsyncReplicas = spec.config().minInsyncReplicas();
@@ -93,7 +92,7 @@ final class Replication {
                         minInsyncReplicas,
                         spec.origin()),
                 node.states().get(key),
-                new StoredReplicaLog(store, tiering));
+                replicaLog);
     }
 
     ReplicaCore.Role role() {
@@ -267,7 +266,7 @@ final class Replication {
     }
 
     private void onFetchAnswered(PartitionCommand.FetchAnswered fetched) throws IOException {
-        if (needsSnapshot(fetched) || needsTrailer(fetched)) {
+        if (needsSnapshot(fetched) || tiering.holdsBack(core, fetched.from(), fetched.answer(), this::perform)) {
             fetched.release().run();
             return;
         }
@@ -302,18 +301,6 @@ final class Replication {
                 && fetched.answer() instanceof ReplicaMessage.Restart restart
                 && !spec.snapshots().reaches(restart.logStart())) {
             fetchSnapshot(fetched.from(), restart.logStart());
-            return true;
-        }
-        return false;
-    }
-
-    /** A follower restarts at the tiered end only with the producers and epochs that the store has for that offset. */
-    private boolean needsTrailer(PartitionCommand.FetchAnswered fetched) throws IOException {
-        if (fetched.answer() instanceof ReplicaMessage.Restart restart
-                && restart.tier().isTiered()
-                && core.role() == ReplicaCore.Role.FOLLOWER) {
-            tiering.prepareRestart(
-                    restart.tier(), () -> perform(core.receive(fetched.from(), restart)), () -> perform(core.retry()));
             return true;
         }
         return false;
@@ -476,20 +463,14 @@ final class Replication {
     /**
      * Writes the records of the answer that is being worked on.
      *
-     * @return false if they could not be: they are fetched again
+     * @return false if they must be fetched again: the disk is full, or they are damaged, because the leader's log was
+     *     cut while they were on their way
      */
     private boolean writeFetched() throws IOException {
-        ByteBuffer records = answered.records();
-        if (records == null) {
+        AppendResult result = answered.records() == null ? null : replicaLog.prepareFetched(answered.records());
+        if (result == null) {
             return true;
         }
-        cutToWholeBatches(records);
-        return !records.hasRemaining() || append(records);
-    }
-
-    /** @return false if there is no room on the disk now, or the records are damaged: the leader's log may have been cut while they were on their way */
-    private boolean append(ByteBuffer records) throws IOException {
-        AppendResult result = store.prepare(records, AppendOrigin.REPLICATION, -1);
         if (result instanceof AppendResult.Rejected rejected) {
             actor.getLog()
                     .warn(
@@ -516,25 +497,11 @@ final class Replication {
     /** The core does this only after a write, for which this deletion may have to make the space. */
     private void deleteAsLeaderDid() {
         if (answered.answer() instanceof ReplicaMessage.Records records) {
-            StoredReplicaLog log = new StoredReplicaLog(store, tiering);
-            log.deleteBefore(Math.min(records.logStart(), records.offset()));
+            replicaLog.deleteBefore(Math.min(records.logStart(), records.offset()));
             if (records.tier().isTiered()) {
-                log.acknowledge(records.tier());
+                replicaLog.acknowledge(records.tier());
             }
         }
-    }
-
-    /** A slice of a log may end within a batch. */
-    private static void cutToWholeBatches(ByteBuffer records) {
-        int end = records.position();
-        while (records.limit() - end >= BATCH_OVERHEAD) {
-            long size = (long) records.getInt(end + BATCH_LENGTH_AT) + BATCH_OVERHEAD;
-            if (size < BATCH_OVERHEAD || size > records.limit() - end) {
-                break;
-            }
-            end += (int) size;
-        }
-        records.limit(end);
     }
 
     private void retryLater() {

@@ -1,6 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.partition;
 
+import io.sluice.log.batch.BatchHeader;
+
+import io.sluice.log.AppendOrigin;
+import io.sluice.log.AppendResult;
+import java.nio.ByteBuffer;
+import io.sluice.actors.tier.Tiering;
+
 import io.sluice.actors.replication.ReplicaLog;
 import io.sluice.log.LogView;
 import io.sluice.log.TierMark;
@@ -9,7 +16,12 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 
 /** A partition's log as its replica core reads and cuts it. */
-record StoredReplicaLog(PartitionStore store, Tiering tiering) implements ReplicaLog {
+public record StoredReplicaLog(PartitionStore store, Tiering tiering) implements ReplicaLog {
+    /** A batch's base offset and length come before what its length counts. */
+    private static final int BATCH_LENGTH_AT = 8;
+
+    private static final int BATCH_OVERHEAD = 12;
+
     @FunctionalInterface
     private interface Change {
         void make() throws IOException;
@@ -81,6 +93,34 @@ record StoredReplicaLog(PartitionStore store, Tiering tiering) implements Replic
                 // The leader's next answer tells the start again.
             }
         });
+    }
+
+    /** Prepares what a leader has sent. Null if that is no whole batch. */
+    public AppendResult prepareFetched(ByteBuffer records) throws IOException {
+        cutToWholeBatches(records);
+        if (!records.hasRemaining()) {
+            return null;
+        }
+        LogView view = store.view();
+        long baseOffset = BatchHeader.baseOffset(records, records.position());
+        if (view.logStartOffset() == view.logEndOffset() && baseOffset < view.logEndOffset()) {
+            // The leader's log starts inside this batch. Its answer moves the start there again after the write.
+            store.restartAt(baseOffset, -1);
+        }
+        return store.prepare(records, AppendOrigin.REPLICATION, -1);
+    }
+
+    /** A slice of a log may end within a batch. */
+    private static void cutToWholeBatches(ByteBuffer records) {
+        int end = records.position();
+        while (records.limit() - end >= BATCH_OVERHEAD) {
+            long size = (long) records.getInt(end + BATCH_LENGTH_AT) + BATCH_OVERHEAD;
+            if (size < BATCH_OVERHEAD || size > records.limit() - end) {
+                break;
+            }
+            end += (int) size;
+        }
+        records.limit(end);
     }
 
     private static void make(Change change) {

@@ -19,9 +19,9 @@ import java.util.List;
  * orphans. It has no thread and no clock. Its driver runs one {@link #next step} at a time, and then applies the step's
  * completion or calls {@link #failed}. Not thread-safe.
  */
-public final class TierCore {
+final class TierCore {
     /** Not to be run: the driver asks the replicas whether this epoch still stands, and then calls {@link #confirmed}. */
-    public static final TierStep CONFIRM = () -> {
+    static final TierStep CONFIRM = () -> {
         throw new IllegalStateException("the driver must confirm the epoch itself");
     };
 
@@ -50,10 +50,6 @@ public final class TierCore {
     private long sweptMs;
     private String stopReason;
 
-    public TierCore(TieredLog log, int epoch) {
-        this(log, epoch, new TierRules());
-    }
-
     TierCore(TieredLog log, int epoch, TierRules rules) {
         this.log = log;
         this.objects = log.objects(log.mark().generation());
@@ -61,17 +57,17 @@ public final class TierCore {
         this.rules = rules;
     }
 
-    public int generation() {
+    int generation() {
         return objects.generation();
     }
 
     /** Why this leader does nothing more; null while it works. */
-    public String stopReason() {
+    String stopReason() {
         return stopReason;
     }
 
     /** Time has passed, or the settings have changed. */
-    public void maintain(long nowMs) {
+    void maintain(long nowMs) {
         retentionDue = true;
         if (sweepsAgain && nowMs - sweptMs >= SWEEP_INTERVAL_MS) {
             // A request of a dead leader can create an object after the sweep that followed the claim.
@@ -81,7 +77,7 @@ public final class TierCore {
     }
 
     /** Null if there is nothing to do, or a step is under way. It is cheap enough to be asked after every commit. */
-    public TierStep next(long nowMs) {
+    TierStep next(long nowMs) {
         if (busy || stopReason != null) {
             return null;
         }
@@ -90,13 +86,13 @@ public final class TierCore {
         return step;
     }
 
-    public void confirmed() {
+    void confirmed() {
         busy = false;
         confirmedStart = askedStart;
     }
 
     /** The step has thrown. The driver calls this after a pause. */
-    public void failed() {
+    void failed() {
         busy = false;
         sweepDue = true;
         if (rules.forgetsManifestAfterFailure()) {

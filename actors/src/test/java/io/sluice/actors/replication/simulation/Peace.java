@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.replication.simulation;
 
+import io.sluice.actors.simulation.Network;
+
 import io.sluice.actors.replication.ReplicaCore;
 import io.sluice.actors.simulation.Violation;
 import java.util.Comparator;
@@ -16,9 +18,9 @@ final class Peace {
 
     private final Simulation simulation;
     private final List<SimulatedNode> nodes;
-    private final Network network;
+    private final Network<List<SimulatedRecord>> network;
 
-    Peace(Simulation simulation, List<SimulatedNode> nodes, Network network) {
+    Peace(Simulation simulation, List<SimulatedNode> nodes, Network<List<SimulatedRecord>> network) {
         this.simulation = simulation;
         this.nodes = nodes;
         this.network = network;

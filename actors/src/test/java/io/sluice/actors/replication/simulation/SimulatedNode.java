@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.replication.simulation;
 
+import io.sluice.actors.simulation.Network;
+
 import io.sluice.actors.replication.Mistake;
 import io.sluice.actors.replication.ReplicaCore;
 import io.sluice.actors.replication.ReplicaEffect;
@@ -164,7 +166,7 @@ final class SimulatedNode {
 
     // what the core wants done
 
-    void receive(Network.Envelope envelope) {
+    void receive(Network.Envelope<List<SimulatedRecord>> envelope) {
         fetched = envelope.records();
         long end = log.endOffset();
         boolean wonBefore = core.role() == ReplicaCore.Role.CATCHING_UP;

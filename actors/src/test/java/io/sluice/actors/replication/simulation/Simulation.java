@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.replication.simulation;
 
+import io.sluice.actors.simulation.Network;
+
 import io.sluice.actors.replication.Mistake;
 import io.sluice.actors.replication.ReplicaCore;
 import io.sluice.actors.replication.ReplicaEffect;
@@ -25,7 +27,7 @@ final class Simulation {
     private final Mistake mistake;
     final Census census;
     private final List<String> trace;
-    private final Network network;
+    private final Network<List<SimulatedRecord>> network;
     private final List<SimulatedNode> nodes = new ArrayList<>();
     private final List<ReplicaSet> sets = new ArrayList<>();
     private int inForce = -1;
@@ -41,7 +43,7 @@ final class Simulation {
         this.trace = trace;
         this.oracle = new Oracle(weather.catastrophic);
         int count = weather.voters + weather.spares;
-        this.network = new Network(count);
+        this.network = new Network<>(count);
         sets.add(ReplicaSet.first(IntStream.range(0, weather.voters).boxed().toList()));
         for (int id = 0; id < count; id++) {
             nodes.add(new SimulatedNode(this, id, id < weather.voters));
@@ -56,7 +58,7 @@ final class Simulation {
         this.mistake = mistake;
         this.trace = new ArrayList<>();
         this.oracle = new Oracle(false);
-        this.network = new Network(voters + spares);
+        this.network = new Network<>(voters + spares);
         this.peace = true;
         sets.add(ReplicaSet.first(IntStream.range(0, voters).boxed().toList()));
         IntStream.range(0, voters + spares).forEach(id -> nodes.add(new SimulatedNode(this, id, id < voters)));
@@ -84,7 +86,7 @@ final class Simulation {
                     idle = false;
                 }
             }
-            Optional<Network.Envelope> next =
+            Optional<Network.Envelope<List<SimulatedRecord>>> next =
                     network.takeFirst(envelope -> among.contains(envelope.from()) && among.contains(envelope.to()));
             next.ifPresent(this::deliver);
             idle = idle && next.isEmpty();
@@ -176,7 +178,7 @@ final class Simulation {
         }
     }
 
-    void deliver(Network.Envelope envelope) {
+    void deliver(Network.Envelope<List<SimulatedRecord>> envelope) {
         SimulatedNode to = nodes.get(envelope.to());
         if (network.isCut(envelope.from(), envelope.to()) || !to.isUp()) {
             return;
@@ -195,7 +197,7 @@ final class Simulation {
             records = from.log.from(
                     answer.offset(), peace ? PEACEFUL_RECORDS_MAX : 1 + random.nextInt(RECORDS_A_FETCH_MAX));
         }
-        network.send(new Network.Envelope(from.id, send.to(), send.message(), records));
+        network.send(new Network.Envelope<>(from.id, send.to(), send.message(), records));
     }
 
     private void disk() {

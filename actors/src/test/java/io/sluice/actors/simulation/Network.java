@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.actors.replication.simulation;
+package io.sluice.actors.simulation;
 
 import io.sluice.actors.replication.ReplicaMessage;
 import java.util.ArrayList;
@@ -8,39 +8,43 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
 
-/** What is under way. Any message may be taken next; links may be cut one way. */
-final class Network {
+/**
+ * What is under way between replicas. Any message may be taken next; links may be cut one way.
+ *
+ * @param <R> the records that come with a message
+ */
+public final class Network<R> {
     /** More than that is lost. */
     private static final int IN_FLIGHT_MAX = 100;
 
     /** A message and the records that came with it. */
-    record Envelope(int from, int to, ReplicaMessage message, List<SimulatedRecord> records) {}
+    public record Envelope<R>(int from, int to, ReplicaMessage message, R records) {}
 
-    private final List<Envelope> inFlight = new ArrayList<>();
+    private final List<Envelope<R>> inFlight = new ArrayList<>();
     private final boolean[][] cut;
     private boolean healed;
 
-    Network(int nodes) {
+    public Network(int nodes) {
         cut = new boolean[nodes][nodes];
     }
 
-    void send(Envelope envelope) {
+    public void send(Envelope<R> envelope) {
         if (inFlight.size() >= IN_FLIGHT_MAX && !healed) {
             inFlight.remove(0);
         }
         inFlight.add(envelope);
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return inFlight.isEmpty();
     }
 
-    int size() {
+    public int size() {
         return inFlight.size();
     }
 
     /** Takes any message, most often an old one; but of a hundred, {@code overtaking} times the newest one. */
-    Envelope take(SplittableRandom random, int overtaking) {
+    public Envelope<R> take(SplittableRandom random, int overtaking) {
         if (overtaking > 0 && random.nextInt(100) < overtaking) {
             return inFlight.remove(inFlight.size() - 1);
         }
@@ -48,35 +52,35 @@ final class Network {
         return inFlight.remove(index);
     }
 
-    Envelope takeOldest() {
+    public Envelope<R> takeOldest() {
         return inFlight.remove(0);
     }
 
-    Optional<Envelope> takeFirst(Predicate<Envelope> which) {
-        Optional<Envelope> found = inFlight.stream().filter(which).findFirst();
+    public Optional<Envelope<R>> takeFirst(Predicate<Envelope<R>> which) {
+        Optional<Envelope<R>> found = inFlight.stream().filter(which).findFirst();
         found.ifPresent(inFlight::remove);
         return found;
     }
 
-    Envelope peek(SplittableRandom random) {
+    public Envelope<R> peek(SplittableRandom random) {
         return inFlight.get(random.nextInt(inFlight.size()));
     }
 
-    void cut(int from, int to) {
+    public void cut(int from, int to) {
         cut[from][to] = true;
     }
 
-    boolean isCut(int from, int to) {
+    public boolean isCut(int from, int to) {
         return cut[from][to];
     }
 
     /** From now on nothing is lost. */
-    void healForGood() {
+    public void healForGood() {
         heal();
         healed = true;
     }
 
-    void heal() {
+    public void heal() {
         for (boolean[] links : cut) {
             java.util.Arrays.fill(links, false);
         }

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.actors.partition;
+package io.sluice.actors.tier;
 
-import akka.actor.typed.ActorRef;
-import akka.actor.typed.javadsl.ActorContext;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import io.sluice.actors.replication.ReplicaMessage;
+import io.sluice.log.tier.Tier;
+
 import io.sluice.actors.replication.ReplicaCore;
-import io.sluice.actors.tier.TierCore;
-import io.sluice.actors.tier.TierRestarts;
-import io.sluice.actors.tier.TierStep;
 import io.sluice.log.LogConfig;
 import io.sluice.log.LogCorruptException;
 import io.sluice.log.TierConfig;
@@ -17,57 +17,87 @@ import io.sluice.log.tier.ObjectStore;
 import io.sluice.log.tier.PartitionObjects;
 import io.sluice.log.tier.Trailer;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadLocalRandom;
 
 /**
  * Runs a replica's work with the object store on the threads of the transfers, and brings the results back as messages.
  * A log that was never tiered gets no further than the first field checks. Not thread-safe: its partition's actor owns it.
  */
-final class Tiering {
+public final class Tiering {
     private static final long RETRY_MIN_MS = 200;
     private static final long RETRY_MAX_MS = 5_000;
 
-    private final ActorContext<PartitionCommand> actor;
-    private final PartitionContext node;
-    private final PartitionSpec spec;
-    private final PartitionStore store;
+    /** The partition's actor, or the simulation. */
+    public interface Host {
+        Tier tier();
+
+        /** Connects the partition's log to {@link #tier}. */
+        TieredLog connect() throws IOException;
+
+        /** Has the owner apply a completion. Any thread may call this. */
+        void tell(TierStep.Completion completion);
+
+        /** The same after a pause of at most this length. */
+        void tellLater(long pauseMs, TierStep.Completion completion);
+
+        long nowMs();
+
+        Logger logger();
+    }
+
+    /** A replica while it serves as the leader. */
+    public interface Leader {
+        int leaderEpoch();
+
+        /** Asks the replicas whether the epoch still stands. */
+        void confirmLeads(Consumer<Boolean> reply);
+    }
+
+    private record Downloaded(TierMark mark, Trailer trailer) {}
+
+    private final Host host;
+    private final Object name;
+    private final TierRules rules;
 
     /** Null until the topic is tiered. */
     private TieredLog log;
 
     /** Null unless this replica serves as the leader. */
-    private PartitionHandle leader;
+    private Leader leader;
 
     private TierCore core;
     private boolean counted;
     private String damage;
     private long retryMs = RETRY_MIN_MS;
     private boolean restarts;
-    private Trailer trailer;
 
-    Tiering(ActorContext<PartitionCommand> actor, PartitionContext node, PartitionSpec spec, PartitionStore store)
-            throws IOException {
-        this.actor = actor;
-        this.node = node;
-        this.spec = spec;
-        this.store = store;
-        if (store.isTiered()) {
+    /** It is kept until the leader sends records. Otherwise a second fetch could make every download come too late. */
+    private Downloaded downloaded;
+
+    /** @param name of the partition, for the log */
+    public Tiering(Host host, Object name, boolean isTiered) throws IOException {
+        this(host, name, isTiered, new TierRules());
+    }
+
+    Tiering(Host host, Object name, boolean isTiered, TierRules rules) throws IOException {
+        this.host = host;
+        this.name = name;
+        this.rules = rules;
+        if (isTiered) {
             log();
         }
     }
 
-    TieredLog log() throws IOException {
+    public TieredLog log() throws IOException {
         if (log == null) {
-            log = store.tiered(node.tier().get(), spec.partition());
+            log = host.connect();
         }
         return log;
     }
 
     /** Comes before the log acts on the new settings. */
-    void configure(LogConfig config) throws IOException {
+    public void configure(LogConfig config) throws IOException {
         if (config.tier().enabled()) {
             log();
         }
@@ -76,20 +106,20 @@ final class Tiering {
     // The leader
 
     /** The leader's log or its high watermark has changed. */
-    void leads(PartitionHandle handle) {
+    public void leads(Leader handle) {
         leader = handle;
         if (log != null) {
             proceed(false);
         }
     }
 
-    void maintain() {
+    public void maintain() {
         if (log != null && leader != null) {
             proceed(true);
         }
     }
 
-    void endTerm() {
+    public void endTerm() {
         leader = null;
         dropCore();
     }
@@ -110,9 +140,9 @@ final class Tiering {
             return;
         }
         if (core == null) {
-            core = new TierCore(log, leader.leaderEpoch());
+            core = new TierCore(log, leader.leaderEpoch(), rules);
         }
-        long nowMs = node.clock().millis();
+        long nowMs = host.nowMs();
         if (maintains) {
             core.maintain(nowMs);
         }
@@ -121,12 +151,11 @@ final class Tiering {
         if (step == null) {
             return;
         }
-        ActorRef<PartitionCommand> self = actor.getSelf();
         if (step.equals(TierCore.CONFIRM)) {
-            leader.confirmLeads(stands -> self.tell(new PartitionEvent.TierStepDone(() -> confirmed(planner, stands))));
+            leader.confirmLeads(stands -> host.tell(() -> confirmed(planner, stands)));
         } else {
             run(
-                    node.tier().get().threads().uploads(),
+                    host.tier().threads().uploads(),
                     step,
                     done -> succeeded(planner, done),
                     failure -> failed(planner, failure));
@@ -149,16 +178,18 @@ final class Tiering {
             done.apply();
         } catch (DiskFullException full) {
             core.failed();
+            later(this::maintain);
+            return;
         }
         if (log.mark().endOffset() > tieredEnd) {
             retryMs = RETRY_MIN_MS;
             damage = null;
         }
         if (core.stopReason() != null) {
-            actor.getLog()
+            host.logger()
                     .error(
                             "{}: uploads and deletions in the store have stopped: {}",
-                            spec.partition(),
+                            name,
                             core.stopReason());
         }
         countStopped(core.stopReason() != null || damage != null);
@@ -172,10 +203,10 @@ final class Tiering {
         }
         boolean isOutage = failure instanceof IOException
                 && !(failure instanceof LogCorruptException || failure instanceof ObjectStore.NoSuchObjectException);
-        if (!isOutage && !Phase.describe(failure).equals(damage)) {
-            damage = Phase.describe(failure);
-            actor.getLog()
-                    .error("{}: uploads or deletions in the store fail, and are retried: {}", spec.partition(), damage);
+        if (!isOutage && !describe(failure).equals(damage)) {
+            damage = describe(failure);
+            host.logger()
+                    .error("{}: uploads or deletions in the store fail, and are retried: {}", name, damage);
             countStopped(true);
         }
         later(() -> {
@@ -189,47 +220,63 @@ final class Tiering {
     private void countStopped(boolean stopped) {
         if (stopped != counted) {
             counted = stopped;
-            node.tier().get().stoppedPartitions().addAndGet(stopped ? 1 : -1);
+            host.tier().stoppedPartitions().addAndGet(stopped ? 1 : -1);
         }
     }
 
     // Restarts at the tiered end
 
     /**
-     * Fetches what a follower needs to restart, and then runs {@code obey}, during which {@link #restartAt} works.
+     * A follower restarts at the tiered end only with the producers and epochs that the store has for that offset. So a
+     * leader's {@code Restart} reaches the replica when they are here.
      *
-     * @param retry has the leader asked again, because its answer may be outdated by then
+     * @return false for all other answers
      */
-    void prepareRestart(TierMark mark, TierStep.Completion obey, TierStep.Completion retry) throws IOException {
-        PartitionObjects objects = log().objects(mark.generation());
-        if (!restarts) {
+    public boolean holdsBack(ReplicaCore replica, int from, ReplicaMessage answer, TierRestarts.Effects effects)
+            throws IOException {
+        if (!(answer instanceof ReplicaMessage.Restart restart)
+                || !restart.tier().isTiered()
+                || replica.role() != ReplicaCore.Role.FOLLOWER) {
+            downloaded = answer instanceof ReplicaMessage.Records ? null : downloaded;
+            return false;
+        }
+        TierMark mark = restart.tier();
+        if (log().config().tier().hasEnded(mark.generation())) {
+            later(() -> effects.perform(replica.retry())); // The leader's settings are behind.
+        } else if (downloaded != null && downloaded.mark().equals(mark)) {
+            return false;
+        } else if (!restarts) {
+            // The leader is asked again in any case, because its answer may be outdated by then.
+            TierStep.Completion askAgain = () -> effects.perform(replica.retry());
+            PartitionObjects objects = log.objects(mark.generation());
             restart(
                     () -> {
-                        Trailer found = TierRestarts.trailerFor(objects, mark);
+                        Trailer trailer = TierRestarts.trailerFor(objects, mark);
                         return () -> {
-                            trailer = found;
-                            if (!log.config().tier().hasEnded(mark.generation())) {
-                                obey.apply();
+                            downloaded = new Downloaded(mark, trailer);
+                            if (!holdsBack(replica, from, restart, effects)) {
+                                effects.perform(replica.receive(from, restart));
                             }
-                            trailer = null;
-                            retry.apply();
+                            askAgain.apply();
                         };
                     },
-                    retry);
+                    askAgain);
         }
+        return true;
     }
 
-    void restartAt(long logStart, TierMark mark) throws IOException {
-        log.restartAt(logStart, mark, trailer);
-        actor.getLog()
+    /** For the replica, when it gets a {@code Restart} that {@link #holdsBack} has let through. */
+    public void restartAt(long logStart, TierMark mark) throws IOException {
+        log.restartAt(logStart, mark, downloaded.trailer());
+        host.logger()
                 .info(
                         "{}: this replica continues at offset {}; the records before are in the store",
-                        spec.partition(),
+                        name,
                         mark.endOffset());
     }
 
     /** Ends an unclean election. The candidate asks again by itself if this fails. */
-    void setConfirmed(ReplicaCore replica, int epoch, TierRestarts.Effects effects) throws IOException {
+    public void setConfirmed(ReplicaCore replica, int epoch, TierRestarts.Effects effects) throws IOException {
         if (log == null || !log.mark().isTiered()) {
             effects.perform(replica.setConfirmed(epoch));
         } else if (!restarts && replica.awaitsSetConfirmation(epoch)) {
@@ -241,7 +288,7 @@ final class Tiering {
     private void restart(TierStep step, TierStep.Completion retry) {
         restarts = true;
         run(
-                node.tier().get().threads().downloads(),
+                host.tier().threads().downloads(),
                 step,
                 done -> {
                     restarts = false;
@@ -250,8 +297,8 @@ final class Tiering {
                 },
                 failure -> {
                     if (damage == null) {
-                        damage = Phase.describe(failure);
-                        actor.getLog().warn("{}: this replica waits for the store: {}", spec.partition(), damage);
+                        damage = describe(failure);
+                        host.logger().warn("{}: this replica waits for the store: {}", name, damage);
                     }
                     later(() -> {
                         restarts = false;
@@ -260,14 +307,19 @@ final class Tiering {
                 });
     }
 
-    void freeDisk(PartitionCommand.FreeDisk request) throws IOException {
+    /**
+     * Evicts the segments below an offset, whatever the local retention.
+     *
+     * @param roll also complete the active segment, so that it can be uploaded
+     */
+    public void freeDisk(long beforeOffset, boolean roll) throws IOException {
         try {
-            if (log != null && (log.evictBefore(request.beforeOffset()) || request.roll())) {
+            if (log != null && (log.evictBefore(beforeOffset) || roll)) {
                 log.roll();
                 maintain();
             }
         } catch (DiskFullException full) {
-            actor.getLog().debug("{}: no space to evict segments", spec.partition());
+            host.logger().debug("{}: no space to evict segments", name);
         }
     }
 
@@ -278,24 +330,28 @@ final class Tiering {
 
     private void run(
             Executor threads, TierStep step, Outcome<TierStep.Completion> onDone, Outcome<Throwable> onFailure) {
-        ActorRef<PartitionCommand> self = actor.getSelf();
         try {
             threads.execute(() -> {
                 try {
                     TierStep.Completion done = step.run();
-                    self.tell(new PartitionEvent.TierStepDone(() -> onDone.handle(done)));
+                    host.tell(() -> onDone.handle(done));
                 } catch (IOException | RuntimeException | OutOfMemoryError failure) {
-                    self.tell(new PartitionEvent.TierStepDone(() -> onFailure.handle(failure)));
+                    host.tell(() -> onFailure.handle(failure));
                 }
             });
         } catch (RejectedExecutionException stopping) {
-            actor.getLog().debug("{}: no more transfers, because the node is stopping", spec.partition());
+            host.logger().debug("{}: no more transfers, because the node is stopping", name);
         }
     }
 
     private void later(TierStep.Completion then) {
-        long delayMs = ThreadLocalRandom.current().nextLong(retryMs / 2, retryMs);
+        host.tellLater(retryMs, then);
         retryMs = Math.min(RETRY_MAX_MS, 2 * retryMs);
-        actor.scheduleOnce(Duration.ofMillis(delayMs), actor.getSelf(), new PartitionEvent.TierStepDone(then));
+    }
+
+    private static String describe(Throwable failure) {
+        return failure instanceof IOException && failure.getMessage() != null
+                ? failure.getMessage()
+                : failure.toString();
     }
 }

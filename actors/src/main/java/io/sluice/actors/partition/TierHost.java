@@ -1,0 +1,65 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.actors.partition;
+
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.ActorRef;
+import java.time.Duration;
+import java.io.IOException;
+import org.slf4j.Logger;
+import java.util.concurrent.ThreadLocalRandom;
+import io.sluice.log.tier.Tier;
+import io.sluice.actors.tier.TierStep;
+import io.sluice.log.TieredLog;
+import io.sluice.actors.tier.Tiering;
+
+/** Gives {@link Tiering} the mailbox and the timer of a partition's actor. */
+final class TierHost implements Tiering.Host {
+    private final ActorContext<PartitionCommand> actor;
+    private final ActorRef<PartitionCommand> self;
+    private final PartitionContext node;
+    private final TopicPartition partition;
+    private final PartitionStore store;
+
+    TierHost(
+            ActorContext<PartitionCommand> actor,
+            PartitionContext node,
+            TopicPartition partition,
+            PartitionStore store) {
+        this.actor = actor;
+        this.self = actor.getSelf();
+        this.node = node;
+        this.partition = partition;
+        this.store = store;
+    }
+
+    @Override
+    public Tier tier() {
+        return node.tier().get();
+    }
+
+    @Override
+    public TieredLog connect() throws IOException {
+        return store.tiered(tier(), partition);
+    }
+
+    @Override
+    public void tell(TierStep.Completion completion) {
+        self.tell(new PartitionEvent.TierStepDone(completion));
+    }
+
+    @Override
+    public void tellLater(long pauseMs, TierStep.Completion completion) {
+        Duration pause = Duration.ofMillis(ThreadLocalRandom.current().nextLong(pauseMs / 2, pauseMs));
+        actor.scheduleOnce(pause, self, new PartitionEvent.TierStepDone(completion));
+    }
+
+    @Override
+    public long nowMs() {
+        return node.clock().millis();
+    }
+
+    @Override
+    public Logger logger() {
+        return actor.getLog();
+    }
+}

@@ -1,0 +1,93 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.actors.tier.simulation;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import java.util.EnumMap;
+import org.junit.jupiter.params.provider.EnumSource;
+import java.io.IOException;
+import java.util.List;
+import org.slf4j.LoggerFactory;
+import java.util.Map;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.sluice.actors.simulation.SeededRuns;
+import org.junit.jupiter.api.Test;
+import io.sluice.actors.tier.TierMistake;
+import java.io.UncheckedIOException;
+import io.sluice.actors.simulation.Violation;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+
+/**
+ * Tiered replicas under random faults. {@code -Dsluice.simulation.seed=N} shows one run step by step, and
+ * {@code -Dsluice.simulation.seeds=N} makes N runs.
+ */
+class TierSimulationTest {
+    private static final long SEEDS = Long.getLong("sluice.simulation.seeds", 300);
+    private static final Long ONLY = Long.getLong("sluice.simulation.seed");
+    private static final long SEARCHED_SEEDS = 10_000;
+
+    /** Where the rare mistakes showed last. The search begins there, so a stale entry only costs time. */
+    private static final Map<TierMistake, Long> FIRST_SEEDS = Map.of();
+
+    private static final Logger LOGS = (Logger) LoggerFactory.getLogger("io.sluice.log");
+    private static Level usualLevel;
+
+    private final Map<Occurrence, Long> counts = new EnumMap<>(Occurrence.class);
+    private long givenUp;
+
+    /** Thousands of logs recover from power losses, and each would say so. */
+    @BeforeAll
+    static void silence() {
+        usualLevel = LOGS.getLevel();
+        LOGS.setLevel(Level.OFF);
+    }
+
+    @AfterAll
+    static void logAgain() {
+        LOGS.setLevel(usualLevel);
+    }
+
+    private void run(long seed, TierMistake mistake, List<String> trace) {
+        try {
+            givenUp += new Simulation(new World(seed, mistake, counts, trace)).run() ? 0 : 1;
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+
+    @Test
+    void nothingInTheStoreIsEverLost() {
+        SeededRuns runs = new SeededRuns(TierSimulationTest.class, (seed, trace) -> run(seed, TierMistake.NONE, trace));
+        if (ONLY != null) {
+            runs.show(ONLY);
+            return;
+        }
+
+        for (long seed = 0; seed < SEEDS; seed++) {
+            runs.mustHold(seed);
+        }
+
+        System.out.printf("tiering: %,d runs, %d given up, %s%n", SEEDS, givenUp, counts);
+        assertThat(counts).containsOnlyKeys(Occurrence.values());
+        assertThat(givenUp).as("runs that lost an epoch without an election").isLessThanOrEqualTo(SEEDS / 100);
+    }
+
+    /** Only the invariants count. An exception of the product fails this test. */
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
+    void aMistakeIsFound(TierMistake mistake) {
+        for (long run = 0; run < SEARCHED_SEEDS; run++) {
+            long seed = (FIRST_SEEDS.getOrDefault(mistake, 0L) + run) % SEARCHED_SEEDS;
+            try {
+                run(seed, mistake, null);
+            } catch (Violation found) {
+                System.out.printf("tiering: %s shows in run %d: %s%n", mistake, seed, found.getMessage());
+                return;
+            }
+        }
+        throw new AssertionError(mistake + " stays hidden for " + SEARCHED_SEEDS + " runs");
+    }
+}
