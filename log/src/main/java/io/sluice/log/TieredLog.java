@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.log;
 
-import io.sluice.log.producer.ProducerSnapshot;
-
 import io.sluice.log.append.LogWriter;
 import io.sluice.log.epoch.LeaderEpochHistory;
 import io.sluice.log.file.DiskFullException;
+import io.sluice.log.producer.ProducerSnapshot;
 import io.sluice.log.recovery.Checkpoints;
 import io.sluice.log.recovery.LogFolder;
 import io.sluice.log.recovery.TierFile;
@@ -296,7 +295,10 @@ public final class TieredLog {
     void close() throws IOException {
         try {
             if (mark.endOffset() > 0 && !mark.equals(stored) && writer.isIntact()) {
-                store(log.logStartOffset(), checkpoints.epochs(), folder.readTier().producers());
+                store(
+                        log.logStartOffset(),
+                        checkpoints.epochs(),
+                        folder.readTier().producers());
             }
         } catch (DiskFullException full) {
             LOG.debug("{}: no space for the tiered end", folder.path());

@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.partition;
 
-import io.sluice.actors.partition.PartitionHandle.ProducerInfo;
-import io.sluice.actors.tier.Tiering;
-
 import akka.actor.typed.ActorRef;
 import io.sluice.actors.dispatch.PartitionCaller;
+import io.sluice.actors.partition.PartitionHandle.ProducerInfo;
+import io.sluice.actors.tier.Tiering;
 import io.sluice.log.AppendOrigin;
 import io.sluice.log.AppendResult;
 import io.sluice.log.ErrorCode;

@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.partition;
 
-import io.sluice.actors.tier.Tiering;
-
 import akka.actor.typed.Behavior;
 import akka.actor.typed.PostStop;
 import akka.actor.typed.Signal;
@@ -10,6 +8,7 @@ import akka.actor.typed.Terminated;
 import akka.actor.typed.javadsl.ActorContext;
 import io.sluice.actors.replication.ReplicaCore;
 import io.sluice.actors.tier.TierStep;
+import io.sluice.actors.tier.Tiering;
 import io.sluice.log.LogView;
 import java.io.IOException;
 import java.time.Duration;
@@ -42,7 +41,8 @@ final class Replicating extends Phase {
         super(actor, node, spec);
         this.store = store;
         this.upkeep = new LogUpkeep(actor, node, spec, store);
-        this.tiering = new Tiering(new TierHost(actor, node, spec.partition(), store), spec.partition(), store.isTiered());
+        this.tiering =
+                new Tiering(new TierHost(actor, node, spec.partition(), store), spec.partition(), store.isTiered());
         this.replication = new Replication(actor, node, spec, store, tiering, this);
         replication.start();
     }

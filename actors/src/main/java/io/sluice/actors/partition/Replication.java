@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.partition;
 
-import io.sluice.actors.tier.Tiering;
-
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
 import io.sluice.actors.replication.FetchReply;
@@ -12,12 +10,11 @@ import io.sluice.actors.replication.ReplicaKey;
 import io.sluice.actors.replication.ReplicaMessage;
 import io.sluice.actors.replication.ReplicaSet;
 import io.sluice.actors.replication.ReplicaState;
-import io.sluice.log.AppendOrigin;
+import io.sluice.actors.tier.Tiering;
 import io.sluice.log.AppendResult;
 import io.sluice.log.LogView;
 import io.sluice.log.file.DiskFullException;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,19 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.partition;
 
-import io.sluice.log.batch.BatchHeader;
-
+import io.sluice.actors.replication.ReplicaLog;
+import io.sluice.actors.tier.Tiering;
 import io.sluice.log.AppendOrigin;
 import io.sluice.log.AppendResult;
-import java.nio.ByteBuffer;
-import io.sluice.actors.tier.Tiering;
-
-import io.sluice.actors.replication.ReplicaLog;
 import io.sluice.log.LogView;
 import io.sluice.log.TierMark;
+import io.sluice.log.batch.BatchHeader;
 import io.sluice.log.file.DiskFullException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 
 /** A partition's log as its replica core reads and cuts it. */
 public record StoredReplicaLog(PartitionStore store, Tiering tiering) implements ReplicaLog {

@@ -1,16 +1,16 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.partition;
 
-import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.ActorRef;
-import java.time.Duration;
-import java.io.IOException;
-import org.slf4j.Logger;
-import java.util.concurrent.ThreadLocalRandom;
-import io.sluice.log.tier.Tier;
+import akka.actor.typed.javadsl.ActorContext;
 import io.sluice.actors.tier.TierStep;
-import io.sluice.log.TieredLog;
 import io.sluice.actors.tier.Tiering;
+import io.sluice.log.TieredLog;
+import io.sluice.log.tier.Tier;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.ThreadLocalRandom;
+import org.slf4j.Logger;
 
 /** Gives {@link Tiering} the mailbox and the timer of a partition's actor. */
 final class TierHost implements Tiering.Host {

@@ -4,6 +4,7 @@ package io.sluice.actors.tier;
 import io.sluice.log.LogView;
 import io.sluice.log.tier.Manifest;
 import io.sluice.log.tier.ObjectName;
+import java.util.List;
 
 /** The decisions that the safety of tiering rests on. The simulation replaces them with mistakes, and must find each. */
 class TierRules {
@@ -22,12 +23,23 @@ class TierRules {
         return true;
     }
 
-    /**
-     * Whether an object that a claimed manifest does not list will never be listed. A successor may list its own, and a
-     * write of this leader that is still on its way may list one from the log start on. A page never begins the list.
-     */
+    /** Whether an object that a claimed manifest does not list will never be listed. A successor may list its own. */
     boolean isOrphan(ObjectName unlisted, Manifest manifest) {
-        boolean belowStart = unlisted.baseOffset() < manifest.startOffset() + (unlisted.isPage() ? 1 : 0);
-        return unlisted.epoch() < manifest.epoch() || (unlisted.epoch() == manifest.epoch() && belowStart);
+        return unlisted.epoch() < manifest.epoch()
+                || (unlisted.epoch() == manifest.epoch() && !mayStillList(unlisted, manifest));
+    }
+
+    /**
+     * A write of this leader that is on its way, or a retry, may list a segment from the log start on. A new page never
+     * begins the list, and always ends where the newest segment begins.
+     */
+    private static boolean mayStillList(ObjectName own, Manifest manifest) {
+        List<Manifest.Entry> entries = manifest.entries();
+        if (!own.isPage()) {
+            return own.baseOffset() >= manifest.startOffset();
+        }
+        return own.baseOffset() > manifest.startOffset()
+                && !entries.isEmpty()
+                && own.endOffset() >= entries.get(entries.size() - 1).baseOffset();
     }
 }

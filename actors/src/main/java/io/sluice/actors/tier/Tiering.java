@@ -1,12 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.tier;
 
-import java.util.function.Consumer;
-import org.slf4j.Logger;
-import io.sluice.actors.replication.ReplicaMessage;
-import io.sluice.log.tier.Tier;
-
 import io.sluice.actors.replication.ReplicaCore;
+import io.sluice.actors.replication.ReplicaMessage;
 import io.sluice.log.LogConfig;
 import io.sluice.log.LogCorruptException;
 import io.sluice.log.TierConfig;
@@ -15,10 +11,13 @@ import io.sluice.log.TieredLog;
 import io.sluice.log.file.DiskFullException;
 import io.sluice.log.tier.ObjectStore;
 import io.sluice.log.tier.PartitionObjects;
+import io.sluice.log.tier.Tier;
 import io.sluice.log.tier.Trailer;
 import java.io.IOException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
 
 /**
  * Runs a replica's work with the object store on the threads of the transfers, and brings the results back as messages.
@@ -186,11 +185,7 @@ public final class Tiering {
             damage = null;
         }
         if (core.stopReason() != null) {
-            host.logger()
-                    .error(
-                            "{}: uploads and deletions in the store have stopped: {}",
-                            name,
-                            core.stopReason());
+            host.logger().error("{}: uploads and deletions in the store have stopped: {}", name, core.stopReason());
         }
         countStopped(core.stopReason() != null || damage != null);
         proceed(false);
@@ -205,8 +200,7 @@ public final class Tiering {
                 && !(failure instanceof LogCorruptException || failure instanceof ObjectStore.NoSuchObjectException);
         if (!isOutage && !describe(failure).equals(damage)) {
             damage = describe(failure);
-            host.logger()
-                    .error("{}: uploads or deletions in the store fail, and are retried: {}", name, damage);
+            host.logger().error("{}: uploads or deletions in the store fail, and are retried: {}", name, damage);
             countStopped(true);
         }
         later(() -> {

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.tier;
 
-import java.io.IOException;
 import io.sluice.log.LogView;
 import io.sluice.log.tier.Manifest;
 import io.sluice.log.tier.ObjectName;
+import java.io.IOException;
 
 /** Plausible mistakes in tiering. Those without rules of their own are planted in the simulated store or replica. */
 public enum TierMistake {

@@ -313,9 +313,7 @@ public final class LogWriter {
         folder.deleteSnapshotsBeyond(-1);
         continueAt(
                 offset,
-                epochBefore < 0
-                        ? LeaderEpochHistory.EMPTY
-                        : LeaderEpochHistory.EMPTY.assign(epochBefore, offset));
+                epochBefore < 0 ? LeaderEpochHistory.EMPTY : LeaderEpochHistory.EMPTY.assign(epochBefore, offset));
     }
 
     /** Deletes all segments, which the folder already declares to be below the local start. */

@@ -3,7 +3,6 @@ package io.sluice.log.recovery;
 
 import io.sluice.log.LogCorruptException;
 import io.sluice.log.epoch.LeaderEpochHistory;
-import io.sluice.log.file.LogFile;
 import io.sluice.log.file.LogFiles;
 import io.sluice.log.producer.ProducerSnapshot;
 import io.sluice.log.producer.ProducerStates;

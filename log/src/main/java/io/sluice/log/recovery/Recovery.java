@@ -67,7 +67,16 @@ public final class Recovery {
         if (entries.isEmpty()) {
             files.makeDirectories(path);
             return new Recovered(
-                    List.of(), 0, 0, -1, 0, false, epochs, false, Replay.run(context, folder, List.of(), 0), TierFile.NONE);
+                    List.of(),
+                    0,
+                    0,
+                    -1,
+                    0,
+                    false,
+                    epochs,
+                    false,
+                    Replay.run(context, folder, List.of(), 0),
+                    TierFile.NONE);
         }
         for (LogFiles.Entry entry : entries) {
             if (SegmentFiles.baseOffset(entry.name(), SegmentFiles.LOG_ENDING) >= 0) {
@@ -120,7 +129,9 @@ public final class Recovery {
 
     /** A power loss can undo a move of the log start, and keep the history that was cut there. */
     private boolean beginsTooLate(LeaderEpochHistory history, long logStart) {
-        long first = segments.isEmpty() ? endOffset : Math.max(logStart, segments.get(0).baseOffset());
+        long first = segments.isEmpty()
+                ? endOffset
+                : Math.max(logStart, segments.get(0).baseOffset());
         return first < endOffset && history.lastEpoch() >= 0 && history.epochAt(first) < 0;
     }
 

@@ -16,7 +16,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,7 +56,8 @@ public final class Replay {
     /** Returns the producers as of the log's end, and gives each segment its aborted transactions. */
     public static ProducerStates run(LogContext context, LogFolder folder, List<Segment> segments, long endOffset)
             throws IOException {
-        ProducerSnapshot first = first(folder, segments.isEmpty() ? endOffset : segments.get(0).baseOffset());
+        ProducerSnapshot first =
+                first(folder, segments.isEmpty() ? endOffset : segments.get(0).baseOffset());
         for (long upTo = endOffset; ; ) {
             ProducerSnapshot snapshot = segments.isEmpty() ? null : folder.readSnapshot(upTo);
             Replay replay = new Replay(

@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.log.recovery;
 
-import io.sluice.log.producer.ProducerSnapshot;
-
 import io.sluice.log.LogCorruptException;
 import io.sluice.log.TierMark;
 import io.sluice.log.epoch.LeaderEpochHistory;
 import io.sluice.log.format.CheckedFormat;
+import io.sluice.log.producer.ProducerSnapshot;
 import java.nio.ByteBuffer;
 
 /**
@@ -24,9 +23,11 @@ import java.nio.ByteBuffer;
  * @param evictedBefore the records below it are in the store only
  * @param producers as of that offset, without open transactions: each that began below it has ended
  */
-public record TierFile(TierMark mark, long logStartOffset, long evictedBefore, LeaderEpochHistory epochs, ProducerSnapshot producers) {
+public record TierFile(
+        TierMark mark, long logStartOffset, long evictedBefore, LeaderEpochHistory epochs, ProducerSnapshot producers) {
     /** Stands for a file that does not exist. */
-    public static final TierFile NONE = new TierFile(TierMark.NONE, 0, 0, LeaderEpochHistory.EMPTY, ProducerSnapshot.EMPTY);
+    public static final TierFile NONE =
+            new TierFile(TierMark.NONE, 0, 0, LeaderEpochHistory.EMPTY, ProducerSnapshot.EMPTY);
 
     private static final CheckedFormat FORMAT = new CheckedFormat("state of a tiered log", 0x534C5446, (short) 1);
     private static final int HEAD_BYTES = 40;

@@ -25,7 +25,8 @@ public final class SegmentScan {
     public SegmentScan(LogFile file, long fileBytes) {
         this.file = file;
         this.fileBytes = fileBytes;
-        this.window = ByteBuffer.allocate((int) Math.min(WINDOW_BYTES, fileBytes)).limit(0);
+        this.window =
+                ByteBuffer.allocate((int) Math.min(WINDOW_BYTES, fileBytes)).limit(0);
     }
 
     /**

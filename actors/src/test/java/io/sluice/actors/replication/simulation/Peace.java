@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.replication.simulation;
 
-import io.sluice.actors.simulation.Network;
-
 import io.sluice.actors.replication.ReplicaCore;
+import io.sluice.actors.simulation.Network;
 import io.sluice.actors.simulation.Violation;
 import java.util.Comparator;
 import java.util.List;

@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.replication.simulation;
 
-import io.sluice.actors.simulation.Network;
-
 import io.sluice.actors.replication.Mistake;
 import io.sluice.actors.replication.ReplicaCore;
 import io.sluice.actors.replication.ReplicaEffect;
@@ -10,6 +8,7 @@ import io.sluice.actors.replication.ReplicaMessage;
 import io.sluice.actors.replication.ReplicaOrigin;
 import io.sluice.actors.replication.ReplicaSet;
 import io.sluice.actors.replication.ReplicaState;
+import io.sluice.actors.simulation.Network;
 import io.sluice.actors.simulation.Violation;
 import java.util.ArrayDeque;
 import java.util.Deque;

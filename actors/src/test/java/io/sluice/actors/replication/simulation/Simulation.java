@@ -1,13 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.replication.simulation;
 
-import io.sluice.actors.simulation.Network;
-
 import io.sluice.actors.replication.Mistake;
 import io.sluice.actors.replication.ReplicaCore;
 import io.sluice.actors.replication.ReplicaEffect;
 import io.sluice.actors.replication.ReplicaMessage;
 import io.sluice.actors.replication.ReplicaSet;
+import io.sluice.actors.simulation.Network;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

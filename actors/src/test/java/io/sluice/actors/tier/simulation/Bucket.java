@@ -1,30 +1,30 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.tier.simulation;
 
-import io.sluice.log.transaction.AbortedBatches;
-import io.sluice.log.batch.Batch;
-import java.nio.ByteBuffer;
-import java.util.concurrent.Executor;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.io.IOException;
-import java.util.List;
+import io.sluice.actors.partition.TopicPartition;
+import io.sluice.actors.simulation.Violation;
 import io.sluice.log.LogContext;
-import io.sluice.log.file.LogFiles;
 import io.sluice.log.LogLimits;
+import io.sluice.log.batch.Batch;
+import io.sluice.log.file.LogFiles;
 import io.sluice.log.tier.Manifest;
-import java.util.Map;
 import io.sluice.log.tier.ObjectStore;
 import io.sluice.log.tier.PartitionObjects;
-import java.nio.file.Path;
-import java.util.Set;
 import io.sluice.log.tier.Tier;
-import io.sluice.actors.partition.TopicPartition;
 import io.sluice.log.tier.Trailer;
-import java.util.UUID;
-import io.sluice.actors.simulation.Violation;
-
+import io.sluice.log.transaction.AbortedBatches;
 import io.sluice.testing.store.MemoryStore;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.Executor;
+
 /** The objects as they really are. Every change is checked when it takes effect. */
 final class Bucket {
     static final TopicPartition PARTITION = new TopicPartition(new UUID(1, 1), "tiered", 0);

@@ -1,24 +1,25 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.tier.simulation;
 
-import io.sluice.log.transaction.AbortedBatches;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.sluice.actors.partition.PartitionHandle;
+import io.sluice.actors.simulation.Violation;
 import io.sluice.log.AppendOrigin;
 import io.sluice.log.AppendResult;
-import java.util.ArrayList;
-import io.sluice.log.batch.Batch;
-import io.sluice.log.batch.BatchBuilder;
-import java.nio.ByteBuffer;
-import io.sluice.log.batch.EndMarker;
-import java.io.IOException;
-import java.util.List;
 import io.sluice.log.LogCorruptException;
 import io.sluice.log.LogSlice;
 import io.sluice.log.LogView;
 import io.sluice.log.NotCachedException;
 import io.sluice.log.OffsetOutOfRangeException;
-import io.sluice.actors.partition.PartitionHandle;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import io.sluice.actors.simulation.Violation;
+import io.sluice.log.batch.Batch;
+import io.sluice.log.batch.BatchBuilder;
+import io.sluice.log.batch.EndMarker;
+import io.sluice.log.transaction.AbortedBatches;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Idempotent and transactional producers, consumers, and an operator who deletes records. */
 final class Clients {

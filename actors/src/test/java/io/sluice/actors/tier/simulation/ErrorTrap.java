@@ -2,7 +2,6 @@
 package io.sluice.actors.tier.simulation;
 
 import io.sluice.actors.simulation.Violation;
-
 import org.slf4j.Marker;
 import org.slf4j.event.Level;
 import org.slf4j.helpers.LegacyAbstractLogger;

@@ -1,20 +1,20 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.tier.simulation;
 
-import io.sluice.log.transaction.AbortedBatches;
-import java.util.ArrayList;
+import io.sluice.actors.partition.PartitionHandle;
+import io.sluice.actors.simulation.Violation;
+import io.sluice.log.LogConfig;
+import io.sluice.log.LogView;
 import io.sluice.log.batch.Batch;
 import io.sluice.log.batch.EndMarker;
+import io.sluice.log.transaction.AbortedBatches;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import io.sluice.log.LogConfig;
-import io.sluice.log.LogView;
 import java.util.Map;
 import java.util.Objects;
-import io.sluice.actors.partition.PartitionHandle;
 import java.util.Set;
-import io.sluice.actors.simulation.Violation;
 
 /** Every batch that was ever written, and which of them are committed. Logs and objects are compared with it. */
 final class History {
@@ -121,7 +121,9 @@ final class History {
             uncleanEpoch = epoch;
             world.countIf(common < end(), Occurrence.LOSS_OF_COMMITTED_RECORDS);
             List<Written> lost = committed.subList((int) common, committed.size());
-            lost.stream().filter(Objects::nonNull).forEach(one -> harmed.add(one.batch().producerId()));
+            lost.stream()
+                    .filter(Objects::nonNull)
+                    .forEach(one -> harmed.add(one.batch().producerId()));
             lost.clear();
         }
     }
@@ -207,7 +209,8 @@ final class History {
         for (int later = offset + 1; later < written.size(); later++) {
             int largest = 0;
             for (Written one : written.get(later)) {
-                largest = Math.max(largest, one.batch().baseOffset() == later ? one.batch().sizeInBytes() : 0);
+                largest = Math.max(
+                        largest, one.batch().baseOffset() == later ? one.batch().sizeInBytes() : 0);
             }
             bytesAfter += largest;
         }

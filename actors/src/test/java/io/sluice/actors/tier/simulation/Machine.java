@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.tier.simulation;
 
-import java.io.IOException;
-import java.util.stream.IntStream;
 import io.sluice.actors.replication.ReplicaCore;
 import io.sluice.actors.replication.ReplicaOrigin;
 import io.sluice.actors.replication.ReplicaSet;
 import io.sluice.actors.replication.ReplicaState;
-import java.util.UUID;
+import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.UUID;
+import java.util.stream.IntStream;
 
 /** What outlives the process of a replica: its disk and its stored state. */
 final class Machine {

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.tier.simulation;
 
-import java.time.Duration;
-import java.io.IOException;
-import java.util.List;
-import io.sluice.log.LogView;
 import io.sluice.actors.simulation.Violation;
+import io.sluice.log.LogView;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
 
 /** After the faults: uploads must catch up, a leader and a follower must serve the whole log, and no orphan may remain. */
 final class Peace {

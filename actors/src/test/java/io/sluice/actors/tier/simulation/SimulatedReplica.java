@@ -1,39 +1,39 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.tier.simulation;
 
-import io.sluice.log.AppendResult;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.nio.ByteBuffer;
-import java.util.function.Consumer;
-import java.util.Deque;
 import io.sluice.actors.partition.FilePartitionStore;
-import java.io.IOException;
-import java.util.List;
-import io.sluice.log.LogConfig;
-import io.sluice.log.LogSlice;
-import io.sluice.log.LogView;
-import org.slf4j.Logger;
-import io.sluice.actors.simulation.Network;
-import io.sluice.log.tier.ObjectName;
-import io.sluice.log.tier.PartitionObjects;
 import io.sluice.actors.partition.PartitionStore;
-import java.nio.file.Path;
-import io.sluice.log.producer.ProducerSnapshot;
+import io.sluice.actors.partition.StoredReplicaLog;
 import io.sluice.actors.replication.ReplicaCore;
 import io.sluice.actors.replication.ReplicaEffect;
 import io.sluice.actors.replication.ReplicaMessage;
 import io.sluice.actors.replication.ReplicaState;
-import io.sluice.actors.partition.StoredReplicaLog;
-import io.sluice.log.tier.Tier;
-import io.sluice.log.TierMark;
+import io.sluice.actors.simulation.Network;
+import io.sluice.actors.simulation.Violation;
 import io.sluice.actors.tier.TierMistake;
 import io.sluice.actors.tier.TierRestarts;
 import io.sluice.actors.tier.TierStep;
-import io.sluice.log.TieredLog;
 import io.sluice.actors.tier.Tiering;
+import io.sluice.log.AppendResult;
+import io.sluice.log.LogConfig;
+import io.sluice.log.LogSlice;
+import io.sluice.log.LogView;
+import io.sluice.log.TierMark;
+import io.sluice.log.TieredLog;
+import io.sluice.log.producer.ProducerSnapshot;
+import io.sluice.log.tier.ObjectName;
+import io.sluice.log.tier.PartitionObjects;
+import io.sluice.log.tier.Tier;
 import io.sluice.log.tier.Trailer;
-import io.sluice.actors.simulation.Violation;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
 
 /** One process with the product's log, replication and tiering. This class only stands in for the partition's actor. */
 final class SimulatedReplica implements Tiering.Host, Tiering.Leader {
@@ -208,7 +208,10 @@ final class SimulatedReplica implements Tiering.Host, Tiering.Leader {
         world.count(Occurrence.TERM);
         world.countIf(won == uncleanEpoch, Occurrence.UNCLEAN_ELECTION);
         simulation.history.elected(
-                log.view(), won, won == uncleanEpoch, simulation.bucket.manifest().endOffset());
+                log.view(),
+                won,
+                won == uncleanEpoch,
+                simulation.bucket.manifest().endOffset());
         checkProducers();
         if (world.mistake == TierMistake.SWEEPS_BEFORE_THE_CLAIM) {
             transfers.add(() -> sweepWithoutClaim(won));
@@ -256,7 +259,8 @@ final class SimulatedReplica implements Tiering.Host, Tiering.Leader {
 
     private void writeFetched() throws IOException {
         AppendResult result = replicaLog.prepareFetched(fetched.duplicate());
-        Violation.unless(!(result instanceof AppendResult.Rejected), "%s refuses its leader's records: %s", this, result);
+        Violation.unless(
+                !(result instanceof AppendResult.Rejected), "%s refuses its leader's records: %s", this, result);
         log.write();
     }
 
@@ -301,7 +305,8 @@ final class SimulatedReplica implements Tiering.Host, Tiering.Leader {
             Trailer real = TierRestarts.trailerFor(simulation.bucket.objects, view.tier());
             ProducerSnapshot none = Trailer.ofNothing(view.logEndOffset()).producers();
             tiering.log()
-                    .restartAt(view.logStartOffset(), view.tier(), new Trailer(List.of(), List.of(), real.epochs(), none));
+                    .restartAt(
+                            view.logStartOffset(), view.tier(), new Trailer(List.of(), List.of(), real.epochs(), none));
         }
     }
 
@@ -371,6 +376,7 @@ final class SimulatedReplica implements Tiering.Host, Tiering.Leader {
         LogView view = log.view();
         return "replica " + machine.id + " (" + core.role() + " " + epoch + (core.isSuspect() ? ", suspect" : "")
                 + ", start " + view.logStartOffset() + ", local " + view.localStartOffset() + ", tiered "
-                + view.tier().endOffset() + ", committed " + view.highWatermark() + ", end " + view.logEndOffset() + ")";
+                + view.tier().endOffset() + ", committed " + view.highWatermark() + ", end " + view.logEndOffset()
+                + ")";
     }
 }

@@ -1,19 +1,20 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.tier.simulation;
 
+import io.sluice.actors.replication.ReplicaCore;
+import io.sluice.actors.simulation.Network;
+import io.sluice.log.LogConfig;
+import io.sluice.log.TierConfig;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.nio.ByteBuffer;
 import java.util.Comparator;
-import java.util.function.Consumer;
 import java.util.Deque;
-import java.io.IOException;
 import java.util.List;
-import io.sluice.log.LogConfig;
-import io.sluice.actors.simulation.Network;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
-import io.sluice.actors.replication.ReplicaCore;
-import io.sluice.log.TierConfig;
 
 /** One run: some hundred steps of trouble, and then {@link Peace}. */
 final class Simulation {
@@ -115,6 +116,7 @@ final class Simulation {
             case SEEK_LEADER -> seekLeader(any);
             case CAMPAIGN -> any.run(SimulatedReplica::campaign);
             case START -> any.start();
+            case NEXT_DAY -> world.pass(Duration.ofDays(1).toMillis());
             case HEAL -> network.heal();
             case TAKE_EFFECT -> takeEffect();
             default -> fault(event, any);
@@ -132,7 +134,8 @@ final class Simulation {
             case STOP_CLEANLY -> any.stopCleanly();
             case POWER_LOSS -> damage(any, Machine::losePower);
             case WIPE -> damage(any, Machine::wipe);
-            case WIPE_ALL -> machines.stream().filter(each -> weather.catastrophic).forEach(Machine::wipe);
+            case WIPE_ALL ->
+                machines.stream().filter(each -> weather.catastrophic).forEach(Machine::wipe);
             default -> throw new IllegalArgumentException(event.toString());
         }
     }
@@ -243,7 +246,9 @@ final class Simulation {
 
     boolean mayDamage(Machine damaged) {
         return weather.catastrophic
-                || machines.stream().filter(other -> !other.equals(damaged) && other.isWhole()).count()
+                || machines.stream()
+                                .filter(other -> !other.equals(damaged) && other.isWhole())
+                                .count()
                         > machines.size() / 2;
     }
 

@@ -1,16 +1,16 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.tier.simulation;
 
-import java.nio.ByteBuffer;
-import java.util.function.Consumer;
-import java.io.IOException;
-import java.util.List;
+import io.sluice.actors.tier.TierMistake;
 import io.sluice.log.tier.Manifest;
 import io.sluice.log.tier.ObjectName;
 import io.sluice.log.tier.ObjectStore;
-import io.sluice.actors.tier.TierMistake;
-
 import io.sluice.testing.store.MemoryStore;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.function.Consumer;
+
 /** The way of one process to the store. Requests are slow, fail, lose their answer, or take effect much later. */
 final class StoreClient implements ObjectStore {
     /** What a request does in the store. */

@@ -1,24 +1,24 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.tier.simulation;
 
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import java.util.EnumMap;
-import org.junit.jupiter.params.provider.EnumSource;
-import java.io.IOException;
-import java.util.List;
-import org.slf4j.LoggerFactory;
-import java.util.Map;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.sluice.actors.simulation.SeededRuns;
-import org.junit.jupiter.api.Test;
-import io.sluice.actors.tier.TierMistake;
-import java.io.UncheckedIOException;
-import io.sluice.actors.simulation.Violation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
+import io.sluice.actors.simulation.SeededRuns;
+import io.sluice.actors.simulation.Violation;
+import io.sluice.actors.tier.TierMistake;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.slf4j.LoggerFactory;
 
 /**
  * Tiered replicas under random faults. {@code -Dsluice.simulation.seed=N} shows one run step by step, and
@@ -75,7 +75,7 @@ class TierSimulationTest {
         assertThat(givenUp).as("runs that lost an epoch without an election").isLessThanOrEqualTo(SEEDS / 100);
     }
 
-    /** Only the invariants count. An exception of the product fails this test. */
+    /** Only the invariants count. An exception fails this test, and so does a run that fails without the mistake. */
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
     void aMistakeIsFound(TierMistake mistake) {
@@ -84,6 +84,7 @@ class TierSimulationTest {
             try {
                 run(seed, mistake, null);
             } catch (Violation found) {
+                run(seed, TierMistake.NONE, null);
                 System.out.printf("tiering: %s shows in run %d: %s%n", mistake, seed, found.getMessage());
                 return;
             }

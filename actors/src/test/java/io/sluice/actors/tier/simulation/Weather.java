@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.tier.simulation;
 
+import io.sluice.log.LogConfig;
+import io.sluice.log.TierConfig;
 import java.util.Arrays;
 import java.util.List;
-import io.sluice.log.LogConfig;
 import java.util.SplittableRandom;
-import io.sluice.log.TierConfig;
 
 /** The settings of a run, and how much of each trouble it has. Every run leaves some out, so that the others can show. */
 final class Weather {
@@ -25,6 +25,7 @@ final class Weather {
         HEAL(10, 30),
         TAKE_EFFECT(1, 40),
         CAMPAIGN(0, 25),
+        NEXT_DAY(0, 12),
         GONE(0, 5),
         DELETE_RECORDS(0, 8),
         FREE_DISK(0, 50),

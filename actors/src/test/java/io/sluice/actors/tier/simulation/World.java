@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.tier.simulation;
 
-import java.util.Arrays;
-import java.util.stream.Collectors;
+import io.sluice.actors.tier.TierMistake;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
-import io.sluice.actors.tier.TierMistake;
+import java.util.stream.Collectors;
 
 /** What all parts of a run share: chance, time, the trace, and the counts of what has happened. */
 final class World implements InstantSource {
