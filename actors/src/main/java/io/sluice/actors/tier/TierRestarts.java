@@ -16,9 +16,23 @@ import java.util.List;
 public final class TierRestarts {
     private TierRestarts() {}
 
-    /** The trailer that a follower needs before it can obey a leader's {@code Restart}. This blocks. */
-    public static Trailer trailerFor(PartitionObjects objects, TierMark mark) throws IOException {
-        return objects.trailerAt(objects.load().manifest(), mark.endOffset());
+    /**
+     * What a follower needs before it can obey a leader's {@code Restart}.
+     *
+     * @param deletedBelow the manifest's log start, but at most the mark's end
+     */
+    record Download(TierMark mark, long deletedBelow, Trailer trailer) {}
+
+    /**
+     * This blocks. A new leader may name an object that its predecessor has deleted. It finds that out only when it serves,
+     * for which it may need this follower.
+     */
+    static Download download(PartitionObjects objects, TierMark mark) throws IOException {
+        Manifest manifest = objects.load().manifest();
+        long end = mark.endOffset();
+        return manifest.startOffset() >= end
+                ? new Download(mark, end, Trailer.ofNothing(end))
+                : new Download(mark, manifest.startOffset(), objects.trailerAt(manifest, end));
     }
 
     /**
@@ -27,7 +41,7 @@ public final class TierRestarts {
      *
      * @param perform carries out what the replica wants done
      */
-    public static TierStep beforeUncleanElection(TieredLog log, ReplicaCore replica, int epoch, Effects perform) {
+    static TierStep beforeUncleanElection(TieredLog log, ReplicaCore replica, int epoch, Effects perform) {
         PartitionObjects objects = log.objects(log.mark().generation());
         return () -> {
             PartitionObjects.Stored found = objects.load();

@@ -12,7 +12,6 @@ import io.sluice.log.file.DiskFullException;
 import io.sluice.log.tier.ObjectStore;
 import io.sluice.log.tier.PartitionObjects;
 import io.sluice.log.tier.Tier;
-import io.sluice.log.tier.Trailer;
 import java.io.IOException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -53,8 +52,6 @@ public final class Tiering {
         void confirmLeads(Consumer<Boolean> reply);
     }
 
-    private record Downloaded(TierMark mark, Trailer trailer) {}
-
     private final Host host;
     private final Object name;
     private final TierRules rules;
@@ -72,7 +69,7 @@ public final class Tiering {
     private boolean restarts;
 
     /** It is kept until the leader sends records. Otherwise a second fetch could make every download come too late. */
-    private Downloaded downloaded;
+    private TierRestarts.Download downloaded;
 
     /** @param name of the partition, for the log */
     public Tiering(Host host, Object name, boolean isTiered) throws IOException {
@@ -245,9 +242,9 @@ public final class Tiering {
             PartitionObjects objects = log.objects(mark.generation());
             restart(
                     () -> {
-                        Trailer trailer = TierRestarts.trailerFor(objects, mark);
+                        TierRestarts.Download found = TierRestarts.download(objects, mark);
                         return () -> {
-                            downloaded = new Downloaded(mark, trailer);
+                            downloaded = found;
                             if (!holdsBack(replica, from, restart, effects)) {
                                 effects.perform(replica.receive(from, restart));
                             }
@@ -261,7 +258,7 @@ public final class Tiering {
 
     /** For the replica, when it gets a {@code Restart} that {@link #holdsBack} has let through. */
     public void restartAt(long logStart, TierMark mark) throws IOException {
-        log.restartAt(logStart, mark, downloaded.trailer());
+        log.restartAt(Math.max(logStart, downloaded.deletedBelow()), mark, downloaded.trailer());
         host.logger()
                 .info(
                         "{}: this replica continues at offset {}; the records before are in the store",

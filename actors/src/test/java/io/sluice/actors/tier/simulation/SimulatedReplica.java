@@ -11,7 +11,6 @@ import io.sluice.actors.replication.ReplicaState;
 import io.sluice.actors.simulation.Network;
 import io.sluice.actors.simulation.Violation;
 import io.sluice.actors.tier.TierMistake;
-import io.sluice.actors.tier.TierRestarts;
 import io.sluice.actors.tier.TierStep;
 import io.sluice.actors.tier.Tiering;
 import io.sluice.log.AppendResult;
@@ -302,7 +301,7 @@ final class SimulatedReplica implements Tiering.Host, Tiering.Leader {
 
     private void forgetProducers(LogView view) throws IOException {
         if (world.mistake == TierMistake.RESTARTS_WITHOUT_THE_SNAPSHOT && view.logEndOffset() > view.logStartOffset()) {
-            Trailer real = TierRestarts.trailerFor(simulation.bucket.objects, view.tier());
+            Trailer real = simulation.bucket.objects.trailerAt(simulation.bucket.manifest(), view.logEndOffset());
             ProducerSnapshot none = Trailer.ofNothing(view.logEndOffset()).producers();
             tiering.log()
                     .restartAt(
