@@ -41,6 +41,7 @@ class EffectTest {
             "compression\\..+\\.level|sluice\\.cluster\\.discovery\\..+|group\\.(consumer|share)\\.(min|max)\\..+\\.(ms|limit|locks)"
                     + "|ssl\\.(keystore|truststore)\\.(location|password|type)|sluice\\.connect\\.worker\\.KEY"
                     + "|sluice\\.(connect|sql)\\.(client\\.config|java\\.options)"
+                    + "|sluice\\.tier\\.s3\\..+"
                     + "|((offsets|example)\\.topic|transaction\\.state\\.log|share\\.coordinator\\.state\\.topic)"
                     + "\\.(num\\.partitions|replication\\.factor|segment\\.bytes|min\\.isr)");
 
