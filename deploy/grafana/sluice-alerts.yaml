@@ -103,3 +103,31 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has been unable to complete a transaction for {{ $value | humanizeDuration }}"
           description: One of its partitions cannot be written. Check sluice cluster status and the log of the node.
+      - alert: SluiceTierStoreFails
+        expr: sluice_tier_store_failing == 1
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} cannot use the store of tiered topics"
+          description: Tiered records cannot be read, and the disk fills up. The log of the node names the store and the reason.
+      - alert: SluiceTierUploadsThrottled
+        expr: sluice_tier_uploads_throttled > 0 and delta(sluice_tier_pending_bytes[15m]) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "The uploads of {{ $labels.instance }} fall behind because of their quota"
+          description: Raise remote.log.manager.copy.max.bytes.per.second before the disk is full.
+      - alert: SluiceTierBlockedByTransaction
+        expr: sluice_tier_partitions_blocked > 0
+        for: 20m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} partitions on {{ $labels.instance }} upload nothing because a transaction is open"
+          description: Find it with kafka-transactions.sh find-hanging.
+      - alert: SluiceTierPartitionsStopped
+        expr: sluice_tier_partitions_stopped > 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $value }} partitions on {{ $labels.instance }} have stopped their uploads"
+          description: A segment or an object is damaged, or the store does not fit the log. The log of the node says which and why.

@@ -257,7 +257,9 @@ final class NodeParts {
                         || images.image()
                                 .topic(partition.topicId())
                                 .filter(MetadataImage.TopicInfo::internal)
-                                .isPresent());
+                                .isPresent(),
+                space -> tier.relieve(space, meters.appendedBytes.sum()),
+                background);
         guard.check();
         return guard;
     }

@@ -14,6 +14,8 @@ import io.sluice.cluster.metadata.ClusterImage;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.security.port.Exposure;
 import io.sluice.cluster.security.port.NodePorts;
+import io.sluice.cluster.tier.TierCleanup;
+import io.sluice.cluster.tier.TierMetrics;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -50,7 +52,6 @@ final class PeriodicTasks {
         every(RESERVE_INTERVAL, () -> parts.background.execute(this::refillReserve));
         parts.background.execute(parts.disk::check);
         every(DiskGuard.CHECK_INTERVAL, () -> parts.background.execute(parts.disk::check));
-        every(TIER_INTERVAL, parts.tier::watchStore);
         every(CLAIM_INTERVAL, () -> parts.keeper.claimPreferred(parts.images.image()));
         every(BrokerRegistration.CHECK_INTERVAL, registration::registerListeners);
         every(REPLICAS_INTERVAL, () -> {
@@ -66,6 +67,7 @@ final class PeriodicTasks {
                 new Backups(parts.context, parts.tier::get, parts.groups.coordinators, parts.controllers::isHere);
         every(backups.tickInterval(), backups::tick);
         watchGroups();
+        watchTier();
         parts.services.started(this::every);
     }
 
@@ -99,6 +101,14 @@ final class PeriodicTasks {
                 parts.options.clock(),
                 GroupLags.Limits.of(settings));
         GroupLags.interval(settings).ifPresent(interval -> every(interval, lags::look));
+    }
+
+    private void watchTier() {
+        every(TIER_INTERVAL, parts.tier::watchStore);
+        every(TIER_INTERVAL, TierCleanup.of(parts.context, parts.tier, parts.controllers::isHere)::proceed);
+        TierMetrics metrics = new TierMetrics(parts.context, parts.tier);
+        metrics.register();
+        every(TierMetrics.SAMPLE_INTERVAL, () -> parts.background.execute(metrics::sample));
     }
 
     void stop() {

@@ -3,6 +3,7 @@ package io.sluice.cluster.tier;
 
 import io.sluice.cluster.NodeOptions;
 import io.sluice.cluster.config.BrokerSettings;
+import io.sluice.cluster.directory.DiskSpace;
 import io.sluice.cluster.service.ServiceContext;
 import io.sluice.log.LogContext;
 import io.sluice.log.tier.ChunkCache;
@@ -17,12 +18,17 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A node's tiered storage. Until it is used it has no thread and makes no request. Only the constructor blocks. Thread-safe. */
+/** A node's tiered storage. Until it is used it has no thread and makes no request. Thread-safe. */
 public final class NodeTier implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeTier.class);
 
     /** The cache may take this part of {@code sluice.disk.max.bytes}. */
     private static final int CACHE_PARTS = 4;
+
+    /** Reading ahead needs room for several chunks. */
+    private static final long CACHE_SHARE_MIN_BYTES = 4L * Tier.Settings.CHUNK_BYTES;
+
+    final DiskRelief relief;
 
     private final LogContext logs;
     private final Tier.Settings settings;
@@ -43,6 +49,8 @@ public final class NodeTier implements AutoCloseable {
                 dynamic.apply("remote.log.manager.fetch.max.bytes.per.second"),
                 Tier.Settings.CHUNK_BYTES,
                 Tier.Settings.PAGE_ENTRIES);
+        this.relief = new DiskRelief(
+                node.partitions(), options.settings().intValue("sluice.disk.high.percent"), node.steadyClock());
         this.location = new StoreLocation(options);
         this.store = new CheckedStore(
                 location,
@@ -58,12 +66,11 @@ public final class NodeTier implements AutoCloseable {
 
     private static long cacheBytes(BrokerSettings settings) {
         long diskBytes = settings.longValue("sluice.disk.max.bytes");
-        return Math.min(
-                settings.longValue("sluice.tier.cache.bytes"),
-                diskBytes == 0 ? Long.MAX_VALUE : diskBytes / CACHE_PARTS);
+        long share = diskBytes == 0 ? Long.MAX_VALUE : Math.max(CACHE_SHARE_MIN_BYTES, diskBytes / CACHE_PARTS);
+        return Math.min(settings.longValue("sluice.tier.cache.bytes"), share);
     }
 
-    /** Creates it at the first call. */
+    /** Creates it at the first call, without blocking. */
     public Tier get() {
         Tier known = tier;
         return known != null ? known : create();
@@ -96,6 +103,23 @@ public final class NodeTier implements AutoCloseable {
     /** Bytes of downloaded records on the disk. */
     public long cacheBytes() {
         return ifUsed().map(used -> used.chunks().bytes()).orElse(0L);
+    }
+
+    /**
+     * Makes room on the disk, as far as the store has the records. Blocks; one thread at a time calls it.
+     *
+     * @param appendedBytes by producers since the start of the node
+     * @return whether the disk may have more room already
+     */
+    public boolean relieve(DiskSpace disk, long appendedBytes) {
+        Tier used = tier;
+        // A node that can't read the cluster's store keeps its own copy.
+        if (used == null || store.isWrong()) {
+            return false;
+        }
+        long cacheBytes = cacheBytes();
+        relief.relieve(disk, appendedBytes, used.chunks());
+        return cacheBytes() < cacheBytes;
     }
 
     /** To be called every second. A store that is named or in use is checked before a leader or a reader needs it. */

@@ -4,8 +4,11 @@ package io.sluice.cluster.directory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.actors.partition.TopicPartition;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,6 +43,35 @@ class DiskGuardTest {
         guard.check();
 
         assertThat(guard.admits(ORDERS, 30)).isTrue();
+    }
+
+    @Test
+    void admittedBytesCallForOneCheck() {
+        List<Runnable> checks = new ArrayList<>();
+        DiskGuard eager = new DiskGuard(
+                () -> Optional.of(new DiskSpace(10_000, 10_000)), 100, OFFSETS::equals, disk -> false, checks::add);
+        eager.check();
+        eager.admits(ORDERS, 199);
+        assertThat(checks).isEmpty();
+
+        eager.admits(ORDERS, 1);
+        eager.admits(ORDERS, 500);
+
+        assertThat(checks).hasSize(1);
+    }
+
+    @Test
+    void roomThatACheckMakesCountsAtOnce() {
+        space = new DiskSpace(10_000, 0);
+        Predicate<DiskSpace> relief = full -> {
+            space = new DiskSpace(10_000, 3_000);
+            return true;
+        };
+        DiskGuard relieved = new DiskGuard(() -> Optional.of(space), 100, OFFSETS::equals, relief, check -> {});
+
+        relieved.check();
+
+        assertThat(relieved.admits(ORDERS, 1)).isTrue();
     }
 
     @Test

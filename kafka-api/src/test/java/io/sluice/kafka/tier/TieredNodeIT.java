@@ -2,8 +2,10 @@
 package io.sluice.kafka.tier;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.sluice.kafka.testing.Cluster;
+import io.sluice.testing.LogLines;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tiered storage on a single node without any set-up. */
+/** Tiered storage on a single node. */
 @Tag("slow")
 class TieredNodeIT {
     @Test
@@ -41,7 +43,24 @@ class TieredNodeIT {
                 topic.write(100);
             }
             topic.awaitEvicted(1);
-            // READ topic.assertReadableFrom(0);
+            topic.assertReadableFrom(0);
+            assertThat(member.metric("sluice.tier.downloaded.bytes")).isGreaterThan(100 * TopicUnderTest.RECORD_BYTES);
+            assertThat(member.metric("sluice.tier.cache.bytes")).isPositive();
+        }
+    }
+
+    @Test
+    void aStoreThatCannotBeUsedIsReportedWithoutATieredTopic(@TempDir Path data, @TempDir Path elsewhere)
+            throws Exception {
+        Path store = Files.createFile(elsewhere.resolve("a-file")).resolve("store");
+        try (LogLines log = new LogLines("io.sluice.cluster.tier");
+                Cluster cluster = new Cluster(data, 1, id -> Map.of("sluice.tier.store", store.toString()))) {
+
+            cluster.startWithoutInternalTopics(1);
+
+            await().until(() -> cluster.member(1).metric("sluice.tier.store.failing") == 1);
+            assertThat(log.containing("the store " + store + " can't be used")).hasSize(1);
+            assertThat(cluster.member(1).node().health().ready()).isTrue();
         }
     }
 }

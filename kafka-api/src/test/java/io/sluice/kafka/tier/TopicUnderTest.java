@@ -68,25 +68,33 @@ final class TopicUnderTest implements AutoCloseable {
         return written;
     }
 
-    /** One idempotent producer writes them all, each record in a batch of its own. */
+    /** An idempotent producer that puts each record into a batch of its own. */
+    KafkaProducer<byte[], byte[]> newProducer(Map<String, Object> own) {
+        Map<String, Object> configs = new HashMap<>(own);
+        configs.putAll(Map.of("bootstrap.servers", cluster.bootstrap(), "batch.size", RECORD_BYTES, "linger.ms", 0));
+        return new KafkaProducer<>(configs, new ByteArraySerializer(), new ByteArraySerializer());
+    }
+
     void write(int records) throws Exception {
         write(records, RECORD_BYTES);
     }
 
     void write(int records, int bytes) throws Exception {
         if (producer == null) {
-            producer = new KafkaProducer<>(
-                    Map.of("bootstrap.servers", cluster.bootstrap(), "batch.size", RECORD_BYTES, "linger.ms", 0),
-                    new ByteArraySerializer(),
-                    new ByteArraySerializer());
+            producer = newProducer(Map.of());
         }
+        write(producer, records, bytes);
+    }
+
+    void write(KafkaProducer<byte[], byte[]> with, int records, int bytes) throws Exception {
         List<Future<RecordMetadata>> sent = new ArrayList<>();
         for (int i = 0; i < records; i++) {
-            sent.add(producer.send(new ProducerRecord<>(
+            sent.add(with.send(new ProducerRecord<>(
                     name, ByteBuffer.allocate(bytes).putLong(written + i).array())));
         }
         for (Future<RecordMetadata> one : sent) {
-            assertThat(one.get().offset()).isEqualTo(written++);
+            assertThat(one.get().offset()).isEqualTo(written);
+            written++;
         }
     }
 
@@ -115,8 +123,7 @@ final class TopicUnderTest implements AutoCloseable {
     /** Waits until the replica on a node leads or follows. */
     LogView view(int node) {
         SluiceNode on = cluster.member(node).node();
-        return await().pollDelay(Duration.ZERO)
-                .until(
+        return await().until(
                         () -> Optional.ofNullable(on.leader(id, 0)).or(() -> Optional.ofNullable(on.follower(id, 0))),
                         Optional::isPresent)
                 .orElseThrow()
@@ -157,6 +164,12 @@ final class TopicUnderTest implements AutoCloseable {
                                     .toList()))
                     .all()
                     .get();
+        }
+    }
+
+    void delete() throws Exception {
+        try (Admin admin = cluster.admin()) {
+            admin.deleteTopics(List.of(name)).all().get();
         }
     }
 
