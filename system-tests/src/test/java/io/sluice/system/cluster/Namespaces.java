@@ -108,6 +108,11 @@ final class Namespaces implements Network {
     }
 
     @Override
+    public String testHost() {
+        return address(CLIENTS);
+    }
+
+    @Override
     public int kafkaPort(int node) {
         return KAFKA_PORT;
     }

@@ -43,6 +43,11 @@ interface Network extends AutoCloseable {
         return host(node) + ":" + httpPort(node);
     }
 
+    /** The address at which the nodes reach a server inside the test's own process. */
+    default String testHost() {
+        return "127.0.0.1";
+    }
+
     /** The words to put before a node's command. */
     default List<String> wrapper(int node) {
         return List.of();

@@ -4,15 +4,22 @@ package io.sluice.system.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.sluice.testing.FaultyS3;
+import io.sluice.testing.Seed;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -37,10 +44,14 @@ public final class TestCluster implements AutoCloseable {
     private final ScheduledExecutorService pulses = scheduler("pulses");
     private final ScheduledExecutorService supervisor = scheduler("supervisor");
     private final List<TestNode> nodes;
+    private final Optional<FaultyS3> store;
+    private final AtomicLong segmentReads = new AtomicLong();
 
     private TestCluster(Builder builder) {
         this.folder = builder.folder;
         this.network = Network.create(builder.links, builder.nodes, folder);
+        this.store = builder.hasStore ? Optional.of(startStore()) : Optional.empty();
+        store.ifPresent(started -> started.settings().forEach(builder::set));
         List<Integer> all = IntStream.rangeClosed(1, builder.nodes).boxed().toList();
         boolean alone = builder.nodes == 1;
         String seeds = alone
@@ -56,6 +67,19 @@ public final class TestCluster implements AutoCloseable {
                 () -> nodes.forEach(TestNode::supervise), SUPERVISE_MS, SUPERVISE_MS, TimeUnit.MILLISECONDS);
     }
 
+    private FaultyS3 startStore() {
+        try {
+            var address = new InetSocketAddress(network.testHost(), 0);
+            return new FaultyS3(address, folder.resolve("store"), 0, Seed.get(), request -> {
+                if (request.startsWith("GET") && request.endsWith(".segment")) {
+                    segmentReads.incrementAndGet();
+                }
+            });
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     private static ScheduledExecutorService scheduler(String name) {
         return Executors.newSingleThreadScheduledExecutor(r -> {
             var thread = new Thread(r, name);
@@ -69,6 +93,7 @@ public final class TestCluster implements AutoCloseable {
         private final Path folder;
         private final int nodes;
         private int voters;
+        private boolean hasStore;
         private Network.Kind links = Network.best();
         private final Map<String, String> settings = new TreeMap<>(Map.of("sluice.metrics.file.interval.ms", "1000"));
         private final Map<String, IntFunction<Object>> own = new TreeMap<>();
@@ -88,6 +113,12 @@ public final class TestCluster implements AutoCloseable {
         /** A configuration key of all nodes. */
         public Builder set(String key, Object value) {
             settings.put(key, value.toString());
+            return this;
+        }
+
+        /** Gives the nodes a bucket for tiered storage. */
+        public Builder withStore() {
+            this.hasStore = true;
             return this;
         }
 
@@ -122,6 +153,16 @@ public final class TestCluster implements AutoCloseable {
     /** A node by its number. */
     public TestNode node(int id) {
         return nodes.get(id - 1);
+    }
+
+    /** The bucket of {@link Builder#withStore}. */
+    public FaultyS3 store() {
+        return store.orElseThrow();
+    }
+
+    /** How many requests have asked the bucket for a part of a segment. */
+    public long segmentReads() {
+        return segmentReads.get();
     }
 
     /** {@code bootstrap.servers} with all nodes. */
@@ -194,9 +235,10 @@ public final class TestCluster implements AutoCloseable {
         network.cut(from.id(), to.id());
     }
 
-    /** Ends all cuts, pauses and slowness, and frees full disks. Nodes that don't run are left so. */
+    /** Ends all cuts, pauses and slowness, frees full disks, and repairs the store. Nodes that don't run are left so. */
     public void heal() {
         network.heal();
+        store.ifPresent(faulty -> faulty.become(FaultyS3.Condition.HEALTHY));
         nodes.forEach(TestNode::undoSlowness);
         nodes.forEach(TestNode::freeDisk);
     }
@@ -255,6 +297,7 @@ public final class TestCluster implements AutoCloseable {
         supervisor.shutdownNow();
         nodes.stream().filter(TestNode::isRunning).forEach(TestNode::kill);
         pulses.shutdownNow();
+        store.ifPresent(FaultyS3::close);
         network.close();
         nodes.forEach(TestNode::unmountDisk);
     }

@@ -34,7 +34,8 @@ import java.util.stream.Stream;
  * One node of a {@link TestCluster}: its process, or several of them one after the other; its data directory; what is done to it.
  */
 public final class TestNode {
-    private static final String JAVA_OPTIONS = QuickJvm.OPTIONS + " -Xmx384m -XX:+UseSerialGC -Dsluice.boot.id=";
+    private static final String JAVA_OPTIONS =
+            QuickJvm.OPTIONS + " -Xmx384m -XX:+UseSerialGC -Daws.disableEc2Metadata=true -Dsluice.boot.id=";
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final HttpClient client = HttpClient.newHttpClient();

@@ -22,7 +22,11 @@ enum FaultKind {
     MUTE("the other nodes don't hear {0}"),
     DEAF("{0} does not hear the other nodes"),
     WIPE("kill -9 of {0}, and its disk is empty"),
-    LOSE_TAIL("power loss at {0}");
+    LOSE_TAIL("power loss at {0}"),
+    STORE_DOWN("the store is down"),
+    STORE_SLOW("the store is slow"),
+    STORE_LOSES_ANSWERS("the store loses answers"),
+    STORE_SLOW_AND_KILL("the store is slow, kill -9 of {0}");
 
     private final String text;
 

@@ -1,9 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.system.faults;
 
+import static org.awaitility.Awaitility.await;
+
 import io.sluice.system.cluster.TestCluster;
 import io.sluice.system.cluster.TestNode;
 import io.sluice.system.workload.Workload;
+import io.sluice.testing.FaultyS3;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -62,6 +65,13 @@ final class Faults {
             coming.addAll(possible);
         }
         make(number, coming.remove(random.nextInt(coming.size())));
+    }
+
+    /** Lets the store lose answers, unless it has had a fault already. A short run seldom draws one. */
+    void includeStore(int number) throws InterruptedException {
+        if (cluster.store().disturbed() == 0 && possible.contains(FaultKind.STORE_LOSES_ANSWERS)) {
+            make(number, FaultKind.STORE_LOSES_ANSWERS);
+        }
     }
 
     private void make(int number, FaultKind kind) throws InterruptedException {
@@ -169,7 +179,23 @@ final class Faults {
                 victim.kill();
                 victim.loseTail(random);
             }
+            case STORE_DOWN -> disturbStore(FaultyS3.Condition.DOWN);
+            case STORE_SLOW -> disturbStore(FaultyS3.Condition.SLOW);
+            case STORE_LOSES_ANSWERS -> disturbStore(FaultyS3.Condition.LOSES_ANSWERS);
+            case STORE_SLOW_AND_KILL -> {
+                disturbStore(FaultyS3.Condition.SLOW);
+                victim.kill(); // its requests take effect after its death
+            }
         }
+    }
+
+    /** Returns when the fault has hit a request, and producers have gone on in spite of it. */
+    private void disturbStore(FaultyS3.Condition condition) {
+        FaultyS3 store = cluster.store();
+        long before = store.disturbed();
+        store.become(condition);
+        await("a request meets the fault").atMost(BACK_WITHIN).until(() -> store.disturbed() > before);
+        workload.awaitProgress(BACK_WITHIN);
     }
 
     private List<TestNode> othersOf(TestNode victim) {

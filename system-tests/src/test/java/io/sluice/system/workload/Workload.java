@@ -74,6 +74,7 @@ public final class Workload implements AutoCloseable {
     private final List<RecordingMember> members = new ArrayList<>();
     private final List<TransactionalProducer> transactional = new ArrayList<>();
     private final List<Processor> processors = new ArrayList<>();
+    private final List<SeekingReader> seekers = new ArrayList<>();
 
     private Workload(Options options) {
         this.options = options;
@@ -93,16 +94,24 @@ public final class Workload implements AutoCloseable {
 
     /** Makes the topic and starts all clients. */
     public static Workload start(Options options) throws InterruptedException, ExecutionException {
-        createTopic(options, options.topic());
+        return start(options, Map.of());
+    }
+
+    /** The same, with more settings of the topic. */
+    public static Workload start(Options options, Map<String, String> settings)
+            throws InterruptedException, ExecutionException {
+        createTopic(options, options.topic(), settings);
         var workload = new Workload(options);
         workload.clients().forEach(Client::start);
         return workload;
     }
 
-    private static void createTopic(Options options, String name) throws InterruptedException, ExecutionException {
+    private static void createTopic(Options options, String name, Map<String, String> more)
+            throws InterruptedException, ExecutionException {
+        Map<String, String> settings = new HashMap<>(more);
+        settings.put("min.insync.replicas", Integer.toString(options.minInsync()));
         try (Admin admin = admin(options)) {
-            var topic = new NewTopic(name, options.partitionCount(), (short) options.replication())
-                    .configs(Map.of("min.insync.replicas", Integer.toString(options.minInsync())));
+            var topic = new NewTopic(name, options.partitionCount(), (short) options.replication()).configs(settings);
             admin.createTopics(List.of(topic)).all().get();
         }
     }
@@ -113,7 +122,7 @@ public final class Workload implements AutoCloseable {
 
     /** Adds, for each transaction protocol, a producer that writes to the topic and a processor that reads from it. */
     public void startTransactions() throws InterruptedException, ExecutionException {
-        createTopic(options, options.outputTopic());
+        createTopic(options, options.outputTopic(), Map.of());
         var seeds = new Random(options.seed());
         for (Protocol protocol : Protocol.values()) {
             transactional.add(
@@ -122,6 +131,20 @@ public final class Workload implements AutoCloseable {
         }
         transactional.forEach(Client::start);
         processors.forEach(Client::start);
+    }
+
+    /** Adds a reader of old records. */
+    public void startSeeking() {
+        var seeker = new SeekingReader("r3", readers.get(1), options, recorder);
+        seekers.add(seeker);
+        seeker.start();
+    }
+
+    /** Waits until all that is written by now has been uploaded, and the first records of every partition are in the store only. */
+    public void awaitEvicted(Duration within) {
+        try (Admin admin = admin(options)) {
+            TieredOffsets.awaitEvicted(admin, options.partitions(), readers.get(0), within);
+        }
     }
 
     /** The ids that the transactional producers use now. */
@@ -279,7 +302,7 @@ public final class Workload implements AutoCloseable {
 
     private long readBack(KafkaConsumer<byte[], byte[]> consumer, TopicPartition partition, long end) {
         consumer.assign(List.of(partition));
-        consumer.seekToBeginning(List.of(partition));
+        consumer.seek(partition, 0); // not to the beginning, which must not have moved
         var entries = new ArrayList<Event.Entry>();
         long deadline = System.nanoTime() + DRAINED_WITHIN.toNanos();
         while (consumer.position(partition) < end) {
@@ -332,7 +355,7 @@ public final class Workload implements AutoCloseable {
     }
 
     private List<Client> clients() {
-        return Stream.of(producers, transactional, readers, members, processors)
+        return Stream.of(producers, transactional, readers, seekers, members, processors)
                 .flatMap(List::stream)
                 .map(Client.class::cast)
                 .toList();
