@@ -3,6 +3,7 @@
 # Usage: BENCH_LIBS=DIR SERVER_PID="PID.." bench/run.sh BOOTSTRAP LABEL
 #   BENCH_LOGS   folder for every tool's own output (default ./bench-logs)
 #   RF           replication factor of the topics (default 1)
+#   TOPIC_CONFIG settings of the topics, as "KEY=VALUE .."
 #   WORKLOADS    names to run (default: w0 w1 w2 w3 w4 w5 w6 w8 w7 w9; w4 needs w2)
 #   SCALE        multiplies the record counts, e.g. 0.1 for a trial (default 1)
 set -uo pipefail
@@ -13,7 +14,8 @@ WORKLOADS=${WORKLOADS:-w0 w1 w2 w3 w4 w5 w6 w8 w7 w9}
 logs=${BENCH_LOGS:-bench-logs}/$label; mkdir -p "$logs"
 tag=${TAG:-b$(date +%s)}
 n() { awk "BEGIN{printf \"%d\", $1*$SCALE}"; }
-topic() { jrun io.sluice.bench.load.TopicTool "$bs" "$tag-$1" "$2" "$RF" 2>>"$logs/topic.log"; }
+read -r -a topic_config <<<"${TOPIC_CONFIG:-}"
+topic() { jrun io.sluice.bench.load.TopicTool "$bs" "$tag-$1" "$2" "$RF" "${topic_config[@]}" 2>>"$logs/topic.log"; }
 
 # measure NAME RECORDS BYTES_PER_RECORD COMMAND..: runs it, output to NAME.log, then prints the JSON line
 measure() {

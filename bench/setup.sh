@@ -8,7 +8,7 @@ here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 dir=${1:-$here/target}
 mkdir -p "$dir"; dir=$(cd "$dir" && pwd)
 jars() { # POM FOLDER
-  [ -f "$2/.complete" ] && return
+  [ "$2/.complete" -nt "$1" ] && return
   mvn -q -B -ntp -f "$1" org.apache.maven.plugins:maven-dependency-plugin:3.10.0:copy-dependencies -DincludeScope=runtime -DoutputDirectory="$2"
   touch "$2/.complete"
 }

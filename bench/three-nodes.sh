@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
 # Three nodes of a broker on this machine, for cluster.sh and transactions.sh, which include it; as a program (bench/three-nodes.sh node_start N) for the load programs.
-# In the environment: BROKER (sluice or kafka), PORT (the first of three Kafka ports), DATA (a folder), BENCH_LIBS; DISTRIBUTION for Sluice, LIBS for Kafka.
+# In the environment: BROKER (sluice or kafka), PORT (the first of three Kafka ports), DATA (a folder), BENCH_LIBS; DISTRIBUTION (and TIER_STORE, a folder) for Sluice, LIBS for Kafka.
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 JAVA=${JAVA:-java}
 bootstrap() { echo "127.0.0.1:$PORT,127.0.0.1:$((PORT + 1)),127.0.0.1:$((PORT + 2))"; }
@@ -12,6 +12,7 @@ pid_file() { # NODE
 }
 
 local_cluster() { # ARGUMENTS..
+  [ -z "${TIER_STORE:-}" ] || set -- "$@" -D "sluice.tier.store=$TIER_STORE"
   SLUICE=$DISTRIBUTION/bin/sluice "$here/../deploy/local-cluster.sh" "$@" --data "$DATA" --kafka "$PORT" --akka $((PORT + 10000)) --http $((PORT + 2000))
 }
 

@@ -5,8 +5,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -50,6 +52,15 @@ record ReplicatedTopic(Admin admin, String name) {
             }
             LockSupport.parkNanos(PAUSE_NS);
         }
+    }
+
+    /** The brokers that are in sync in the first partition. */
+    Set<Integer> inSync() throws InterruptedException, ExecutionException {
+        return partitions().stream()
+                .limit(1)
+                .flatMap(partition -> partition.isr().stream())
+                .map(Node::id)
+                .collect(Collectors.toSet());
     }
 
     /** The broker that leads the first partition, or -1. */

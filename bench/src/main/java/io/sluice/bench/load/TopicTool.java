@@ -15,7 +15,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.RetriableException;
 
 /**
- * {@code BOOTSTRAP NAME PARTITIONS REPLICAS}: creates a topic and prints, in milliseconds from the request, when the answer
+ * {@code BOOTSTRAP NAME PARTITIONS REPLICAS [KEY=VALUE..]}: creates a topic and prints, in milliseconds from the request, when the answer
  * came, when metadata named a leader for every partition, and when every partition had answered a request. A broker may name
  * leaders before they serve, so only the last is the time after which a producer meets no error.
  */
@@ -30,10 +30,15 @@ public final class TopicTool {
         String topic = args[1];
         int partitions = Integer.parseInt(args[2]);
         short replicas = Short.parseShort(args[3]);
+        Map<String, String> settings = new HashMap<>();
+        for (int i = 4; i < args.length; i++) {
+            String[] setting = args[i].split("=", 2);
+            settings.put(setting[0], setting[1]);
+        }
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", args[0]))) {
             admin.describeCluster().nodes().get(); // connect first: not part of the time
             long begin = System.nanoTime();
-            admin.createTopics(List.of(new NewTopic(topic, partitions, replicas)))
+            admin.createTopics(List.of(new NewTopic(topic, partitions, replicas).configs(settings)))
                     .all()
                     .get();
             long answered = System.nanoTime();
