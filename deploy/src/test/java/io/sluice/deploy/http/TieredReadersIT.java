@@ -202,9 +202,9 @@ class TieredReadersIT {
             readers.put("share group", THREADS.submit(() -> share("recent", "away", 4)));
 
             assertThat(REST.ask(leader, "GET", records("away", "0"), null, 503)
-                            .path("detail")
+                            .path("type")
                             .asText())
-                    .contains("object store");
+                    .endsWith("store-unavailable");
             assertThat(lease("waiting", "away", 500).body()).contains("\"records\":[]");
             assertThat(readers)
                     .allSatisfy((way, read) -> assertThat(read).as(way).isNotDone());

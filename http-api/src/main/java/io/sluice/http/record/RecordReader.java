@@ -49,7 +49,7 @@ final class RecordReader {
 
     private ProblemException notDownloaded() {
         return Problem.of(
-                        ProblemKind.BUSY,
+                        ProblemKind.STORE_UNAVAILABLE,
                         "The records have not arrived from the object store within " + storeTimeoutMs
                                 + " ms (sluice.http.request.timeout.ms). Try again.")
                 .asException();
