@@ -12,7 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** A private S3 server with one bucket and one key, on free loopback ports. {@code system-tests/install-servers.sh seaweedfs} gets it. */
+/**
+ * A private S3 server with one bucket and one key, on free loopback ports. {@code system-tests/install-servers.sh seaweedfs} gets it.
+ * Version 4.18 delays writes until it is 15 seconds old (its issue 8777), so let tests share a server.
+ */
 public final class SeaweedFs implements AutoCloseable {
     public static final String BUCKET = "warehouse";
     public static final String ACCESS_KEY = "id-of-the-test-key";
@@ -52,11 +55,10 @@ public final class SeaweedFs implements AutoCloseable {
             command.add("-" + part + ".port.grpc=" + ReservedPorts.next());
         }
         Path log = Files.createDirectories(Path.of("target", "programs")).resolve("seaweedfs-" + s3 + ".log");
-        ProcessBuilder process =
-                new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
-        // A young server waits 15 seconds before it creates a second volume, and by default a bucket begins with seven.
-        process.environment().put("WEED_MASTER_VOLUME_GROWTH_COPY_1", "1");
-        server = process.start();
+        server = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
         Runtime.getRuntime().addShutdownHook(new Thread(server::destroyForcibly));
         try {
             await("SeaweedFS; see " + log)

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.s3;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.log.tier.ObjectStore;
@@ -53,6 +54,21 @@ class S3StoreIT extends StoreContract {
     @Override
     protected int racers() {
         return 2;
+    }
+
+    /** System properties are the first link of the chain, so it asks nobody else. */
+    @Test
+    void withoutKeysTheChainFindsCredentials() throws IOException {
+        put("key", "text");
+        System.setProperty("aws.accessKeyId", SeaweedFs.ACCESS_KEY);
+        System.setProperty("aws.secretAccessKey", SeaweedFs.SECRET_KEY);
+        try (ObjectStore chained = new S3Store(new S3Settings(
+                SeaweedFs.BUCKET, prefix, server.endpoint(), "us-east-1", true, "", "", true, Patience.WITHIN))) {
+            assertThat(chained.get("key", 0).bytes()).isEqualTo(bytes("text"));
+        } finally {
+            System.clearProperty("aws.accessKeyId");
+            System.clearProperty("aws.secretAccessKey");
+        }
     }
 
     @Test

@@ -46,6 +46,10 @@ public final class FolderStore implements ObjectStore {
     private final Path work;
     private volatile boolean used;
     private volatile long sweptMs;
+    private volatile Listing unfinished;
+
+    /** Where a full page of a listing has stopped. Only its own thread continues it, so a listing that began later misses nothing. */
+    private record Listing(Thread owner, String prefix, String after, PriorityQueue<String> next) {}
 
     /** Touches no file yet. */
     public FolderStore(Path root) {
@@ -216,7 +220,7 @@ public final class FolderStore implements ObjectStore {
     public List<String> list(String prefix, String after) throws IOException {
         return call("list", prefix, () -> {
             List<String> keys = new ArrayList<>();
-            PriorityQueue<String> next = new PriorityQueue<>(List.of(prefix));
+            PriorityQueue<String> next = resume(prefix, after);
             while (!next.isEmpty() && keys.size() < LIST_MAX) {
                 String key = next.poll();
                 try {
@@ -237,8 +241,23 @@ public final class FolderStore implements ObjectStore {
                     requireRoot();
                 }
             }
+            if (!next.isEmpty()) {
+                unfinished = new Listing(Thread.currentThread(), prefix, keys.get(keys.size() - 1), next);
+            }
             return keys;
         });
+    }
+
+    /** Without this, each page would read all names of a large folder again. */
+    private PriorityQueue<String> resume(String prefix, String after) {
+        Listing last = unfinished;
+        if (last != null && last.owner().equals(Thread.currentThread())) {
+            unfinished = null;
+            if (last.prefix().equals(prefix) && last.after().equals(after)) {
+                return last.next();
+            }
+        }
+        return new PriorityQueue<>(List.of(prefix));
     }
 
     private static String[] names(Path folder) throws IOException {

@@ -112,6 +112,20 @@ class FolderStoreTest extends StoreContract {
     }
 
     @Test
+    void aPageHasNoObjectThatWasDeletedSinceThePageBefore() throws IOException {
+        Path folder = Files.createDirectories(root().resolve("t"));
+        for (int number = 1_000; number < 1_002 + ObjectStore.LIST_MAX; number++) {
+            Files.createFile(folder.resolve(Integer.toString(number)));
+        }
+        assertThat(store.list("t/", "")).endsWith("t/1999");
+
+        other.delete("t/2000");
+
+        assertThat(store.list("t/", "t/1999")).containsExactly("t/2001");
+        assertThat(store.list("t/", "t/1999")).as("asked again").containsExactly("t/2001");
+    }
+
+    @Test
     void keysAreOrderedAsTextAndHiddenFilesAreNone() throws IOException {
         List<String> keys = List.of("t/a-1/x", "t/a.b", "t/a/x", "t/a0");
         for (String key : keys) {
