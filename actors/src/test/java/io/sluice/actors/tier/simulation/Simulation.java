@@ -85,7 +85,11 @@ final class Simulation {
     void meanwhile() throws IOException {
         if (nesting < NESTING_MAX && world.goesWrong(weather.slow)) {
             nesting++;
-            for (int left = world.below(world.below(8) == 0 ? 150 : 8); left > 0 && step < weather.steps; left--) {
+            boolean stalls = world.below(10) == 0;
+            if (stalls && leader() != null) {
+                isolate(leader());
+            }
+            for (int left = world.below(stalls ? 150 * machines.size() : 8); left > 0 && step < weather.steps; left--) {
                 step();
             }
             nesting--;
@@ -117,7 +121,7 @@ final class Simulation {
             case CAMPAIGN -> any.run(SimulatedReplica::campaign);
             case START -> any.start();
             case NEXT_DAY -> world.pass(Duration.ofDays(1).toMillis());
-            case HEAL -> network.heal();
+            case HEAL -> heal();
             case TAKE_EFFECT -> takeEffect();
             default -> fault(event, any);
         }
@@ -218,6 +222,13 @@ final class Simulation {
         return machine.isUp()
                 && (machine.replica.core.role() == ReplicaCore.Role.CANDIDATE
                         || machine.replica.core.role() == ReplicaCore.Role.CATCHING_UP);
+    }
+
+    /** A leader that is cut off must get its answer from the store before it hears of its successor. */
+    private void heal() {
+        if (nesting == 0) {
+            network.heal();
+        }
     }
 
     private void gone(Machine machine, int other) {

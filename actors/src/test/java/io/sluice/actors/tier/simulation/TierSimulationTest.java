@@ -30,7 +30,13 @@ class TierSimulationTest {
     private static final long SEARCHED_SEEDS = 10_000;
 
     /** Where the rare mistakes showed last. The search begins there, so a stale entry only costs time. */
-    private static final Map<TierMistake, Long> FIRST_SEEDS = Map.of();
+    private static final Map<TierMistake, Long> FIRST_SEEDS = Map.of(
+            TierMistake.SWEEPS_BEFORE_THE_CLAIM,
+            41L,
+            TierMistake.SWEEPS_A_HIGHER_EPOCH,
+            12L,
+            TierMistake.ELECTS_UNCLEANLY_WITHOUT_THE_MANIFEST,
+            67L);
 
     private static final Logger LOGS = (Logger) LoggerFactory.getLogger("io.sluice.log");
     private static Level usualLevel;
