@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** Idempotent and transactional producers, consumers, and an operator who deletes records. */
 final class Clients {
@@ -65,15 +66,15 @@ final class Clients {
         write(leader, sent);
     }
 
-    /** Ends all transactions, and adds a record that shows whether the leader commits. */
-    void finish(SimulatedReplica leader) throws IOException {
+    /** Ends transactions, and adds a record that shows whether the leader commits. */
+    void finish(SimulatedReplica leader, Set<Long> producers) throws IOException {
         firstProducer += PRODUCERS;
         List<ByteBuffer> sent = new ArrayList<>(List.of(records(firstProducer | 1, 0)));
-        leader.log.producers().stream().filter(Clients::isOpen).forEach(one -> sent.add(marker(one.producerId())));
+        producers.forEach(id -> sent.add(marker(id)));
         write(leader, sent);
     }
 
-    private static boolean isOpen(PartitionHandle.ProducerInfo producer) {
+    static boolean isOpen(PartitionHandle.ProducerInfo producer) {
         return producer.currentTransactionStartOffset() >= 0;
     }
 

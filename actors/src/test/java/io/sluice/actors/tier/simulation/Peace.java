@@ -1,11 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.tier.simulation;
 
+import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.actors.simulation.Violation;
 import io.sluice.log.LogView;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** After the faults: uploads must catch up, a leader and a follower must serve the whole log, and no orphan may remain. */
 final class Peace {
@@ -69,9 +73,15 @@ final class Peace {
     }
 
     private void finish(SimulatedReplica leader) throws IOException {
-        if (leader.serves() && finishedIn != leader.epoch) {
+        // A coordinator or an operator also ends a transaction that began below the leader's restart.
+        Set<Long> open = machines.stream()
+                .flatMap(machine -> machine.replica.log.producers().stream())
+                .filter(Clients::isOpen)
+                .map(PartitionHandle.ProducerInfo::producerId)
+                .collect(Collectors.toCollection(TreeSet::new));
+        if (leader.serves() && (finishedIn != leader.epoch || !open.isEmpty())) {
             finishedIn = leader.epoch;
-            simulation.clients.finish(leader);
+            simulation.clients.finish(leader, open);
         }
         world.pass(world.weather.config.tier().uploadMs() + 1);
         leader.maintain();
@@ -80,7 +90,8 @@ final class Peace {
     private boolean hasCaughtUp(SimulatedReplica replica) {
         LogView view = replica.log.view();
         long end = simulation.history.end();
-        return replica.epoch == finishedIn
+        return finishedIn >= 0
+                && replica.epoch == finishedIn
                 && !replica.core.isSuspect()
                 && view.logEndOffset() == end
                 && view.lastStableOffset() == end
