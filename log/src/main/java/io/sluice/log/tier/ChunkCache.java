@@ -24,6 +24,9 @@ public final class ChunkCache {
     private static final Logger LOG = LoggerFactory.getLogger(ChunkCache.class);
     private static final int INDEX_INTERVAL_BYTES = 4096;
 
+    /** A cache for fewer chunks than this reads nothing ahead. */
+    private static final int CHUNKS_TO_READ_AHEAD = 4;
+
     /** A chunk counts as at least this part of a full one, which limits the number of files. */
     private static final int SMALLEST_PART = 64;
 
@@ -66,7 +69,10 @@ public final class ChunkCache {
     }
 
     void prefetch(String key, Trailer.Chunk chunk, TierReader reader) {
-        cache.prefetch(key + "@" + chunk.position(), size(chunk), reader.listed(() -> download(key, chunk)));
+        // In a tiny cache, a small chunk further ahead would take the room of the large one that is needed next.
+        if (settings.cacheBytes() >= (long) CHUNKS_TO_READ_AHEAD * settings.chunkBytes()) {
+            cache.prefetch(key + "@" + chunk.position(), size(chunk), reader.listed(() -> download(key, chunk)));
+        }
     }
 
     private long size(Trailer.Chunk chunk) {
