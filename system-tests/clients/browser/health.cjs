@@ -16,6 +16,7 @@ const CASES = [
   [{ details: [{ node: 1, disk: { free: 50, total: 1_024 } }] }, ['warn The disk of node 1 is nearly full: 50 B of 1.0 KiB are free']],
   [{ details: [{ node: 1, disk: { free: 600, total: 1_024 } }], history: { times: [0, 1_800_000, 3_600_000], diskFree: { 1: [800, 700, 600] } } }, ['warn The disk of node 1 will be full in about 3.0 h: 600 B of 1.0 KiB are free']],
   [{ details: [{ node: 1, disk: { free: 600, total: 1_024 } }], history: { times: [0, 1_800_000, 3_600_000], diskFree: { 1: [800, 800, 600] } } }, []],
+  [{ details: [{ node: 1, disk: { storeFailing: false } }, { node: 2, disk: { storeFailing: true } }] }, ['bad Node 2 can\'t use the object store']],
   [{ details: [{ node: 1, disk: { free: 600, total: 1_024, uploaded: 190 } }], history: { times: [0, 1_800_000, 3_600_000], diskFree: { 1: [800, 700, 600] } } }, []],
   [{ details: [{ node: 1, disk: { free: 600, total: 1_024, uploaded: 10 } }], history: { times: [0, 1_800_000, 3_600_000], diskFree: { 1: [800, 700, 600] } } }, ['warn The disk of node 1 will be full in about 3.0 h: 600 B of 1.0 KiB are free']],
   [{ queries: { queries: [{ id: 'A', state: 'failed' }, { id: 'B', state: 'paused' }] } }, ['bad 1 SQL query has failed']],

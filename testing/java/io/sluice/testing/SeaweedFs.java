@@ -91,6 +91,10 @@ public final class SeaweedFs implements AutoCloseable {
                 SECRET_KEY);
     }
 
+    public boolean has(String key) throws IOException {
+        return status("HEAD", "http://127.0.0.1:" + filer + "/buckets/" + BUCKET + "/" + key) == 200;
+    }
+
     /** A bucket is a folder of the filer, which needs no signed request. */
     private boolean createBucket() throws IOException {
         status("GET", endpoint());

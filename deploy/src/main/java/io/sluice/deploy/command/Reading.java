@@ -58,7 +58,8 @@ final class Reading {
             Set<TopicPartition> lost = standstill.partitions(
                     consumer.assignment().stream().collect(Collectors.toMap(partition -> partition, this::position)));
             if (!lost.isEmpty()) {
-                throw PartitionOffsets.withoutLeader(lost);
+                throw CommandFailure.failed(PartitionOffsets.withoutLeader(lost).getMessage()
+ + "; for a tiered topic, the node's log may name a fault of the store");
             }
         }
         List<ConsumerRecord<byte[], byte[]>> records = new ArrayList<>(polled.count());

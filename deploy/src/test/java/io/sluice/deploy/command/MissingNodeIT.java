@@ -71,7 +71,7 @@ class MissingNodeIT {
                 impatient.addAll(List.of("--timeout", "3"));
                 Said said = run(stays, impatient.toArray(String[]::new));
                 assertThat(said.exitCode()).as("%s: %s", command, said).isEqualTo(1);
-                assertThat(said.err()).matches("sluice: partition \\d of spread has no leader that answers\\R");
+                assertThat(said.err()).matches("sluice: partition \\d of spread has no leader that answers.*\\R");
             }
         }
     }

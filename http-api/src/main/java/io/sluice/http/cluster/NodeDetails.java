@@ -83,6 +83,7 @@ final class NodeDetails {
                 .map(log -> log.sizeBytes() - log.pendingBytes())
                 .reduce(Long::sum)
                 .ifPresent(bytes -> disk.put("uploaded", bytes));
+        node.tier().ifPresent(tier -> disk.put("storeFailing", tier.store().isFailing()));
         node.disk()
                 .ifPresentOrElse(
                         space -> {

@@ -96,6 +96,9 @@ final class SegmentReader {
 
     /** Position of a batch at or shortly before an offset, without reading batches. */
     int approximatePosition(long offset, int size) throws IOException {
+        if (offset <= segment.baseOffset()) {
+            return 0;
+        }
         RecentBatches.Snapshot latest = segment.recent();
         if (latest.covers(offset)) {
             int batch = latest.firstEndingAtOrAfter(offset);

@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * A folder or a bucket. Keys are paths with slashes. Every call blocks, has a deadline, and may be made by many threads.
+ * A folder or a bucket. Keys are paths with slashes. Every request blocks, gives up if it makes no progress, and may be made by many threads.
  * An {@link IOException} from a change says nothing about its outcome: it may have happened, or happen later.
  */
 public interface ObjectStore extends AutoCloseable {
@@ -26,7 +26,7 @@ public interface ObjectStore extends AutoCloseable {
         }
     }
 
-    /** @param version changes with the content of the whole object */
+    /** @param version changes with the content. Only that of a whole object is good for {@link #replace} */
     record Versioned(ByteBuffer bytes, String version) {}
 
     /** The object does not exist, although its bucket or folder does. */
@@ -78,6 +78,16 @@ public interface ObjectStore extends AutoCloseable {
 
     /** Does nothing if the object does not exist. */
     void delete(String key) throws IOException;
+
+    /** Whether its last requests have failed. Does not block. */
+    default boolean isFailing() {
+        return false;
+    }
+
+    /** Whether it is known not to be the store that the other nodes use. Does not block. */
+    default boolean isWrong() {
+        return false;
+    }
 
     @Override
     void close();

@@ -21,7 +21,7 @@ const some = (links, all, total = links.length) => [...links.slice(0, NAMED_MAX)
 
 /** Each member is the answer of a route, and is missing if the user may not see it. The worst come first. @param {Record<string, any>} facts @returns {Finding[]} */
 export function findings(facts) {
-  const all = [nodes, partitions, disks, connectors, queries, transactions, groups].flatMap((check) => check(facts)).filter(Boolean);
+  const all = [nodes, partitions, stores, disks, connectors, queries, transactions, groups].flatMap((check) => check(facts)).filter(Boolean);
   return [...all.filter(({ level }) => level === 'bad'), ...all.filter(({ level }) => level !== 'bad')];
 }
 
@@ -45,6 +45,12 @@ function partitions({ totals }) {
     leaderless > 0 && finding('bad', `${plural(leaderless, 'partition')} ${be(leaderless, 'has', 'have')} no leader`, 'Clients can neither write nor read there. Start the nodes that store the replicas; the table below shows which.', topics(0, leaderlessTopics)),
     underReplicated > 0 && finding('warn', `${plural(underReplicated, 'partition')} ${be(underReplicated)} under-replicated`, 'A replica is offline or still copying. If this lasts, check the log, the disk and the network of its node.', topics(leaderlessTopics)),
   ];
+}
+
+/** @param {Record<string, any>} facts */
+function stores({ details }) {
+  const failing = (details ?? []).filter((/** @type {any} */ node) => node.disk?.storeFailing).map((/** @type {any} */ { node }) => node);
+  return [failing.length > 0 && finding('bad', `${be(failing.length, 'Node', 'Nodes')} ${failing.join(', ')} can't use the object store`, 'Uploads and readers of old records wait, and the disk fills. The log of the node names the cause.')];
 }
 
 /** @param {Record<string, any>} facts */
