@@ -51,52 +51,6 @@ public record LogConfig(
         int minInsyncReplicas,
         TierConfig tier) {
 
-    /** The settings of a topic that was never tiered. */
-    public LogConfig(
-            int segmentBytes,
-            long segmentMs,
-            int indexIntervalBytes,
-            long retentionMs,
-            long retentionBytes,
-            int maxMessageBytes,
-            boolean compact,
-            boolean delete,
-            Compression compression,
-            int compressionLevel,
-            boolean logAppendTime,
-            long timestampBeforeMaxMs,
-            long timestampAfterMaxMs,
-            long deleteRetentionMs,
-            long minCompactionLagMs,
-            long maxCompactionLagMs,
-            double minCleanableDirtyRatio,
-            long flushMessages,
-            long flushMs,
-            int minInsyncReplicas) {
-        this(
-                segmentBytes,
-                segmentMs,
-                indexIntervalBytes,
-                retentionMs,
-                retentionBytes,
-                maxMessageBytes,
-                compact,
-                delete,
-                compression,
-                compressionLevel,
-                logAppendTime,
-                timestampBeforeMaxMs,
-                timestampAfterMaxMs,
-                deleteRetentionMs,
-                minCompactionLagMs,
-                maxCompactionLagMs,
-                minCleanableDirtyRatio,
-                flushMessages,
-                flushMs,
-                minInsyncReplicas,
-                TierConfig.NEVER);
-    }
-
     public LogConfig withTier(TierConfig other) {
         return new LogConfig(
                 segmentBytes,
@@ -143,5 +97,6 @@ public record LogConfig(
             0.5,
             Long.MAX_VALUE,
             Long.MAX_VALUE,
-            1);
+            1,
+            TierConfig.NEVER);
 }

@@ -226,6 +226,9 @@ public final class TieredLog {
      */
     public boolean evictBefore(long offset) throws IOException {
         writer.requireIntact();
+        if (reader == null || reader.objects().tier().store().isWrong()) {
+            return false; // This node could not read the records again.
+        }
         long highWatermark = view().highWatermark();
         long wanted = Math.min(offset, Math.min(mark.endOffset(), highWatermark));
         ProducerSnapshot snapshot = segmentsBelow(wanted) == 0 ? null : folder.readSnapshot(highWatermark);

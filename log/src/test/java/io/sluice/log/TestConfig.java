@@ -107,6 +107,7 @@ public final class TestConfig {
                 minDirtyRatio,
                 flushMessages,
                 d.flushMs(),
-                d.minInsyncReplicas());
+                d.minInsyncReplicas(),
+                TierConfig.NEVER);
     }
 }

@@ -321,15 +321,11 @@ public final class ReplicaCore {
         return replica.takeEffects();
     }
 
-    /** The metadata has no newer set than the one that {@link ReplicaEffect.ConfirmSet} of {@code epoch} has named. */
-    public List<ReplicaEffect> setConfirmed(int epoch) {
-        return setConfirmed(epoch, 0, -1);
-    }
-
     /**
-     * The same for a tiered log, which the driver has made reach the end of the claimed manifest.
+     * The metadata has no newer set than the one that {@link ReplicaEffect.ConfirmSet} of {@code epoch} has named.
      *
-     * @param tieredEpoch leader epoch of the record before that end
+     * @param tieredEnd the end of the claimed manifest, which the driver has made the log reach; 0 without tiering
+     * @param tieredEpoch leader epoch of the record before that end, or -1
      */
     public List<ReplicaEffect> setConfirmed(int epoch, long tieredEnd, int tieredEpoch) {
         if (replica.role() instanceof CandidateRole candidate) {

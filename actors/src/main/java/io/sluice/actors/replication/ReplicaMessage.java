@@ -81,21 +81,11 @@ public sealed interface ReplicaMessage {
      */
     record Records(
             int epoch, long number, long offset, long highWatermark, long logStart, boolean admitted, TierMark tier)
-            implements Answer {
-        /** Of a log that has nothing in the object store. */
-        public Records(int epoch, long number, long offset, long highWatermark, long logStart, boolean admitted) {
-            this(epoch, number, offset, highWatermark, logStart, admitted, TierMark.NONE);
-        }
-    }
+            implements Answer {}
 
     /** The logs don't match: {@code lastEpoch} is the largest epoch in the sender's log that is not above the fetch's, and ends at {@code endOffset}. */
     record Diverging(int epoch, long number, int lastEpoch, long endOffset, long logStart) implements Answer {}
 
     /** The sender has nothing from before {@code logStart} any more: begin anew there, or at the tiered end if there is one. */
-    record Restart(int epoch, long number, long logStart, TierMark tier) implements Answer {
-        /** Of a log that has nothing in the object store. */
-        public Restart(int epoch, long number, long logStart) {
-            this(epoch, number, logStart, TierMark.NONE);
-        }
-    }
+    record Restart(int epoch, long number, long logStart, TierMark tier) implements Answer {}
 }

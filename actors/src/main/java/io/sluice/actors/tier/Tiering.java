@@ -269,7 +269,7 @@ public final class Tiering {
     /** Ends an unclean election. The candidate asks again by itself if this fails. */
     public void setConfirmed(ReplicaCore replica, int epoch, TierRestarts.Effects effects) throws IOException {
         if (log == null || !log.mark().isTiered()) {
-            effects.perform(replica.setConfirmed(epoch));
+            effects.perform(replica.setConfirmed(epoch, 0, -1));
         } else if (!restarts && replica.awaitsSetConfirmation(epoch)) {
             restart(TierRestarts.beforeUncleanElection(log, replica, epoch, effects), () -> {});
         }

@@ -9,6 +9,7 @@ import io.sluice.actors.replication.ReplicaKey;
 import io.sluice.actors.replication.ReplicaLink;
 import io.sluice.actors.replication.ReplicaMessage;
 import io.sluice.actors.replication.ReplicaMessage.Fetch;
+import io.sluice.log.TierMark;
 import java.nio.ByteBuffer;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -65,7 +66,7 @@ class CatchingUpTest {
         replica.tell(new PartitionCommand.FromReplica(LEADER, new ReplicaMessage.Refuse(EPOCH, 0)));
         replica.tell(new PartitionCommand.FetchAnswered(
                 LEADER,
-                new ReplicaMessage.Records(EPOCH, fetch.number(), 0, 0, 0, false),
+                new ReplicaMessage.Records(EPOCH, fetch.number(), 0, 0, 0, false, TierMark.NONE),
                 ByteBuffer.allocate(0),
                 fetches::clear));
 
@@ -103,7 +104,8 @@ class CatchingUpTest {
         do {
             replica.tell(new PartitionCommand.FetchAnswered(
                     LEADER,
-                    new ReplicaMessage.Records(EPOCH, fetch.number(), offset, highWatermark, logStart, false),
+                    new ReplicaMessage.Records(
+                            EPOCH, fetch.number(), offset, highWatermark, logStart, false, TierMark.NONE),
                     ByteBuffer.allocate(12),
                     () -> {}));
             fetch = PartitionRig.next(fetches);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.typed.ActorRef;
 import io.sluice.actors.replication.ReplicaMessage;
 import io.sluice.actors.replication.ReplicaMessage.Fetch;
+import io.sluice.log.TierMark;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
@@ -28,7 +29,7 @@ class DeletedRecordsTest {
 
             // Then
             assertThat(PartitionRig.next(answers))
-                    .isEqualTo(new ReplicaMessage.Records(leader.leaderEpoch(), 2, 1, 1, 1, false));
+                    .isEqualTo(new ReplicaMessage.Records(leader.leaderEpoch(), 2, 1, 1, 1, false, TierMark.NONE));
         }
     }
 }

@@ -10,6 +10,7 @@ import io.sluice.actors.replication.ReplicaState;
 import io.sluice.log.AppendOrigin;
 import io.sluice.log.LogConfig;
 import io.sluice.log.LogView;
+import io.sluice.log.TierMark;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -114,7 +115,7 @@ class PartitionCommandsTest {
                 PartitionCommand.FetchAnswered.class,
                 () -> new PartitionCommand.FetchAnswered(
                         2,
-                        new ReplicaMessage.Records(0, 1, 0, 0, 0, false),
+                        new ReplicaMessage.Records(0, 1, 0, 0, 0, false, TierMark.NONE),
                         ByteBuffer.allocate(0),
                         ANSWERS::incrementAndGet));
         all.put(PartitionCommand.FetchInterrupted.class, () -> new PartitionCommand.FetchInterrupted(2));

@@ -16,6 +16,7 @@ import io.sluice.log.AppendResult;
 import io.sluice.log.ErrorCode;
 import io.sluice.log.LogConfig;
 import io.sluice.log.LogView;
+import io.sluice.log.TierConfig;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -492,7 +493,8 @@ class PartitionTest {
                 d.minCleanableDirtyRatio(),
                 messages,
                 ms,
-                d.minInsyncReplicas());
+                d.minInsyncReplicas(),
+                TierConfig.NEVER);
     }
 
     private static AppendResult notLeader() {

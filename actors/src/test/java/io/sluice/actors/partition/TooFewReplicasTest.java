@@ -15,6 +15,7 @@ import io.sluice.log.AppendOrigin;
 import io.sluice.log.AppendResult;
 import io.sluice.log.ErrorCode;
 import io.sluice.log.LogConfig;
+import io.sluice.log.TierConfig;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -142,6 +143,7 @@ class TooFewReplicasTest {
                 d.minCleanableDirtyRatio(),
                 d.flushMessages(),
                 d.flushMs(),
-                replicas);
+                replicas,
+                TierConfig.NEVER);
     }
 }

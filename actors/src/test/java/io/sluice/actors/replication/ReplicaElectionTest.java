@@ -11,6 +11,7 @@ import static io.sluice.actors.replication.ReplicaRig.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sluice.log.TierMark;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -133,7 +134,7 @@ class ReplicaElectionTest {
         effects = core.receive(2, new ReplicaMessage.Diverging(5, fetch.number(), 2, 4, 0));
         assertThat(log.endOffset()).as("nothing of epoch 3 is in that log").isZero();
         fetch = (ReplicaMessage.Fetch) sent(effects, 2);
-        core.receive(2, new ReplicaMessage.Records(5, fetch.number(), 0, 0, 0, false));
+        core.receive(2, new ReplicaMessage.Records(5, fetch.number(), 0, 0, 0, false, TierMark.NONE));
         log.grow(4, 10);
         assertThat(core.appended(10)).startsWith(new ReplicaEffect.BecomeLeader(5, 10));
     }

@@ -5,6 +5,7 @@ import static io.sluice.actors.replication.ReplicaRig.THREE;
 import static io.sluice.actors.replication.ReplicaRig.sent;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.log.TierMark;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -24,7 +25,7 @@ class ReplicaFollowingTest {
         assertThat(first.synced()).isFalse();
 
         // When
-        assertThat(core.receive(2, new ReplicaMessage.Records(3, first.number(), 0, 15, 0, false)))
+        assertThat(core.receive(2, new ReplicaMessage.Records(3, first.number(), 0, 15, 0, false, TierMark.NONE)))
                 .containsExactly(new ReplicaEffect.WriteFetched(2, first.number()));
         log.grow(1, 20);
         List<ReplicaEffect> effects = core.appended(20);
@@ -68,7 +69,8 @@ class ReplicaFollowingTest {
 
         // Then
         assertThat(thisSession)
-                .containsExactly(new ReplicaEffect.Send(2, new ReplicaMessage.Records(1, 1, 3, 0, 0, false)));
+                .containsExactly(
+                        new ReplicaEffect.Send(2, new ReplicaMessage.Records(1, 1, 3, 0, 0, false, TierMark.NONE)));
         assertThat(earlierSession).containsExactly(new ReplicaEffect.Send(2, new ReplicaMessage.Refuse(1, 0)));
     }
 

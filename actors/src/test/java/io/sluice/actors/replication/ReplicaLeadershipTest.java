@@ -8,6 +8,7 @@ import static io.sluice.actors.replication.ReplicaRig.sent;
 import static io.sluice.actors.replication.ReplicaRig.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.log.TierMark;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -30,7 +31,7 @@ class ReplicaLeadershipTest {
         // Then
         assertThat(effects)
                 .contains(new ReplicaEffect.HighWatermark(30))
-                .contains(new ReplicaEffect.Send(2, new ReplicaMessage.Records(0, 1, 30, 30, 0, false)));
+                .contains(new ReplicaEffect.Send(2, new ReplicaMessage.Records(0, 1, 30, 30, 0, false, TierMark.NONE)));
     }
 
     @Test
@@ -79,7 +80,8 @@ class ReplicaLeadershipTest {
 
         // Then
         assertThat(effects)
-                .containsExactly(new ReplicaEffect.Send(2, new ReplicaMessage.Records(0, 1, 0, 0, 0, false)));
+                .containsExactly(
+                        new ReplicaEffect.Send(2, new ReplicaMessage.Records(0, 1, 0, 0, 0, false, TierMark.NONE)));
     }
 
     @Test
@@ -99,7 +101,8 @@ class ReplicaLeadershipTest {
 
         // Then
         assertThat(effects)
-                .containsExactly(new ReplicaEffect.Send(2, new ReplicaMessage.Records(0, 1, 1, 1, 0, false)));
+                .containsExactly(
+                        new ReplicaEffect.Send(2, new ReplicaMessage.Records(0, 1, 1, 1, 0, false, TierMark.NONE)));
         assertThat(core.hasHighWatermarkToSpread()).isFalse();
         assertThat(core.spreadHighWatermark()).isEmpty();
     }

@@ -129,7 +129,7 @@ class ReplicaMessageCodecTest {
         HexFormat hex = HexFormat.of();
         String fields = "00000007" + "0000000000000100" + "000000000000002a";
 
-        assertThat(hex.formatHex(ReplicaMessageCodec.encode(new ReplicaMessage.Restart(7, 0x100, 42))))
+        assertThat(hex.formatHex(ReplicaMessageCodec.encode(new ReplicaMessage.Restart(7, 0x100, 42, TierMark.NONE))))
                 .isEqualTo("010c" + fields);
         assertThat(hex.formatHex(
                         ReplicaMessageCodec.encode(new ReplicaMessage.Restart(7, 0x100, 42, new TierMark(1, 2, 3)))))

@@ -8,6 +8,7 @@ import static io.sluice.actors.replication.ReplicaRig.fetch;
 import static io.sluice.actors.replication.ReplicaRig.sent;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.log.TierMark;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -31,7 +32,7 @@ class SuspectReplicaTest {
         ReplicaMessage.Fetch fetch =
                 (ReplicaMessage.Fetch) sent(core.receive(2, new ReplicaMessage.Leading(0, 0, 0)), 2);
         assertThat(fetch.suspect()).isTrue();
-        core.receive(2, new ReplicaMessage.Records(0, fetch.number(), 5, 5, 0, true));
+        core.receive(2, new ReplicaMessage.Records(0, fetch.number(), 5, 5, 0, true, TierMark.NONE));
 
         // When
         List<ReplicaEffect> effects = core.appended(5);
@@ -56,9 +57,11 @@ class SuspectReplicaTest {
 
         // Then
         assertThat(core.receive(3, fetch(2, 9, true, true)))
-                .containsExactly(new ReplicaEffect.Send(3, new ReplicaMessage.Records(0, 2, 9, 0, 0, false)));
+                .containsExactly(
+                        new ReplicaEffect.Send(3, new ReplicaMessage.Records(0, 2, 9, 0, 0, false, TierMark.NONE)));
         assertThat(core.receive(3, fetch(3, 10, true, true)))
-                .containsExactly(new ReplicaEffect.Send(3, new ReplicaMessage.Records(0, 3, 10, 0, 0, true)));
+                .containsExactly(
+                        new ReplicaEffect.Send(3, new ReplicaMessage.Records(0, 3, 10, 0, 0, true, TierMark.NONE)));
     }
 
     @Test
@@ -96,7 +99,7 @@ class SuspectReplicaTest {
                 .containsExactly(new ReplicaEffect.ConfirmSet(FLOOR, 0));
 
         // When
-        List<ReplicaEffect> effects = core.setConfirmed(FLOOR);
+        List<ReplicaEffect> effects = core.setConfirmed(FLOOR, 0, -1);
 
         // Then
         assertThat(effects)

@@ -4,6 +4,7 @@ package io.sluice.bench.jmh;
 import io.sluice.log.AppendOrigin;
 import io.sluice.log.LogConfig;
 import io.sluice.log.PartitionLog;
+import io.sluice.log.TierConfig;
 import io.sluice.log.batch.Compression;
 import io.sluice.log.compaction.CompactionJob;
 import java.io.IOException;
@@ -90,6 +91,7 @@ public class CompactionBenchmark {
                 d.minCleanableDirtyRatio(),
                 d.flushMessages(),
                 d.flushMs(),
-                d.minInsyncReplicas());
+                d.minInsyncReplicas(),
+                TierConfig.NEVER);
     }
 }

@@ -77,7 +77,8 @@ public final class TopicConfigs {
                     key("min.cleanable.dirty.ratio").doubleValue(),
                     forcesEveryWrite ? EVERY_WRITE : key("flush.messages").longValue(),
                     key("flush.ms").longValue(),
-                    key("min.insync.replicas").intValue());
+                    key("min.insync.replicas").intValue(),
+                    TierConfig.NEVER);
         }
 
         TierConfig tier(int generation) {

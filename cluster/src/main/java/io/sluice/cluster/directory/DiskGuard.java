@@ -38,12 +38,8 @@ public final class DiskGuard implements DiskRoom {
     private volatile Optional<DiskSpace> space = Optional.empty();
     private boolean wasFull;
 
-    /** @param measure may block */
-    public DiskGuard(Supplier<Optional<DiskSpace>> measure, long freeMinBytes, Predicate<TopicPartition> isInternal) {
-        this(measure, freeMinBytes, isInternal, disk -> false, check -> {});
-    }
-
     /**
+     * @param measure may block
      * @param relief makes room, may block, and tells whether the disk should be measured again
      * @param background runs the checks that admitted bytes call for
      */

@@ -2,6 +2,7 @@
 package io.sluice.cluster.metadata;
 
 import io.sluice.log.LogConfig;
+import io.sluice.log.TierConfig;
 import io.sluice.log.batch.Compression;
 
 /** The fixed settings of the metadata log. */
@@ -38,6 +39,7 @@ public final class MetadataLogConfig {
                 defaults.minCleanableDirtyRatio(),
                 1,
                 Long.MAX_VALUE,
-                1);
+                1,
+                TierConfig.NEVER);
     }
 }

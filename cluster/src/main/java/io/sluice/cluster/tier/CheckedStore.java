@@ -47,8 +47,13 @@ final class CheckedStore implements ObjectStore {
         this.outages = new StoreOutages(location.toString(), clock);
     }
 
-    /** Whether the store is known not to be the one that the other nodes use. */
-    boolean isWrong() {
+    @Override
+    public boolean isFailing() {
+        return outages.isFailing();
+    }
+
+    @Override
+    public boolean isWrong() {
         return wrong;
     }
 

@@ -4,6 +4,7 @@ package io.sluice.cluster.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.log.LogConfig;
+import io.sluice.log.TierConfig;
 import io.sluice.log.batch.Compression;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -101,7 +102,8 @@ class TopicConfigsTest {
                         0.25,
                         14,
                         15,
-                        16));
+                        16,
+                        TierConfig.NEVER));
     }
 
     @Test

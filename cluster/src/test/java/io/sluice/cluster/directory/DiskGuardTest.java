@@ -19,7 +19,8 @@ class DiskGuardTest {
     private static final TopicPartition OFFSETS = new TopicPartition(new UUID(1, 2), "offsets", 0);
 
     private DiskSpace space;
-    private final DiskGuard guard = new DiskGuard(() -> Optional.ofNullable(space), 100, OFFSETS::equals);
+    private final DiskGuard guard =
+            new DiskGuard(() -> Optional.ofNullable(space), 100, OFFSETS::equals, space -> false, check -> {});
 
     private void measure(long total, long free) {
         space = new DiskSpace(total, free);

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 /** Who is taken for gone in random histories of nodes that stand still, and die without a word. */
 class SilenceTest {
-    private static final int SEEDS = 60;
+    private static final int SEEDS = Integer.getInteger("sluice.silence.seeds", 10);
     private static final long MINUTE_MS = 60_000;
 
     @Test

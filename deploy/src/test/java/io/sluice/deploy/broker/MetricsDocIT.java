@@ -23,10 +23,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code docs/reference/metrics.md} names the metrics of a node with all its services, and no others. */
+@Tag("slow")
 class MetricsDocIT {
     private static final Path PAGE = Path.of("..", "docs", "reference", "metrics.md");
     private static final Pattern ROW = Pattern.compile("^\\| `(sluice\\.[a-z.]+)` \\|", Pattern.MULTILINE);

@@ -23,10 +23,12 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The port of {@code sluice.sql.listen} is as secure as the HTTP port. */
+@Tag("slow")
 class SqlPortIT {
     @Test
     void itHasTheSameTlsAndLogins(@TempDir Path data) throws Exception {

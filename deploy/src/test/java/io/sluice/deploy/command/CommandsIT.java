@@ -39,6 +39,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.Timeout;
@@ -48,6 +49,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /** The commands against a broker: what people and scripts get to see. Each test has a topic of its own. */
 @SluiceTest
 @Isolated("System.out is where consume writes")
+@Tag("slow")
 class CommandsIT {
     private final SluiceBroker broker;
     private final StringWriter err = new StringWriter();

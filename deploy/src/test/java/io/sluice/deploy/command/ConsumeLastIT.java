@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.deploy.testing.SluiceBroker;
 import io.sluice.deploy.testing.SluiceTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** {@code consume --last}. */
 @SluiceTest
 @Isolated("System.out is where consume writes")
+@Tag("slow")
 class ConsumeLastIT {
     private final Cli cli;
 

@@ -14,12 +14,14 @@ import java.util.List;
 import java.util.Set;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A request that moves a group's offsets is clear about where to, and its answer about what changes. */
+@Tag("slow")
 class RestGroupsIT {
     private static final String OFFSETS = "/v1/groups/g/offsets?validate=true";
 

@@ -47,6 +47,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.Timeout;
@@ -54,6 +55,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Transactions over HTTP on one node. Each test has its own name for a topic, a writer and a group; in JSON, {@code @} stands for it. */
 @Timeout(300)
+@Tag("slow")
 class TransactionsIT {
     private static final String WORK =
             "'records': [{'topic': '@', 'value': 'v'}], 'group': '@', 'positions': {'@': {'0': 1}}";

@@ -28,12 +28,14 @@ import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.InvalidPartitionsException;
 import org.apache.kafka.common.errors.InvalidUpdateVersionException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kafka's own admin client raises the level of the metadata. */
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
+@Tag("slow")
 class FeaturesIT {
     private static final String LEVEL = MetadataLevels.FEATURE;
 

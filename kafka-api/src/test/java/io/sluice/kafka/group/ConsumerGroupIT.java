@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Kafka's own consumers in groups, against a real node. */
+@Tag("slow")
 class ConsumerGroupIT {
     private static final String TOPIC = "orders";
     private static final String GROUP = "orders-app";
@@ -123,7 +124,6 @@ class ConsumerGroupIT {
     /** Kafka's consumer leaves its group by itself then; librdkafka tests the same under the numbers 0091 and 0093. */
     @ParameterizedTest
     @MethodSource("assignorsAndRoundsToTakeAMemberIn")
-    @Tag("slow")
     void consumerThatDoesNotPollInTimeLeavesAndNobodyRebalancesMoreThanNeeded(
             Class<?> assignor, long fewestRounds, long mostRounds) throws Exception {
         // Given three consumers of which one is slow

@@ -8,6 +8,7 @@ import io.sluice.actors.replication.ReplicaMessage;
 import io.sluice.actors.replication.ReplicaSource;
 import io.sluice.kafka.testing.FakePartition;
 import io.sluice.log.LogView;
+import io.sluice.log.TierMark;
 import java.io.IOException;
 import java.util.Map;
 import java.util.UUID;
@@ -82,7 +83,13 @@ final class FakeReplicas implements ReplicaSource, AutoCloseable {
 
     static ReplicaMessage.Records records(ReplicaMessage.Fetch fetch, LogView view) {
         return new ReplicaMessage.Records(
-                fetch.epoch(), fetch.number(), fetch.offset(), view.highWatermark(), view.logStartOffset(), false);
+                fetch.epoch(),
+                fetch.number(),
+                fetch.offset(),
+                view.highWatermark(),
+                view.logStartOffset(),
+                false,
+                TierMark.NONE);
     }
 
     int openSlices() {

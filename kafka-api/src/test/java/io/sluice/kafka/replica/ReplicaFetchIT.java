@@ -17,6 +17,7 @@ import io.sluice.kafka.testing.FakeNode;
 import io.sluice.kafka.testing.FakePartition;
 import io.sluice.log.LogSlice;
 import io.sluice.log.LogView;
+import io.sluice.log.TierMark;
 import io.sluice.testing.ReservedPorts;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -251,9 +252,9 @@ class ReplicaFetchIT {
         long restarts = follower.fetch(second, LEADER, 10).number();
         long tellsTheHighWatermark = follower.fetch(third, LEADER, 0).number();
         ReplicaMessage.Answer diverging = new ReplicaMessage.Diverging(FakeReplicas.EPOCH, diverges, 3, 8, 0);
-        ReplicaMessage.Answer restart = new ReplicaMessage.Restart(FakeReplicas.EPOCH, restarts, 100);
+        ReplicaMessage.Answer restart = new ReplicaMessage.Restart(FakeReplicas.EPOCH, restarts, 100, TierMark.NONE);
         ReplicaMessage.Answer nothing =
-                new ReplicaMessage.Records(FakeReplicas.EPOCH, tellsTheHighWatermark, 0, 0, 0, true);
+                new ReplicaMessage.Records(FakeReplicas.EPOCH, tellsTheHighWatermark, 0, 0, 0, true, TierMark.NONE);
 
         // When
         nextAsked().reply().answer(diverging, null);

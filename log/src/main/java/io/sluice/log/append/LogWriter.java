@@ -128,7 +128,7 @@ public final class LogWriter {
     /** The snapshot of a roll in the middle of a write lies inside the complete segment, which needs a later one to go. */
     private void snapshotForEviction() {
         try {
-            folder.writeSnapshot(producers, logEndOffset);
+            storeProducers(segments.active());
         } catch (IOException e) {
             LOG.warn("{}: could not write a producer snapshot: {}", folder.path(), e.getMessage());
         }
@@ -355,10 +355,15 @@ public final class LogWriter {
             return;
         }
         last.storeIndex();
+        storeProducers(last);
+        checkpoints.cleanStop(logEndOffset, lastEpoch, last.baseOffset(), last.sizeBytes());
+    }
+
+    /** A snapshot inside a segment is usable only with that segment's aborted transactions. */
+    private void storeProducers(Segment last) throws IOException {
         if (producers.firstAbortOffset() < logEndOffset) {
             last.aborted().store(logEndOffset);
         }
         folder.writeSnapshot(producers, logEndOffset);
-        checkpoints.cleanStop(logEndOffset, lastEpoch, last.baseOffset(), last.sizeBytes());
     }
 }

@@ -2,6 +2,7 @@
 package io.sluice.log.compaction;
 
 import io.sluice.log.LogConfig;
+import io.sluice.log.TierConfig;
 
 /** A compacted topic's settings for tests. */
 final class Configs {
@@ -34,6 +35,7 @@ final class Configs {
                 minDirtyRatio,
                 d.flushMessages(),
                 d.flushMs(),
-                d.minInsyncReplicas());
+                d.minInsyncReplicas(),
+                TierConfig.NEVER);
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.log.LogConfig;
 import io.sluice.log.SegmentSummary;
+import io.sluice.log.TierConfig;
 import io.sluice.log.batch.Compression;
 import io.sluice.log.retention.RetentionPolicy.Deletion;
 import io.sluice.log.retention.RetentionPolicy.Reason;
@@ -174,6 +175,7 @@ class RetentionPolicyTest {
                 d.minCleanableDirtyRatio(),
                 d.flushMessages(),
                 d.flushMs(),
-                d.minInsyncReplicas());
+                d.minInsyncReplicas(),
+                TierConfig.NEVER);
     }
 }

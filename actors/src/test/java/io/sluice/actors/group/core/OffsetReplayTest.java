@@ -20,6 +20,7 @@ import io.sluice.log.LogContext;
 import io.sluice.log.LogSlice;
 import io.sluice.log.LogView;
 import io.sluice.log.PartitionLog;
+import io.sluice.log.TierConfig;
 import io.sluice.log.batch.EndMarker;
 import io.sluice.log.compaction.CompactionJob;
 import io.sluice.log.file.NioLogFiles;
@@ -69,7 +70,8 @@ class OffsetReplayTest {
             0,
             Long.MAX_VALUE,
             Long.MAX_VALUE,
-            1);
+            1,
+            TierConfig.NEVER);
 
     private record Write(String group, int partition, long offset, long pendingFor) {}
 

@@ -193,7 +193,7 @@ final class SimulatedNode {
         if (confirmedEpoch >= 0) {
             int epoch = confirmedEpoch;
             confirmedEpoch = -1;
-            perform(core.setConfirmed(epoch));
+            perform(core.setConfirmed(epoch, 0, -1));
         }
         if (takesOver) {
             takesOver = false;

@@ -193,7 +193,7 @@ final class SimulatedReplica implements Tiering.Host, Tiering.Leader {
 
     private void setConfirmed(int candidacy) throws IOException {
         if (world.mistake == TierMistake.ELECTS_UNCLEANLY_WITHOUT_THE_MANIFEST) {
-            perform(core.setConfirmed(candidacy));
+            perform(core.setConfirmed(candidacy, 0, -1));
         } else {
             tiering.setConfirmed(core, candidacy, this::perform);
         }

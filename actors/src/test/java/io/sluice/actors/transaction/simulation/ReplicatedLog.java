@@ -9,6 +9,7 @@ import io.sluice.log.LogLimits;
 import io.sluice.log.LogSlice;
 import io.sluice.log.LogView;
 import io.sluice.log.PartitionLog;
+import io.sluice.log.TierConfig;
 import io.sluice.log.batch.Batch;
 import io.sluice.log.compaction.CompactionJob;
 import java.io.IOException;
@@ -75,7 +76,8 @@ final class ReplicatedLog {
                 0,
                 NEVER,
                 NEVER,
-                1);
+                1,
+                TierConfig.NEVER);
         this.log = PartitionLog.open(context, FOLDER, config);
     }
 
