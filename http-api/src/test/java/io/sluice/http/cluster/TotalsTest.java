@@ -14,6 +14,7 @@ import io.sluice.http.route.Caller;
 import io.sluice.http.route.Json;
 import io.sluice.http.testing.OpenCaller;
 import io.sluice.log.LogView;
+import io.sluice.log.TierMark;
 import java.lang.reflect.Proxy;
 import java.util.HashMap;
 import java.util.List;
@@ -32,7 +33,7 @@ class TotalsTest {
     private final Map<UUID, List<Integer>> inSync = new HashMap<>();
     private final PartitionHandle handle = stub(
             PartitionHandle.class,
-            Map.of("view", stub(LogView.class, Map.of("logStartOffset", 2L, "highWatermark", 7L, "sizeBytes", 100L))));
+            Map.of("view", stub(LogView.class, Map.of("logStartOffset", 2L, "highWatermark", 7L, "sizeBytes", 100L, "tier", TierMark.NONE))));
 
     /** @param synced the leader first */
     private void topic(String name, List<Integer> replicas, Integer... synced) {
