@@ -41,34 +41,6 @@ public record NodeOptions(
         List<Service> services,
         Buckets buckets) {
 
-    /** For a node that tiers only to folders. */
-    public NodeOptions(
-            BrokerSettings settings,
-            Path dataDirectory,
-            String akkaHost,
-            int akkaPort,
-            String advertisedHost,
-            int advertisedPort,
-            ReplicaFetches.Factory replicaFetches,
-            MeterRegistry metrics,
-            InstantSource clock,
-            MetadataLevels levels,
-            List<Service> services) {
-        this(
-                settings,
-                dataDirectory,
-                akkaHost,
-                akkaPort,
-                advertisedHost,
-                advertisedPort,
-                replicaFetches,
-                metrics,
-                clock,
-                levels,
-                services,
-                Buckets.NONE);
-    }
-
     /** As the settings say; Kafka's address is the loopback one. */
     public static NodeOptions of(BrokerSettings settings, Path dataDirectory) {
         return new NodeOptions(
@@ -82,7 +54,8 @@ public record NodeOptions(
                 new SimpleMeterRegistry(),
                 InstantSource.system(),
                 MetadataLevels.KNOWN,
-                List.of());
+                List.of(),
+                Buckets.NONE);
     }
 
     public NodeOptions withAkka(String host, int port) {

@@ -1,19 +1,20 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.partition;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.sluice.log.AppendResult;
-import io.sluice.log.batch.BatchBuilder;
-import io.sluice.log.batch.BatchHeader;
-import java.nio.ByteBuffer;
-import java.io.IOException;
-import java.time.InstantSource;
 import io.sluice.log.LogConfig;
 import io.sluice.log.LogContext;
+import io.sluice.log.batch.BatchBuilder;
+import io.sluice.log.batch.BatchHeader;
 import io.sluice.log.file.NioLogFiles;
+import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
+import java.time.InstantSource;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A follower's log takes what its leader sends. */
 class StoredReplicaLogTest {
@@ -24,7 +25,8 @@ class StoredReplicaLogTest {
                 .open(folder, LogConfig.DEFAULTS);
         StoredReplicaLog log = new StoredReplicaLog(store, null);
         log.restartAt(1);
-        ByteBuffer batch = BatchBuilder.create().add(0, null, null).add(0, null, null).build();
+        ByteBuffer batch =
+                BatchBuilder.create().add(0, null, null).add(0, null, null).build();
         BatchHeader.stampPlace(batch, 0, 0, 1);
 
         // When

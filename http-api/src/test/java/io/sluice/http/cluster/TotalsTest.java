@@ -33,7 +33,19 @@ class TotalsTest {
     private final Map<UUID, List<Integer>> inSync = new HashMap<>();
     private final PartitionHandle handle = stub(
             PartitionHandle.class,
-            Map.of("view", stub(LogView.class, Map.of("logStartOffset", 2L, "highWatermark", 7L, "sizeBytes", 100L, "tier", TierMark.NONE))));
+            Map.of(
+                    "view",
+                    stub(
+                            LogView.class,
+                            Map.of(
+                                    "logStartOffset",
+                                    2L,
+                                    "highWatermark",
+                                    7L,
+                                    "sizeBytes",
+                                    100L,
+                                    "tier",
+                                    TierMark.NONE))));
 
     /** @param synced the leader first */
     private void topic(String name, List<Integer> replicas, Integer... synced) {

@@ -1,26 +1,26 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.log.recovery;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
 import io.sluice.log.AppendOrigin;
 import io.sluice.log.AppendResult;
+import io.sluice.log.LogContext;
+import io.sluice.log.PartitionLog;
+import io.sluice.log.TestConfig;
 import io.sluice.log.batch.BatchBuilder;
-import org.junit.jupiter.api.BeforeEach;
-import java.nio.ByteBuffer;
+import io.sluice.log.compaction.MemoryFiles;
+import io.sluice.log.segment.SegmentFiles;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import io.sluice.log.LogContext;
-import io.sluice.log.compaction.MemoryFiles;
-import io.sluice.log.PartitionLog;
-import java.nio.file.Path;
 import java.util.Random;
-import io.sluice.log.segment.SegmentFiles;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import io.sluice.log.TestConfig;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import static org.assertj.core.api.Assertions.catchThrowable;
 
 /** What a log must still know after several faults in a row. Replicas compare their logs by these epochs. */
 class RepeatedFaultsTest {
@@ -38,7 +38,9 @@ class RepeatedFaultsTest {
     private void open(MemoryFiles left) throws IOException {
         files = left;
         log = PartitionLog.open(
-                LogContext.of(files, InstantSource.fixed(Instant.EPOCH)), FOLDER, new TestConfig().segmentBytes(100).build());
+                LogContext.of(files, InstantSource.fixed(Instant.EPOCH)),
+                FOLDER,
+                new TestConfig().segmentBytes(100).build());
     }
 
     private void append(int... epochs) throws IOException {
@@ -76,7 +78,8 @@ class RepeatedFaultsTest {
     @Test
     void aPowerLossThatUndoesADeletionLeavesNoRecordWithoutAnEpoch() throws IOException {
         // Given two records in one segment, of which the first is deleted
-        ByteBuffer both = BatchBuilder.create().add(0, null, null).add(0, null, null).build();
+        ByteBuffer both =
+                BatchBuilder.create().add(0, null, null).add(0, null, null).build();
         log.prepare(both, AppendOrigin.CLIENT, 1);
         log.write();
         append(1);

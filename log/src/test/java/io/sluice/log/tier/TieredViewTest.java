@@ -192,13 +192,19 @@ class TieredViewTest {
     void aSegmentThatWasCompletedInTheMiddleOfAWriteCanBeEvicted() throws IOException {
         TieredRig rig = new TieredRig();
         for (int i = 0; i < 15; i++) {
-            rig.log.prepareEnrolled(BatchBuilder.create().add(TieredRig.START_MS, null, new byte[60]).build(), 1);
+            rig.log.prepareEnrolled(
+                    BatchBuilder.create()
+                            .add(TieredRig.START_MS, null, new byte[60])
+                            .build(),
+                    1);
         }
         rig.append(1);
 
         rig.uploadAndEvict();
 
-        assertThat(rig.log.view().localStartOffset()).isPositive().isEqualTo(rig.tiered.mark().endOffset());
+        assertThat(rig.log.view().localStartOffset())
+                .isPositive()
+                .isEqualTo(rig.tiered.mark().endOffset());
     }
 
     @Test
