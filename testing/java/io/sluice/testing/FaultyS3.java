@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URLDecoder;
 import java.nio.ByteBuffer;
@@ -82,7 +83,7 @@ public final class FaultyS3 implements AutoCloseable {
 
     /** Arguments: a port on 127.0.0.1, the folder, and the latency in milliseconds. Prints "ready" and then the requests. */
     public static void main(String[] arguments) throws IOException {
-        var address = new InetSocketAddress("127.0.0.1", Integer.parseInt(arguments[0]));
+        var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), Integer.parseInt(arguments[0]));
         var store =
                 new FaultyS3(address, Path.of(arguments[1]), Integer.parseInt(arguments[2]), 0, System.out::println);
         System.out.println("ready at " + store.endpoint());

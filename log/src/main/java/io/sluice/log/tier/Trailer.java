@@ -55,7 +55,7 @@ public record Trailer(
 
     /** Roughly. */
     long heapBytes() {
-        return 2L * (CHUNK_BYTES * chunks.size() + (long) ABORTED_BYTES * aborted.size())
+        return 2L * ((long) CHUNK_BYTES * chunks.size() + (long) ABORTED_BYTES * aborted.size())
                 + (long) PRODUCER_HEAP_BYTES * producers.producers().size();
     }
 

@@ -102,7 +102,8 @@ class RepeatedFaultsTest {
             append(1, 1, 1, 1, 1);
             log.force();
             files.crashAfter(steps);
-            catchThrowable(() -> log.truncateTo(1));
+            assertThat(catchThrowable(() -> log.truncateTo(1)))
+                    .matches(crash -> crash == null || crash instanceof MemoryFiles.Crash);
 
             for (int seed = 0; seed < 8; seed++) {
                 List<Long> bases = files.afterPowerLoss(new Random(seed)).list(FOLDER).stream()
