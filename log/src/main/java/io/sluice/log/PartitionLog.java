@@ -68,7 +68,7 @@ public final class PartitionLog implements AutoCloseable {
         this.config = config;
         this.logStartOffset = recovered.logStartOffset();
         this.highWatermark = Math.max(logStartOffset, recovered.tier().evictedBefore());
-        this.checkpoints = new Checkpoints(folder, recovered);
+        this.checkpoints = new Checkpoints(folder, context.background(), recovered);
         this.segments = new SegmentSet(
                 context.files(), context.openSegments(), path, recovered.segments(), recovered.logEndOffset());
         this.compaction = LogCompaction.open(context, path, segments);
@@ -260,6 +260,7 @@ public final class PartitionLog implements AutoCloseable {
     }
 
     private void cutAt(long offset) throws IOException {
+        tier.evictions().complete();
         compaction.truncating(offset);
         writer.truncateTo(offset);
         highWatermark = Math.min(highWatermark, writer.logEndOffset());
@@ -424,6 +425,7 @@ public final class PartitionLog implements AutoCloseable {
             writer.close();
             tier.close();
         } finally {
+            tier.evictions().abandon();
             segments.close();
         }
     }
@@ -431,6 +433,7 @@ public final class PartitionLog implements AutoCloseable {
     /** Closes and deletes the folder. Slices already taken stay readable. */
     public void delete() throws IOException {
         compaction.cancel();
+        tier.evictions().abandon();
         writer.fail(new IOException("the log was deleted"));
         for (Segment segment : segments.list()) {
             segment.delete();

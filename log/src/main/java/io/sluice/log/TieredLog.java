@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.log;
 
+import io.sluice.log.recovery.Evictions;
 import io.sluice.log.append.LogWriter;
 import io.sluice.log.epoch.LeaderEpochHistory;
 import io.sluice.log.file.DiskFullException;
@@ -37,6 +38,7 @@ public final class TieredLog {
     private final SegmentSet segments;
     private final Checkpoints checkpoints;
     private final LogWriter writer;
+    private final Evictions evictions;
     private IntFunction<PartitionObjects> objects;
     private TierReader reader;
     private TierMark mark;
@@ -59,6 +61,7 @@ public final class TieredLog {
         this.segments = segments;
         this.checkpoints = checkpoints;
         this.writer = writer;
+        this.evictions = new Evictions(folder, context.background());
         this.mark = file.mark();
         this.stored = file.mark();
         this.evictedBefore = file.evictedBefore();
@@ -139,6 +142,11 @@ public final class TieredLog {
     }
 
     void maintain() throws IOException {
+        try {
+            evictions.retry();
+        } catch (DiskFullException full) {
+            LOG.debug("{}: no space to evict segments", folder.path());
+        }
         followConfig();
         TierConfig config = config().tier();
         if (!mark.isTiered()) {
@@ -163,6 +171,7 @@ public final class TieredLog {
 
     /** The log starts at its first local record from now on. */
     private void endGeneration() throws IOException {
+        evictions.complete();
         if (stored.isTiered()) {
             startAt(evictedBefore);
             folder.writeLogStart(log.logStartOffset(), true);
@@ -226,6 +235,7 @@ public final class TieredLog {
      */
     public boolean evictBefore(long offset) throws IOException {
         writer.requireIntact();
+        evictions.retry();
         if (reader == null || reader.objects().tier().store().isWrong()) {
             return false; // This node could not read the records again.
         }
@@ -237,8 +247,14 @@ public final class TieredLog {
         if (count > 0) {
             long localStart = segments.array()[count].baseOffset();
             log.settleCompaction();
-            store(log.logStartOffset(), checkpoints.epochs(), snapshot.rewoundTo(localStart));
-            segments.deleteOldest(count);
+            TierFile file = tierFile(log.logStartOffset(), checkpoints.epochs(), snapshot.rewoundTo(localStart));
+            stored = mark;
+            evictedBefore = localStart;
+            evictions.add(file, segments.takeOldest(count));
+            if (writer.forcedUpTo() < localStart) {
+                // Otherwise the recovery point could pass a segment that a power loss tears and does not delete.
+                evictions.complete();
+            }
             folder.deleteSnapshotsBelow(localStart);
             LOG.debug(
                     "{}: deleted {} uploaded segments; the local log starts at offset {}",
@@ -259,11 +275,19 @@ public final class TieredLog {
     }
 
     /** @param producers as of the new local start */
-    private void store(long logStartOffset, LeaderEpochHistory epochs, ProducerSnapshot producers) throws IOException {
+    private TierFile tierFile(long logStartOffset, LeaderEpochHistory epochs, ProducerSnapshot producers) {
         long localStart = producers.logEndOffset();
-        folder.writeTier(new TierFile(mark, logStartOffset, localStart, epochs.truncateFromEnd(localStart), producers));
+        return new TierFile(mark, logStartOffset, localStart, epochs.truncateFromEnd(localStart), producers);
+    }
+
+    private void store(long logStartOffset, LeaderEpochHistory epochs, ProducerSnapshot producers) throws IOException {
+        folder.writeTier(tierFile(logStartOffset, epochs, producers));
         stored = mark;
-        evictedBefore = localStart;
+        evictedBefore = producers.logEndOffset();
+    }
+
+    Evictions evictions() {
+        return evictions;
     }
 
     /**
@@ -274,6 +298,7 @@ public final class TieredLog {
      */
     public void restartAt(long logStartOffset, TierMark next, Trailer trailer) throws IOException {
         long offset = next.endOffset();
+        evictions.complete();
         if (next.generation() != mark.generation()) {
             endGeneration();
         }
@@ -297,6 +322,7 @@ public final class TieredLog {
     /** A mark that has evicted nothing is stored only here. After a crash the replica learns it again. */
     void close() throws IOException {
         try {
+            evictions.complete();
             if (mark.endOffset() > 0 && !mark.equals(stored) && writer.isIntact()) {
                 store(
                         log.logStartOffset(),

@@ -67,6 +67,11 @@ public final class LogWriter {
         return logEndOffset;
     }
 
+    /** Everything below this offset is on disk. */
+    public long forcedUpTo() {
+        return durability.forcedUpTo();
+    }
+
     public int lastEpoch() {
         return lastEpoch;
     }
@@ -216,7 +221,7 @@ public final class LogWriter {
         try {
             complete.storeIndex();
             folder.writeSnapshot(producers, settledEnd);
-            checkpoints.forcedUpTo(durability.forcedUpTo());
+            checkpoints.advanceTo(durability.forcedUpTo());
         } catch (IOException e) {
             // Only a quicker opening is lost; if the disk is full, the write that follows says so.
             LOG.warn(
@@ -284,7 +289,7 @@ public final class LogWriter {
             force();
         }
         durability.forceInBackground(segments.array(), logEndOffset);
-        checkpoints.forcedUpTo(durability.forcedUpTo());
+        checkpoints.advanceTo(durability.forcedUpTo());
     }
 
     /** Removes the batch that holds the offset and all later ones. */

@@ -1,6 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.log.recovery;
 
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.CompletableFuture;
 import io.sluice.log.epoch.LeaderEpochHistory;
 import java.io.IOException;
 
@@ -12,14 +17,20 @@ import java.io.IOException;
  * on disk, since recovery learns epochs from the batches beyond the recovery point alone.
  */
 public final class Checkpoints {
+    private static final Logger LOG = LoggerFactory.getLogger(Checkpoints.class);
+
     private final LogFolder folder;
+    private final Executor background;
     private LeaderEpochHistory epochs;
     private boolean epochsUnsaved;
     private boolean epochsUnforced;
+    /** Tells whether the file of the current epochs is on disk. Null if nobody forces it. */
+    private CompletableFuture<Boolean> forcing;
     private long recoveryPoint;
     private boolean marked;
 
-    public Checkpoints(LogFolder folder, Recovered recovered) {
+    public Checkpoints(LogFolder folder, Executor background, Recovered recovered) {
+        this.background = background;
         this.folder = folder;
         this.epochs = recovered.epochs();
         this.epochsUnsaved = recovered.epochsUnsaved();
@@ -45,6 +56,7 @@ public final class Checkpoints {
             epochs = history;
             epochsUnsaved = true;
             epochsUnforced = true;
+            forcing = null;
         }
     }
 
@@ -61,6 +73,45 @@ public final class Checkpoints {
         if (epochsUnsaved) {
             target.writeEpochs(epochs, false);
             epochsUnsaved = false;
+        }
+    }
+
+    /** Like {@link #forcedUpTo}, but never waits for the disk: the recovery point stays until the epochs have been forced in the background. */
+    public void advanceTo(long offset) throws IOException {
+        if (epochsUnforced && forcing == null) {
+            forceEpochsInBackground();
+        }
+        if (forcing != null && forcing.isDone()) {
+            epochsUnforced &= !forcing.join();
+            epochsUnsaved = epochsUnforced; // After a failed force, the kernel may have dropped the content.
+            forcing = null;
+        }
+        if (!epochsUnforced) {
+            forcedUpTo(offset);
+        }
+    }
+
+    private void forceEpochsInBackground() throws IOException {
+        if (epochsUnsaved) {
+            folder.writeEpochs(epochs, false);
+            epochsUnsaved = false;
+        }
+        CompletableFuture<Boolean> forced = new CompletableFuture<>();
+        try {
+            background.execute(() -> forced.complete(forceEpochs()));
+            forcing = forced;
+        } catch (RejectedExecutionException stopping) {
+            LOG.debug("{}: closing the log forces its epochs", folder.path());
+        }
+    }
+
+    private boolean forceEpochs() {
+        try {
+            folder.forceEpochs();
+            return true;
+        } catch (IOException failure) {
+            LOG.debug("{}: the epochs are written again at the next flush", folder.path(), failure);
+            return false;
         }
     }
 

@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.log.recovery;
 
+import io.sluice.log.file.LogFile;
+import java.util.stream.Collectors;
+import java.util.TreeSet;
+import java.util.NavigableSet;
 import io.sluice.log.LogCorruptException;
 import io.sluice.log.epoch.LeaderEpochHistory;
 import io.sluice.log.file.LogFiles;
@@ -55,6 +59,8 @@ public final class LogFolder {
 
     private final LogFiles files;
     private final Path folder;
+    /** Null until the folder has been listed. Listing it for every roll and eviction would take longer with each segment. */
+    private NavigableSet<Long> snapshots;
 
     public LogFolder(LogFiles files, Path folder) {
         this.files = files;
@@ -126,17 +132,23 @@ public final class LogFolder {
         files.writeAtomically(folder.resolve(EPOCHS), history.encode(), durable);
     }
 
+    /** Any thread may call this. */
+    void forceEpochs() throws IOException {
+        try (LogFile file = files.open(folder.resolve(EPOCHS))) {
+            file.force();
+        }
+        files.forceDirectory(folder);
+    }
+
     /**
      * The newest whole snapshot that is not beyond an offset.
      *
      * @return null if there is none
      */
     public ProducerSnapshot readSnapshot(long upTo) throws IOException {
-        List<Long> offsets = snapshotOffsets();
-        offsets.sort(Comparator.reverseOrder());
-        for (long offset : offsets) {
+        for (long offset : snapshots().headSet(upTo, true).descendingSet()) {
             Path file = folder.resolve(SegmentFiles.name(offset, SNAPSHOT_ENDING));
-            ByteBuffer content = offset <= upTo ? files.readWhole(file) : null;
+            ByteBuffer content = files.readWhole(file);
             if (content != null) {
                 try {
                     return ProducerSnapshot.decode(content, file.toString());
@@ -152,23 +164,18 @@ public final class LogFolder {
     public void writeSnapshot(ProducerStates producers, long logEndOffset) throws IOException {
         Path file = folder.resolve(SegmentFiles.name(logEndOffset, SNAPSHOT_ENDING));
         files.writeAtomically(file, producers.encode(logEndOffset), false);
-        List<Long> offsets = snapshotOffsets();
-        offsets.sort(Comparator.reverseOrder());
+        snapshots().add(logEndOffset);
         // An eviction needs one below the high watermark, so a tiered log deletes its snapshots with their segments.
         TierFile tier = readTier();
         long keptFrom = tier.mark().isTiered() ? tier.evictedBefore() : Long.MAX_VALUE;
-        for (int i = SNAPSHOTS_KEPT; i < offsets.size(); i++) {
-            if (offsets.get(i) < keptFrom) {
-                deleteSnapshot(offsets.get(i));
-            }
+        while (snapshots.size() > SNAPSHOTS_KEPT && snapshots.first() < keptFrom) {
+            deleteSnapshot(snapshots.first());
         }
     }
 
     public void deleteSnapshotsBelow(long offset) throws IOException {
-        for (long snapshot : snapshotOffsets()) {
-            if (snapshot < offset) {
-                deleteSnapshot(snapshot);
-            }
+        for (long snapshot : List.copyOf(snapshots().headSet(offset))) {
+            deleteSnapshot(snapshot);
         }
     }
 
@@ -197,28 +204,26 @@ public final class LogFolder {
 
     /** A truncated log: what was known of producers beyond its end is wrong now. */
     public void deleteSnapshotsBeyond(long offset) throws IOException {
-        for (long snapshot : snapshotOffsets()) {
-            if (snapshot > offset) {
-                deleteSnapshot(snapshot);
-                // If a power loss brought it back, it would be applied to other records.
-                files.forceDirectory(folder);
-            }
+        for (long snapshot : List.copyOf(snapshots().tailSet(offset, false))) {
+            deleteSnapshot(snapshot);
+            // If a power loss brought it back, it would be applied to other records.
+            files.forceDirectory(folder);
         }
     }
 
     private void deleteSnapshot(long offset) throws IOException {
         files.delete(folder.resolve(SegmentFiles.name(offset, SNAPSHOT_ENDING)));
+        snapshots.remove(offset);
     }
 
-    private List<Long> snapshotOffsets() throws IOException {
-        List<Long> offsets = new ArrayList<>();
-        for (LogFiles.Entry entry : files.list(folder)) {
-            long offset = SegmentFiles.baseOffset(entry.name(), SNAPSHOT_ENDING);
-            if (offset >= 0) {
-                offsets.add(offset);
-            }
+    private NavigableSet<Long> snapshots() throws IOException {
+        if (snapshots == null) {
+            snapshots = files.list(folder).stream()
+                    .map(entry -> SegmentFiles.baseOffset(entry.name(), SNAPSHOT_ENDING))
+                    .filter(offset -> offset >= 0)
+                    .collect(Collectors.toCollection(TreeSet::new));
         }
-        return offsets;
+        return snapshots;
     }
 
     private long[] readValues(String name, int count) throws IOException {

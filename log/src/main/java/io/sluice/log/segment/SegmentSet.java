@@ -169,11 +169,17 @@ public final class SegmentSet {
         return segments.get(segments.size() - 1);
     }
 
-    /** Takes the oldest segments away and deletes their files. Not the active one. */
-    public void deleteOldest(int count) throws IOException {
+    /** Takes the oldest segments out of the log. Not the active one. */
+    public List<Segment> takeOldest(int count) {
         List<Segment> gone = List.of(Arrays.copyOf(segments, count));
-        replace(gone, List.of());
-        for (Segment segment : gone) {
+        segments = Arrays.copyOfRange(segments, count, segments.length);
+        sumClosed();
+        return gone;
+    }
+
+    /** The same, and deletes their files. */
+    public void deleteOldest(int count) throws IOException {
+        for (Segment segment : takeOldest(count)) {
             segment.delete();
         }
     }

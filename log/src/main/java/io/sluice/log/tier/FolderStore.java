@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.log.tier;
 
+import java.util.concurrent.Semaphore;
 import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import static java.nio.file.StandardOpenOption.WRITE;
 
@@ -40,6 +41,12 @@ public final class FolderStore implements ObjectStore {
 
     private static final String DRAFT = ".draft";
     private static final int RENAME_ATTEMPTS_MAX = 100;
+
+    /** A segment is copied and forced in slices, because one large force holds up the appends to the same disk. */
+    private static final long SLICE_BYTES = 8 << 20;
+
+    /** Partitions tend to roll together, and their copies must leave processors for the clients. */
+    private final Semaphore copies = new Semaphore(Math.max(1, Runtime.getRuntime().availableProcessors() / 2), true);
 
     private final LogFiles files = new NioLogFiles();
     private final Path root;
@@ -109,20 +116,31 @@ public final class FolderStore implements ObjectStore {
         }
     }
 
-    private static void copy(Content content, Path draft) throws IOException {
+    private void copy(Content content, Path draft) throws IOException {
         try (FileChannel out = FileChannel.open(draft, CREATE_NEW, WRITE)) {
             for (long done = 0; done < content.fileBytes(); ) {
-                long copied =
-                        content.file().channel().transferTo(content.position() + done, content.fileBytes() - done, out);
+                long copied = copySlice(content, done, out);
                 if (copied <= 0) {
                     throw new IOException("the local file ends " + (content.fileBytes() - done) + " bytes early");
                 }
                 done += copied;
+                if (done < content.fileBytes()) {
+                    out.force(false);
+                }
             }
             for (ByteBuffer tail = content.tail().duplicate(); tail.hasRemaining(); ) {
                 out.write(tail);
             }
             out.force(false);
+        }
+    }
+
+    private long copySlice(Content content, long from, FileChannel out) throws IOException {
+        copies.acquireUninterruptibly();
+        try {
+            return content.file().channel().transferTo(content.position() + from, Math.min(SLICE_BYTES, content.fileBytes() - from), out);
+        } finally {
+            copies.release();
         }
     }
 

@@ -42,6 +42,8 @@ public final class MemoryFiles implements LogFiles {
     private final Map<Path, Inode> forcedNames = new HashMap<>();
     private final List<Change> changes = new ArrayList<>();
     private int operationsLeft = Integer.MAX_VALUE;
+    private int listings;
+    private int forces;
     private int operations;
     private long room = Long.MAX_VALUE;
 
@@ -121,6 +123,14 @@ public final class MemoryFiles implements LogFiles {
         forcedNames.put(name, inode);
     }
 
+    public synchronized int forces() {
+        return forces;
+    }
+
+    public synchronized int listings() {
+        return listings;
+    }
+
     @Override
     public synchronized LogFile open(Path file) throws NoSuchFileException {
         Inode inode = names.get(file);
@@ -143,6 +153,7 @@ public final class MemoryFiles implements LogFiles {
 
     @Override
     public synchronized List<Entry> list(Path folder) {
+        listings++;
         List<Entry> entries = new ArrayList<>();
         names.forEach((name, inode) -> {
             if (name.getParent().equals(folder)) {
@@ -196,6 +207,7 @@ public final class MemoryFiles implements LogFiles {
 
     @Override
     public synchronized void forceDirectory(Path folder) {
+        forces++;
         operation();
         changes.clear();
         forcedNames.clear();

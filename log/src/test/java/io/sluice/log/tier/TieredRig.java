@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.log.tier;
 
+import java.util.concurrent.Executor;
+import io.sluice.log.LogLimits;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.log.AppendResult;
@@ -37,6 +39,7 @@ final class TieredRig {
     final MemoryStore store = new MemoryStore();
     final Deque<Runnable> downloads = new ArrayDeque<>();
     MemoryFiles files = new MemoryFiles();
+    Executor background = Runnable::run;
     long nowMs = START_MS;
     PartitionLog log;
     TieredLog tiered;
@@ -59,7 +62,7 @@ final class TieredRig {
     /** Starts with empty caches. */
     void open(MemoryFiles left) throws IOException {
         files = left;
-        LogContext context = LogContext.of(files, () -> Instant.ofEpochMilli(nowMs));
+        LogContext context = LogContext.of(files, () -> Instant.ofEpochMilli(nowMs), task -> background.execute(task), LogLimits.DEFAULTS);
         tier = new Tier(
                 store,
                 context,

@@ -51,7 +51,7 @@ final class Bucket {
         Weather weather = world.weather;
         return new Tier(
                 access,
-                logs(new SimulatedDisk(world)),
+                logs(new SimulatedDisk(world), Runnable::run),
                 new Tier.Settings(
                         Path.of("cache"),
                         1 << 20,
@@ -63,9 +63,9 @@ final class Bucket {
     }
 
     /** Producers never expire, so that they can be compared. */
-    LogContext logs(LogFiles files) {
+    LogContext logs(LogFiles files, Executor background) {
         return LogContext.of(
-                files, world, Runnable::run, new LogLimits(1 << 20, 1_000, Long.MAX_VALUE, 1_000, 0, Long.MAX_VALUE));
+                files, world, background, new LogLimits(1 << 20, 1_000, Long.MAX_VALUE, 1_000, 0, Long.MAX_VALUE));
     }
 
     Manifest manifest() {

@@ -70,6 +70,9 @@ final class Machine {
             if (isUp()) {
                 action.run(replica);
             }
+            while (isUp() && !replica.background.isEmpty() && !world.goesWrong(70)) {
+                replica.background.remove(world.below(replica.background.size())).run();
+            }
             if (isUp()) {
                 replica.check();
             }

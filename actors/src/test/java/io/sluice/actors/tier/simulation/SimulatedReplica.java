@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.tier.simulation;
 
+import io.sluice.log.recovery.Durability;
 import io.sluice.actors.partition.FilePartitionStore;
 import io.sluice.actors.partition.PartitionStore;
 import io.sluice.actors.partition.StoredReplicaLog;
@@ -38,6 +39,8 @@ import org.slf4j.Logger;
 final class SimulatedReplica implements Tiering.Host, Tiering.Leader {
     final Deque<ReplicaState> persisting = new ArrayDeque<>();
     final List<Runnable> transfers = new ArrayList<>();
+    /** The log's evictions, and the forces of its epochs. */
+    final List<Runnable> background = new ArrayList<>();
     final Deque<TierStep.Completion> mailbox = new ArrayDeque<>();
     PartitionStore log;
     Tiering tiering;
@@ -66,11 +69,20 @@ final class SimulatedReplica implements Tiering.Host, Tiering.Leader {
     }
 
     void start(ReplicaCore.Identity identity) throws IOException {
-        log = FilePartitionStore.opener(simulation.bucket.logs(machine.disk)).open(Path.of("log"), simulation.config());
+        log = FilePartitionStore.opener(simulation.bucket.logs(machine.disk, this::inBackground)).open(Path.of("log"), simulation.config());
         tiering = world.mistake.tiering(this, log.isTiered());
         replicaLog = new StoredReplicaLog(log, tiering);
         core = new ReplicaCore(identity, machine.state, replicaLog);
         perform(core.start());
+    }
+
+    /** Segments are forced at once: recovery can't tell a segment that is lost before that from a gap that compaction has left. */
+    private void inBackground(Runnable task) {
+        if (task.getClass().getNestHost() == Durability.class) {
+            task.run();
+        } else {
+            background.add(task);
+        }
     }
 
     void stop() throws IOException {

@@ -32,11 +32,11 @@ class TierSimulationTest {
     /** Where the rare mistakes showed last. The search begins there, so a stale entry only costs time. */
     private static final Map<TierMistake, Long> FIRST_SEEDS = Map.of(
             TierMistake.SWEEPS_BEFORE_THE_CLAIM,
-            41L,
+            119L,
             TierMistake.SWEEPS_A_HIGHER_EPOCH,
-            12L,
+            477L,
             TierMistake.ELECTS_UNCLEANLY_WITHOUT_THE_MANIFEST,
-            67L);
+            114L);
 
     private static final Logger LOGS = (Logger) LoggerFactory.getLogger("io.sluice.log");
     private static Level usualLevel;

@@ -1,0 +1,99 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.log.tier;
+
+import io.sluice.log.file.LogFiles;
+import io.sluice.log.segment.SegmentFiles;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import static org.assertj.core.api.Assertions.assertThat;
+
+class EvictionTest {
+    private static final Path FOLDER = Path.of("/data/t/0");
+
+    private final Deque<Runnable> background = new ArrayDeque<>();
+
+    private TieredRig uploaded(int records) throws IOException {
+        TieredRig rig = new TieredRig();
+        rig.append(records);
+        rig.tiered.roll();
+        rig.upload();
+        rig.background = background::add;
+        return rig;
+    }
+
+    private static List<String> names(TieredRig rig) {
+        return rig.files.list(FOLDER).stream().map(LogFiles.Entry::name).toList();
+    }
+
+    @Test
+    void theWriterDoesNotWaitForTheDisk() throws IOException {
+        TieredRig rig = uploaded(40);
+
+        rig.tiered.evictBefore(Long.MAX_VALUE);
+
+        assertThat(rig.log.view().localStartOffset()).isEqualTo(40);
+        assertThat(names(rig)).contains(SegmentFiles.log(0)).doesNotContain("tier");
+        background.forEach(Runnable::run);
+        assertThat(names(rig)).contains("tier").doesNotContain(SegmentFiles.log(0));
+    }
+
+    @Test
+    void rollsDoNotWaitForTheDiskEither() throws IOException {
+        TieredRig rig = uploaded(0);
+        rig.append(40);
+        background.forEach(Runnable::run);
+        int before = rig.files.forces();
+
+        rig.append(40);
+
+        assertThat(rig.files.forces()).isEqualTo(before);
+        assertThat(names(rig)).contains("recovery-point");
+    }
+
+    @Test
+    void aStopCompletesIt() throws IOException {
+        TieredRig rig = uploaded(40);
+        rig.tiered.evictBefore(Long.MAX_VALUE);
+
+        rig.log.close();
+
+        assertThat(names(rig)).contains("tier").doesNotContain(SegmentFiles.log(0));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4, 5})
+    void aPowerLossLeavesNoHoleWhereAnEvictedSegmentWasNeverForced(int seed) throws IOException {
+        TieredRig rig = uploaded(0);
+        rig.append(40);
+        rig.tiered.roll();
+        rig.uploadAndEvict();
+        rig.append(40);
+        rig.log.force();
+        rig.log.maintain();
+        rig.files.forceDirectory(FOLDER);
+
+        rig.open(rig.files.afterPowerLoss(new Random(seed)));
+
+        rig.log.advanceHighWatermark(Long.MAX_VALUE);
+        assertThat(rig.readCommitted()).hasSize(80);
+    }
+
+    @Test
+    void rollsAndEvictionsDoNotListTheFolder() throws IOException {
+        TieredRig rig = uploaded(40);
+        int before = rig.files.listings();
+
+        rig.append(40);
+        rig.uploadAndEvict();
+
+        assertThat(rig.log.view().localStartOffset()).isGreaterThan(40);
+        assertThat(rig.files.listings()).isEqualTo(before);
+    }
+}
