@@ -25,6 +25,7 @@ def rows():
     yield "latency of 50 ms: first record, ms", values("first", "first_record_ms"), [], "under 300"
     yield "latency of 50 ms: one partition, MB/s", values("history", "mb_s"), [], "100"
     yield "live reader beside that, p99 ms; alone", values("live-beside-history", "p99_ms"), values("live-alone", "p99_ms"), "at most 1.2"
+    yield ("the same; beside a reader of local records", values("live-beside-history", "p99_ms"), values("live-beside-on-disk", "p99_ms"), "")
     yield "ten times the disk: refused records", values("disk-write", "refused"), [], "0"
     yield "ten times the disk: records read; written", values("disk-read", "records"), values("disk-write", "records"), "all"
     yield "new replica: copied, MB", values("replica", "copied_mb"), [], "at most two segments"

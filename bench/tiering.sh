@@ -125,12 +125,14 @@ run_folder() {
 
 # The cache holds a quarter of the history, so that each pass downloads all of it.
 run_latency() {
-  local records turn live=(rate=500 warmup=3 "records=$((500 * (3 + $(n 9) + 1)))")
+  local records turn other live=(rate=500 warmup=3 "records=$((500 * (3 + $(n 9) + 1)))")
   records=$(n 1100000) label=sluice
   start_store "$data/store" 50
   start start-sluice.sh "$data" "${s3[@]}" "sluice.tier.cache.bytes=$((2 * segment))"
   topic history 1 "${tiered[@]}" local.retention.bytes=1
   topic live 1 "${tiered[@]}"
+  topic on-disk 1
+  fill on-disk "$records" 1024
   fill history "$records" 1024
   step evicted history history-evicted "behind=$((segment / 1024))" | record
   for turn in 1 3 5; do step first history first "offset=$((records * turn / 8))" | record; done
@@ -138,9 +140,11 @@ run_latency() {
   for turn in $(seq "$turns"); do
     step read history history "records=$records" | record
     step live live live-alone "${live[@]}" | record
-    step read history history-beside-live "records=$records" "seconds=$(($(n 9) + 6))" | record &
-    step live live live-beside-history "${live[@]}" | record
-    wait $!
+    for other in history on-disk; do
+      step read $other $other-beside-live "records=$records" "seconds=$(($(n 9) + 6))" | record &
+      step live live live-beside-$other "${live[@]}" | record
+      wait $!
+    done
   done
 }
 
@@ -214,9 +218,10 @@ run_outage() {
 
 run_untiered() {
   [ -x "$against/bin/sluice" ] || { echo "untiered needs --against DISTRIBUTION" >&2; exit 2; }
-  local own=$DISTRIBUTION
+  local own=$DISTRIBUTION order=(this other)
   for _ in $(seq "$turns"); do
-    for label in this other; do
+    order=("${order[1]}" "${order[0]}") # the machine treats the first and the second of a pair differently
+    for label in "${order[@]}"; do
       warm_memory
       DISTRIBUTION=$([ $label = this ] && echo "$own" || echo "$against") start start-sluice.sh "$data"
       echo "$started" | record
