@@ -104,6 +104,15 @@ final class CandidateRole extends ReplicaRole {
         }
     }
 
+    /** Nobody else repeats a candidacy that sharding has not asked for, and one in an outdated set may never end. */
+    @Override
+    void onTakeOver(int from, ReplicaMessage.TakeOver takeOver) {
+        if (replica.set().version() > set.version()) {
+            replica.stepDown(epoch);
+            replica.role().onTakeOver(from, takeOver);
+        }
+    }
+
     /** What it has promised binds it still, but its log can't be had. */
     @Override
     void gone(int broker) {

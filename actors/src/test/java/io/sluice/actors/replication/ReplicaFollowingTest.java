@@ -89,6 +89,21 @@ class ReplicaFollowingTest {
     }
 
     @Test
+    void aCandidateOfAnOutdatedSetTakesOverAgain() {
+        // Given
+        ReplicaCore core = rig.core(THREE, 1, new ReplicaState(0, 0));
+        core.campaign(0);
+        assertThat(core.receive(3, new ReplicaMessage.TakeOver(0))).isEmpty();
+        core.changeSet(new ReplicaSet(1, List.of(1, 2), 3));
+
+        // When
+        List<ReplicaEffect> effects = core.receive(3, new ReplicaMessage.TakeOver(0));
+
+        // Then
+        assertThat(effects).contains(new ReplicaEffect.TakesOver(0));
+    }
+
+    @Test
     void aFollowerDoesNotTurnAwayForALeaderOfThePast() {
         // Given: 2 has taken over from 3
         ReplicaCore core = rig.core(THREE, 1, ReplicaState.BLANK);
