@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.system.workload;
 
+import java.util.HashMap;
 import io.sluice.system.checker.Event;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -95,8 +96,11 @@ final class RecordingProducer extends Client {
         }
     }
 
+    /** A batch that has grown during an outage must still fit into the small segments of a tiered topic. */
     private KafkaProducer<byte[], byte[]> newProducer() {
-        return new KafkaProducer<>(config, new ByteArraySerializer(), new ByteArraySerializer());
+        Map<String, Object> settings = new HashMap<>(config);
+        settings.put("batch.size", 4096);
+        return new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
     }
 
     private void send(TopicPartition partition) {
