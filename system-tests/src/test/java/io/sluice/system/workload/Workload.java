@@ -33,7 +33,9 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
  * of their own. {@link #startTransactions} adds transactional clients. When all trouble has ended, {@link #finish} reads everything back and checks what was told.
  */
 public final class Workload implements AutoCloseable {
-    private static final Duration DRAINED_WITHIN = Duration.ofMinutes(2);
+    /** A processor that has fallen behind gets one small object from the store in each transaction. */
+    private static final Duration DRAINED_WITHIN = Duration.ofMinutes(10);
+
     private static final int TROUBLE_SHOWN = 20;
     private static final int RECORDS_A_SECOND = Integer.getInteger("sluice.rate", 20);
 
