@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.log.segment;
 
-import java.util.ArrayDeque;
+import java.util.LinkedHashSet;
+import java.util.Set;
 
 /**
  * Bounds how many segment files a node keeps open ({@code sluice.log.open.segments.max}): the one that was not used for
@@ -10,7 +11,7 @@ import java.util.ArrayDeque;
  */
 public final class OpenSegments {
     private final int max;
-    private final ArrayDeque<SegmentHandle> open = new ArrayDeque<>();
+    private final Set<SegmentHandle> open = new LinkedHashSet<>();
     private long closedForRoom;
 
     /** @param max files kept open */
@@ -32,12 +33,13 @@ public final class OpenSegments {
     }
 
     synchronized void opened(SegmentHandle handle) {
-        open.addLast(handle);
+        open.add(handle);
         int chances = open.size();
         while (open.size() > max) {
-            SegmentHandle oldest = open.removeFirst();
+            SegmentHandle oldest = open.iterator().next();
+            open.remove(oldest);
             if (oldest.wasUsedSinceAsked() && chances-- > 0) {
-                open.addLast(oldest);
+                open.add(oldest);
             } else {
                 closedForRoom++;
                 oldest.letGo();

@@ -6,6 +6,7 @@ import io.sluice.log.batch.BatchHeader;
 import io.sluice.log.file.LogFile;
 import io.sluice.log.file.LogFiles;
 import java.io.IOException;
+import java.lang.ref.SoftReference;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -36,6 +37,9 @@ public final class Segment {
 
     // Published. The size and end of a segment that is no longer written to never change.
     private volatile SegmentIndex.Snapshot publishedIndex;
+    /** Takes its place unless the segment is written to. Indexes can need 4 MB for each GB, so the collector may drop this one. */
+    private SoftReference<SegmentIndex.Snapshot> cachedIndex;
+
     private volatile RecentBatches.Snapshot publishedRecent = RecentBatches.Snapshot.EMPTY;
     private volatile long maxTimestampMs = UNKNOWN;
 
@@ -323,20 +327,35 @@ public final class Segment {
     /** The index; loaded, or built anew from the batches' headers, if it is not in memory. */
     public SegmentIndex.Snapshot index() throws IOException {
         SegmentIndex.Snapshot known = publishedIndex;
-        return known != null ? known : loadIndex().snapshot();
+        return known != null ? known : cachedIndex();
     }
 
-    private synchronized SegmentIndex loadIndex() throws IOException {
-        if (index == null) {
-            IndexFile.Content content = indexFile.load(sizeBytes);
-            if (content == null) {
-                content = buildIndex(IndexFile.REBUILD_INTERVAL_BYTES);
-            }
-            maxTimestampMs = content.maxTimestampMs();
-            index = content.index();
-            publishedIndex = index.snapshot();
+    private synchronized SegmentIndex.Snapshot cachedIndex() throws IOException {
+        SegmentIndex.Snapshot known =
+                publishedIndex != null || cachedIndex == null ? publishedIndex : cachedIndex.get();
+        if (known == null) {
+            known = readIndex().snapshot();
+            cachedIndex = new SoftReference<>(known);
         }
-        return index;
+        return known;
+    }
+
+    /** For the writer. */
+    private synchronized void loadIndex() throws IOException {
+        if (index == null) {
+            index = readIndex();
+            publishedIndex = index.snapshot();
+            cachedIndex = null;
+        }
+    }
+
+    private SegmentIndex readIndex() throws IOException {
+        IndexFile.Content content = indexFile.load(sizeBytes);
+        if (content == null) {
+            content = buildIndex(IndexFile.REBUILD_INTERVAL_BYTES);
+        }
+        maxTimestampMs = content.maxTimestampMs();
+        return content.index();
     }
 
     private IndexFile.Content buildIndex(int intervalBytes) throws IOException {
@@ -380,8 +399,13 @@ public final class Segment {
     // ---- the writer again ---------------------------------------------------------------------------------------
 
     /** The segment is complete: nothing is appended any more. */
-    public void seal() {
+    public synchronized void seal() {
         publishedRecent = RecentBatches.Snapshot.EMPTY;
+        if (index != null) {
+            cachedIndex = new SoftReference<>(index.snapshot());
+            index = null;
+            publishedIndex = null;
+        }
     }
 
     /** Cuts off the batch that holds {@code offset} and all behind it. */
