@@ -30,6 +30,9 @@ public final class LogMeters implements ProducerStates.Listener {
     /** Memory that the keys of running compactions take now. */
     public final LongAdder keyMapBytes = new LongAdder();
 
+    /** Segments that have left their logs, and are still on disk. */
+    public final LongAdder evictingBytes = new LongAdder();
+
     public final LongAdder producersExpired = new LongAdder();
     public final LongAdder producersEvicted = new LongAdder();
 

@@ -312,7 +312,7 @@ public final class PartitionLog implements AutoCloseable {
             folder.writeLogStart(offset, config.flushMessages() <= 1);
             logStartOffset = offset;
             highWatermark = Math.max(highWatermark, offset);
-            checkpoints.change(checkpoints.epochs().truncateFromStart(offset));
+            checkpoints.startAt(offset);
             writer.markChanged();
         }
     }

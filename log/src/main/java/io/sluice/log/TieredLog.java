@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.log;
 
-import io.sluice.log.recovery.Evictions;
 import io.sluice.log.append.LogWriter;
 import io.sluice.log.epoch.LeaderEpochHistory;
 import io.sluice.log.file.DiskFullException;
 import io.sluice.log.producer.ProducerSnapshot;
 import io.sluice.log.recovery.Checkpoints;
+import io.sluice.log.recovery.Evictions;
 import io.sluice.log.recovery.LogFolder;
 import io.sluice.log.recovery.TierFile;
 import io.sluice.log.segment.Segment;
@@ -61,7 +61,7 @@ public final class TieredLog {
         this.segments = segments;
         this.checkpoints = checkpoints;
         this.writer = writer;
-        this.evictions = new Evictions(folder, context.background());
+        this.evictions = new Evictions(folder, context);
         this.mark = file.mark();
         this.stored = file.mark();
         this.evictedBefore = file.evictedBefore();

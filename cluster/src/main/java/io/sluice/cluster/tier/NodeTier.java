@@ -118,7 +118,10 @@ public final class NodeTier implements AutoCloseable {
             return false;
         }
         long cacheBytes = cacheBytes();
-        relief.relieve(disk, appendedBytes, used.chunks());
+        // Without this, each check would evict the same excess again.
+        DiskSpace soon = new DiskSpace(
+                disk.total(), disk.free() + logs.meters().evictingBytes.sum());
+        relief.relieve(soon, appendedBytes, used.chunks());
         return cacheBytes() < cacheBytes;
     }
 

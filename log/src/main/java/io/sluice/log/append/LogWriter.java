@@ -221,7 +221,7 @@ public final class LogWriter {
         try {
             complete.storeIndex();
             folder.writeSnapshot(producers, settledEnd);
-            checkpoints.advanceTo(durability.forcedUpTo());
+            checkpoints.advanceTo(durability.forcedUpTo(), logEndOffset);
         } catch (IOException e) {
             // Only a quicker opening is lost; if the disk is full, the write that follows says so.
             LOG.warn(
@@ -289,7 +289,7 @@ public final class LogWriter {
             force();
         }
         durability.forceInBackground(segments.array(), logEndOffset);
-        checkpoints.advanceTo(durability.forcedUpTo());
+        checkpoints.advanceTo(durability.forcedUpTo(), logEndOffset);
     }
 
     /** Removes the batch that holds the offset and all later ones. */

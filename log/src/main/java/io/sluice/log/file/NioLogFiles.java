@@ -67,7 +67,11 @@ public final class NioLogFiles implements LogFiles {
         List<Entry> entries = new ArrayList<>();
         try (DirectoryStream<Path> files = Files.newDirectoryStream(folder)) {
             for (Path file : files) {
-                entries.add(new Entry(file.getFileName().toString(), Files.size(file)));
+                try {
+                    entries.add(new Entry(file.getFileName().toString(), Files.size(file)));
+                } catch (NoSuchFileException deletedMeanwhile) {
+                    // The others are still there.
+                }
             }
         } catch (NoSuchFileException | NotDirectoryException e) {
             return List.of();

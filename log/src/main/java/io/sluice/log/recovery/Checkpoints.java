@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.log.recovery;
 
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.Executor;
-import java.util.concurrent.CompletableFuture;
 import io.sluice.log.epoch.LeaderEpochHistory;
 import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * What a log keeps in the small files beside its segments, and when it is stored there: the leader-epoch history, the recovery
@@ -26,6 +26,7 @@ public final class Checkpoints {
     private boolean epochsUnforced;
     /** Tells whether the file of the current epochs is on disk. Null if nobody forces it. */
     private CompletableFuture<Boolean> forcing;
+
     private long recoveryPoint;
     private boolean marked;
 
@@ -60,6 +61,13 @@ public final class Checkpoints {
         }
     }
 
+    /** The log start has moved. This needs no force: recovery trims an older file in the same way. */
+    public void startAt(long offset) {
+        LeaderEpochHistory trimmed = epochs.truncateFromStart(offset);
+        epochsUnsaved |= !trimmed.equals(epochs);
+        epochs = trimmed;
+    }
+
     /** The log is about to be changed. */
     public void beforeWrite() throws IOException {
         beforeWrite(folder);
@@ -77,13 +85,13 @@ public final class Checkpoints {
     }
 
     /** Like {@link #forcedUpTo}, but never waits for the disk: the recovery point stays until the epochs have been forced in the background. */
-    public void advanceTo(long offset) throws IOException {
-        if (epochsUnforced && forcing == null) {
+    public void advanceTo(long offset, long logEndOffset) throws IOException {
+        if (epochsUnforced && forcing == null && logEndOffset > recoveryPoint) {
             forceEpochsInBackground();
         }
         if (forcing != null && forcing.isDone()) {
             epochsUnforced &= !forcing.join();
-            epochsUnsaved = epochsUnforced; // After a failed force, the kernel may have dropped the content.
+            epochsUnsaved |= epochsUnforced; // After a failed force, the kernel may have dropped the content.
             forcing = null;
         }
         if (!epochsUnforced) {

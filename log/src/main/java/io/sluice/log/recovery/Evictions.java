@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.log.recovery;
 
+import io.sluice.log.LogContext;
 import io.sluice.log.segment.Segment;
 import java.io.IOException;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,23 +20,29 @@ import org.slf4j.LoggerFactory;
 public final class Evictions {
     private static final Logger LOG = LoggerFactory.getLogger(Evictions.class);
 
-    private record Eviction(TierFile file, List<Segment> segments) {}
+    private record Eviction(TierFile file, List<Segment> segments) {
+        long bytes() {
+            return segments.stream().mapToLong(Segment::sizeBytes).sum();
+        }
+    }
 
     private final LogFolder folder;
-    private final Executor background;
+    private final LogContext context;
     private final Queue<Eviction> waiting = new ConcurrentLinkedQueue<>();
     private volatile boolean failed;
 
-    public Evictions(LogFolder folder, Executor background) {
+    public Evictions(LogFolder folder, LogContext context) {
         this.folder = folder;
-        this.background = background;
+        this.context = context;
     }
 
     /** @param segments no longer belong to the log */
     public void add(TierFile file, List<Segment> segments) {
-        waiting.add(new Eviction(file, segments));
+        Eviction eviction = new Eviction(file, segments);
+        context.meters().evictingBytes.add(eviction.bytes());
+        waiting.add(eviction);
         try {
-            background.execute(this::attempt);
+            context.background().execute(this::attempt);
         } catch (RejectedExecutionException stopping) {
             failed = true;
         }
@@ -69,7 +75,7 @@ public final class Evictions {
                 for (Segment segment : eviction.segments()) {
                     segment.delete();
                 }
-                waiting.remove();
+                removeFirst();
             }
             failed = false;
         } catch (IOException failure) {
@@ -80,7 +86,14 @@ public final class Evictions {
 
     /** The log is closed. Waits for the eviction that is under way, and leaves the others to the next opening. */
     public synchronized void abandon() {
-        waiting.forEach(eviction -> eviction.segments().forEach(Segment::close));
-        waiting.clear();
+        while (!waiting.isEmpty()) {
+            removeFirst().segments().forEach(Segment::close);
+        }
+    }
+
+    private Eviction removeFirst() {
+        Eviction first = waiting.remove();
+        context.meters().evictingBytes.add(-first.bytes());
+        return first;
     }
 }

@@ -1,12 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.log.recovery;
 
-import io.sluice.log.file.LogFile;
-import java.util.stream.Collectors;
-import java.util.TreeSet;
-import java.util.NavigableSet;
 import io.sluice.log.LogCorruptException;
 import io.sluice.log.epoch.LeaderEpochHistory;
+import io.sluice.log.file.LogFile;
 import io.sluice.log.file.LogFiles;
 import io.sluice.log.producer.ProducerSnapshot;
 import io.sluice.log.producer.ProducerStates;
@@ -14,9 +11,10 @@ import io.sluice.log.segment.SegmentFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.zip.CRC32C;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

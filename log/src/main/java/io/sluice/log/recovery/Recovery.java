@@ -122,7 +122,7 @@ public final class Recovery {
                 recoveryPoint,
                 stop != null,
                 epochs,
-                stored != null && (!clean || rebuilds),
+                stored != null && (!clean || rebuilds || epochs.lastEpoch() < stored.lastEpoch()),
                 Replay.run(context, folder, segments, endOffset),
                 tier);
     }

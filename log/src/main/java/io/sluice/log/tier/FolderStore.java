@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.log.tier;
 
-import java.util.concurrent.Semaphore;
 import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import static java.nio.file.StandardOpenOption.WRITE;
 
@@ -27,6 +26,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.UUID;
+import java.util.concurrent.Semaphore;
 
 /**
  * Objects as files below a folder, which several processes may share. An object is written as a draft, forced, and renamed under the lock of its key.
@@ -46,7 +46,8 @@ public final class FolderStore implements ObjectStore {
     private static final long SLICE_BYTES = 8 << 20;
 
     /** Partitions tend to roll together, and their copies must leave processors for the clients. */
-    private final Semaphore copies = new Semaphore(Math.max(1, Runtime.getRuntime().availableProcessors() / 2), true);
+    private final Semaphore copies =
+            new Semaphore(Math.max(1, Runtime.getRuntime().availableProcessors() / 2), true);
 
     private final LogFiles files = new NioLogFiles();
     private final Path root;
@@ -138,7 +139,9 @@ public final class FolderStore implements ObjectStore {
     private long copySlice(Content content, long from, FileChannel out) throws IOException {
         copies.acquireUninterruptibly();
         try {
-            return content.file().channel().transferTo(content.position() + from, Math.min(SLICE_BYTES, content.fileBytes() - from), out);
+            return content.file()
+                    .channel()
+                    .transferTo(content.position() + from, Math.min(SLICE_BYTES, content.fileBytes() - from), out);
         } finally {
             copies.release();
         }

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.log.tier;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.sluice.log.file.LogFiles;
 import io.sluice.log.segment.SegmentFiles;
 import java.io.IOException;
@@ -12,7 +14,6 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
 
 class EvictionTest {
     private static final Path FOLDER = Path.of("/data/t/0");
@@ -40,8 +41,11 @@ class EvictionTest {
 
         assertThat(rig.log.view().localStartOffset()).isEqualTo(40);
         assertThat(names(rig)).contains(SegmentFiles.log(0)).doesNotContain("tier");
+        assertThat(rig.context.meters().evictingBytes.sum())
+                .isEqualTo(rig.tiered.mark().bytes());
         background.forEach(Runnable::run);
         assertThat(names(rig)).contains("tier").doesNotContain(SegmentFiles.log(0));
+        assertThat(rig.context.meters().evictingBytes.sum()).isZero();
     }
 
     @Test
@@ -55,6 +59,35 @@ class EvictionTest {
 
         assertThat(rig.files.forces()).isEqualTo(before);
         assertThat(names(rig)).contains("recovery-point");
+    }
+
+    @Test
+    void theRecoveryPointMovesAlthoughTheLogStartKeepsMoving() throws IOException {
+        TieredRig rig = uploaded(0);
+
+        for (int round = 1; round <= 3; round++) {
+            rig.append(2);
+            rig.log.deleteRecordsBefore(round);
+            rig.log.maintain();
+            background.forEach(Runnable::run);
+        }
+
+        assertThat(names(rig)).contains("recovery-point");
+    }
+
+    @Test
+    void anEpochWithoutRecordsDoesNotClaimThoseThatComeAfterARestart() throws IOException {
+        TieredRig rig = uploaded(0);
+        rig.append(2);
+        rig.log.beginEpoch(5);
+        rig.log.close();
+        rig.open(rig.files);
+        rig.append(2);
+        rig.log.close();
+
+        rig.open(rig.files);
+
+        assertThat(rig.log.view().epochAt(3)).isEqualTo(1);
     }
 
     @Test

@@ -1,13 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.log.tier;
 
-import java.util.concurrent.Executor;
-import io.sluice.log.LogLimits;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.log.AppendResult;
 import io.sluice.log.LogConfig;
 import io.sluice.log.LogContext;
+import io.sluice.log.LogLimits;
 import io.sluice.log.LogSlice;
 import io.sluice.log.LogView;
 import io.sluice.log.NotCachedException;
@@ -29,6 +28,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.Executor;
 
 /** A tiered log in memory, with the least that a leader does. Downloads run only when a test lets them. */
 final class TieredRig {
@@ -41,6 +41,7 @@ final class TieredRig {
     MemoryFiles files = new MemoryFiles();
     Executor background = Runnable::run;
     long nowMs = START_MS;
+    LogContext context;
     PartitionLog log;
     TieredLog tiered;
     Tier tier;
@@ -62,7 +63,8 @@ final class TieredRig {
     /** Starts with empty caches. */
     void open(MemoryFiles left) throws IOException {
         files = left;
-        LogContext context = LogContext.of(files, () -> Instant.ofEpochMilli(nowMs), task -> background.execute(task), LogLimits.DEFAULTS);
+        context = LogContext.of(
+                files, () -> Instant.ofEpochMilli(nowMs), task -> background.execute(task), LogLimits.DEFAULTS);
         tier = new Tier(
                 store,
                 context,

@@ -71,7 +71,9 @@ final class Machine {
                 action.run(replica);
             }
             while (isUp() && !replica.background.isEmpty() && !world.goesWrong(70)) {
-                replica.background.remove(world.below(replica.background.size())).run();
+                replica.background
+                        .remove(world.below(replica.background.size()))
+                        .run();
             }
             if (isUp()) {
                 replica.check();

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.tier.simulation;
 
-import io.sluice.log.recovery.Durability;
 import io.sluice.actors.partition.FilePartitionStore;
 import io.sluice.actors.partition.PartitionStore;
 import io.sluice.actors.partition.StoredReplicaLog;
@@ -21,6 +20,7 @@ import io.sluice.log.LogView;
 import io.sluice.log.TierMark;
 import io.sluice.log.TieredLog;
 import io.sluice.log.producer.ProducerSnapshot;
+import io.sluice.log.recovery.Durability;
 import io.sluice.log.tier.ObjectName;
 import io.sluice.log.tier.PartitionObjects;
 import io.sluice.log.tier.Tier;
@@ -41,6 +41,7 @@ final class SimulatedReplica implements Tiering.Host, Tiering.Leader {
     final List<Runnable> transfers = new ArrayList<>();
     /** The log's evictions, and the forces of its epochs. */
     final List<Runnable> background = new ArrayList<>();
+
     final Deque<TierStep.Completion> mailbox = new ArrayDeque<>();
     PartitionStore log;
     Tiering tiering;
@@ -69,7 +70,8 @@ final class SimulatedReplica implements Tiering.Host, Tiering.Leader {
     }
 
     void start(ReplicaCore.Identity identity) throws IOException {
-        log = FilePartitionStore.opener(simulation.bucket.logs(machine.disk, this::inBackground)).open(Path.of("log"), simulation.config());
+        log = FilePartitionStore.opener(simulation.bucket.logs(machine.disk, this::inBackground))
+                .open(Path.of("log"), simulation.config());
         tiering = world.mistake.tiering(this, log.isTiered());
         replicaLog = new StoredReplicaLog(log, tiering);
         core = new ReplicaCore(identity, machine.state, replicaLog);
