@@ -34,13 +34,16 @@ final class AkkaConfig {
                         PeerTrust.ROLE,
                         Peers.APPENDS_ROLE,
                         ReplicaAllocationStrategy.ROLE_PREFIX + settings.nodeId())));
-        return (settings.cluster().hasSeeds() ? own.withFallback(several(settings, loader)) : own)
+        return own.withFallback(
+                        settings.cluster().hasSeeds()
+                                ? several(settings, loader)
+                                : ConfigFactory.parseResources(loader, "sluice-single.conf"))
                 .withFallback(ConfigFactory.parseResources(loader, "sluice-node.conf"))
                 .withFallback(ConfigFactory.defaultReference(loader))
                 .resolve();
     }
 
-    /** What only a node with others around it needs: a node that is alone stays idle. */
+    /** What only a node with others around it needs. */
     private static Config several(BrokerSettings settings, ClassLoader loader) {
         ClusterSettings cluster = settings.cluster();
         Duration interval = Duration.ofMillis(cluster.heartbeatIntervalMs());
