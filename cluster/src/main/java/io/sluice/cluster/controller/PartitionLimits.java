@@ -2,7 +2,11 @@
 package io.sluice.cluster.controller;
 
 import io.sluice.cluster.metadata.MetadataImage;
+import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
 import io.sluice.log.ErrorCode;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
@@ -13,15 +17,22 @@ public final class PartitionLimits {
     /** Partitions that one request may make, as in Kafka. */
     static final int PER_REQUEST_MAX = 10_000;
 
+    /** A replica with records keeps 11 kB alive, and a third of the heap is for young objects. */
+    private static final int HEAP_BYTES_PER_REPLICA = 18_000;
+
     private final int perTopicMax;
     private final int max;
+    private final long nodeReplicasMax;
     private final LongAdder refused = new LongAdder();
 
     /**
      * @param perTopicMax {@code sluice.topic.partitions.max}
      * @param max {@code sluice.partitions.max}: of all topics
+     * @param nodeReplicasMax {@code sluice.node.replicas.max}; 0 for as many as this JVM's heap holds
      */
-    public PartitionLimits(int perTopicMax, int max) {
+    public PartitionLimits(int perTopicMax, int max, int nodeReplicasMax) {
+        this.nodeReplicasMax =
+                nodeReplicasMax > 0 ? nodeReplicasMax : Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_REPLICA;
         this.perTopicMax = perTopicMax;
         this.max = max;
     }
@@ -44,19 +55,20 @@ public final class PartitionLimits {
 
     /** What there is room for beside the topics of an image, for one request. */
     Room beside(MetadataImage image) {
-        long there = 0;
-        for (MetadataImage.TopicInfo topic : image.topics().values()) {
-            there += topic.partitions().size();
-        }
-        return new Room(max - there);
+        Room room = new Room();
+        image.topics().values().forEach(topic -> room.count(topic.partitions(), 1));
+        return room;
     }
 
     /** Counts down what one request takes. */
     final class Room {
-        private long left;
+        private final Map<Integer, Integer> replicas = new HashMap<>();
+        private long left = max;
 
-        private Room(long left) {
-            this.left = left;
+        private void count(List<PartitionInfo> partitions, int each) {
+            left -= (long) each * partitions.size();
+            partitions.forEach(
+                    partition -> partition.replicas().forEach(broker -> replicas.merge(broker, each, Integer::sum)));
         }
 
         /**
@@ -74,9 +86,18 @@ public final class PartitionLimits {
             }
         }
 
-        /** So many are made. */
-        void take(int added) {
-            left -= added;
+        /** @throws Refusal if these would give a node too many replicas; then nothing is taken */
+        void take(List<PartitionInfo> added) throws Refusal {
+            count(added, 1);
+            for (PartitionInfo partition : added) {
+                for (int broker : partition.replicas()) {
+                    if (replicas.get(broker) > nodeReplicasMax) {
+                        count(added, -1);
+                        throw refusal("Node " + broker + " may have at most " + nodeReplicasMax
+                                + " replicas (sluice.node.replicas.max). Add nodes, or give all nodes a larger heap.");
+                    }
+                }
+            }
         }
 
         private Refusal refusal(String message) {

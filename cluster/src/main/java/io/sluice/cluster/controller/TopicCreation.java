@@ -60,7 +60,7 @@ final class TopicCreation {
                 room.check(partitions, partitions);
                 boolean internal = rules.internalTopics().named(topic.name()).isPresent();
                 MetadataRecord.TopicCreated created = create(image, groups, topic, internal, configs, partitions, live);
-                room.take(partitions);
+                room.take(created.partitions());
                 takenKeys.put(TopicNames.collisionKey(topic.name()), topic.name());
                 records.add(created);
                 TierChanges.recordFor(image, created.id(), configs).ifPresent(records::add);

@@ -40,7 +40,7 @@ final class TopicGrowth {
                                 ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                                 "This server does not host this topic-partition."));
                 List<PartitionInfo> added = grow(image, groups, topic, wanted, room, live);
-                room.take(added.size());
+                room.take(added);
                 records.add(new MetadataRecord.PartitionsAdded(topic.id(), added));
                 List<PartitionInfo> all = new ArrayList<>(topic.partitions());
                 all.addAll(added);

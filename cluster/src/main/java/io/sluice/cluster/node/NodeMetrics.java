@@ -30,7 +30,7 @@ final class NodeMetrics {
         metrics.logs(parts.logs.meters());
         published.counter(
                 "partitions.refused",
-                "topics not created or extended because there would be too many partitions (sluice.partitions.max)",
+                "topics not created or extended because there would be too many partitions (sluice.partitions.max, sluice.node.replicas.max)",
                 parts.partitionLimits.refused());
         published.gauge(
                 "metadata.offset",

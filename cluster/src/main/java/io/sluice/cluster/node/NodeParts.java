@@ -161,7 +161,8 @@ final class NodeParts {
         this.limits = NodeLimits.of(settings);
         this.topicMeters = new TopicMeters(options.metrics(), settings.intValue("sluice.metrics.topics.max"));
         this.meters = new PartitionMeters(topicMeters::traffic);
-        this.partitionLimits = new PartitionLimits(limits.partitionsPerTopic(), limits.partitions());
+        this.partitionLimits = new PartitionLimits(
+                limits.partitionsPerTopic(), limits.partitions(), settings.intValue("sluice.node.replicas.max"));
         this.rules = new CatalogConfigRules(settings, options.internalTopics());
         this.batches = new MetadataBatches(options.clock());
         this.folders = new PartitionFolders(directory.path());
@@ -267,7 +268,7 @@ final class NodeParts {
     private long logBytes() {
         LongAdder bytes = new LongAdder();
         partitions.forEachReplica((handle, actor) -> bytes.add(handle.view().sizeBytes()));
-        return bytes.sum();
+        return bytes.sum() + logs.meters().evictingBytes.sum();
     }
 
     /** Starting, deleting a topic and changing its retention all write metadata, so that log may use the reserve. */

@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Test;
 class AbsentBrokersTest {
     private static final Set<Integer> WITHOUT_2 = Set.of(1, 3);
 
-    private final ControllerCore core =
-            new ControllerCore(new ControllerCoreTest.Rules(), new PartitionLimits(1_000, 2_000), () -> new UUID(0, 7));
+    private final ControllerCore core = new ControllerCore(
+            new ControllerCoreTest.Rules(), new PartitionLimits(1_000, 2_000, 0), () -> new UUID(0, 7));
     private ClusterImage image = ClusterImage.EMPTY;
 
     @BeforeEach

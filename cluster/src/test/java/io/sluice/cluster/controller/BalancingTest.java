@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 class BalancingTest {
     private long ids = 100;
     private final ControllerCore core = new ControllerCore(
-            new ControllerCoreTest.Rules(), new PartitionLimits(1_000, 2_000), () -> new UUID(0, ids++));
+            new ControllerCoreTest.Rules(), new PartitionLimits(1_000, 2_000, 0), () -> new UUID(0, ids++));
     private ClusterImage image = ClusterImage.EMPTY;
     private final List<Integer> live = new ArrayList<>();
 

@@ -35,7 +35,7 @@ class ControllerActorTest {
     private final ActorTestKit kit = ActorTestKit.create();
     private final ControllerDirectory directory = new ControllerDirectory();
     private final ControllerActor.Parts parts = new ControllerActor.Parts(
-            new ControllerCore(new ControllerCoreTest.Rules(), new PartitionLimits(10, 100), UUID::randomUUID),
+            new ControllerCore(new ControllerCoreTest.Rules(), new PartitionLimits(10, 100, 0), UUID::randomUUID),
             new MetadataPublisher(),
             directory,
             new MetadataBatches(InstantSource.system()),

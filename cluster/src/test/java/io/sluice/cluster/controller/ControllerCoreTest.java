@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ControllerCoreTest {
     private long ids = 100;
-    private final PartitionLimits limits = new PartitionLimits(1_000, 1_500);
+    private final PartitionLimits limits = new PartitionLimits(1_000, 1_500, 0);
     private final ControllerCore core = new ControllerCore(new Rules(), limits, () -> new UUID(0, ids++));
     private ClusterImage image = empty();
 

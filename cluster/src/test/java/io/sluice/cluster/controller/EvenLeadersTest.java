@@ -58,7 +58,7 @@ class EvenLeadersTest {
     /** @param topicId its hash code selects the group of the first partition */
     private void cluster(int count, UUID topicId) {
         brokers = IntStream.rangeClosed(1, count).boxed().toList();
-        core = new ControllerCore(new ControllerCoreTest.Rules(), new PartitionLimits(1_000, 2_000), () -> topicId);
+        core = new ControllerCore(new ControllerCoreTest.Rules(), new PartitionLimits(1_000, 2_000, 0), () -> topicId);
         image = ClusterImage.EMPTY;
         run(new ControllerRequest.Bootstrap("c", GROUPS, brokers));
     }

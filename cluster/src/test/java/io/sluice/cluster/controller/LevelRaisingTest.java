@@ -22,7 +22,7 @@ class LevelRaisingTest {
 
     private static ControllerCore core(MetadataLevels levels) {
         return new ControllerCore(
-                new ControllerCoreTest.Rules(), new PartitionLimits(10, 100), UUID::randomUUID, levels);
+                new ControllerCoreTest.Rules(), new PartitionLimits(10, 100, 0), UUID::randomUUID, levels);
     }
 
     private <R> R run(ControllerRequest<R> request) {

@@ -45,7 +45,7 @@ class SecurityChangesTest {
     private void startController(int level, Users firstUsers) {
         core = new ControllerCore(
                 new ControllerCoreTest.Rules(),
-                new PartitionLimits(10, 100),
+                new PartitionLimits(10, 100, 0),
                 UUID::randomUUID,
                 new MetadataLevels(1, level),
                 firstUsers);

@@ -30,7 +30,7 @@ public final class TieredMetadata {
     public TieredMetadata(int level, String... settings) {
         rules = new CatalogConfigRules(BrokerSettings.parse(map(settings)), InternalTopics.with(List.of()));
         core = new ControllerCore(
-                rules, new PartitionLimits(100, 1_000), UUID::randomUUID, new MetadataLevels(1, level));
+                rules, new PartitionLimits(100, 1_000, 0), UUID::randomUUID, new MetadataLevels(1, level));
     }
 
     /** A new cluster whose brokers are registered. */

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** Which error a client gets where more than one thing is wrong, and what one request may not ask for: as in Kafka. */
 class TopicRefusalsTest {
-    private final PartitionLimits limits = new PartitionLimits(20_000, 50_000);
+    private final PartitionLimits limits = new PartitionLimits(20_000, 50_000, 6_000);
     private final ControllerCore core =
             new ControllerCore(new ControllerCoreTest.Rules(), limits, () -> new UUID(0, 7));
     private ClusterImage image = ClusterImage.EMPTY;
@@ -55,6 +55,18 @@ class TopicRefusalsTest {
         assertThat(create(topic("a", 5_000, 1, Map.of()), topic("b", 5_000, 1, Map.of())))
                 .extracting(TopicResult::error)
                 .containsOnly(ErrorCode.NONE);
+    }
+
+    @Test
+    void aNodeGetsNoMoreReplicasThanItsLimit() {
+        List<TopicResult> results = create(
+                topic("fits", 5_000, 3, Map.of()), topic("large", 999, 3, Map.of()), topic("small", 998, 3, Map.of()));
+
+        assertThat(results)
+                .extracting(TopicResult::error)
+                .containsExactly(ErrorCode.NONE, ErrorCode.INVALID_PARTITIONS, ErrorCode.NONE);
+        assertThat(results.get(1).message()).contains("at most 6000 replicas (sluice.node.replicas.max)");
+        assertThat(grow(List.of(3, 1, 2))).isEqualTo(ErrorCode.INVALID_PARTITIONS);
     }
 
     @Test
