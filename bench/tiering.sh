@@ -223,7 +223,7 @@ run_untiered() {
     order=("${order[1]}" "${order[0]}") # the machine treats the first and the second of a pair differently
     for label in "${order[@]}"; do
       warm_memory
-      DISTRIBUTION=$([ $label = this ] && echo "$own" || echo "$against") start start-sluice.sh "$data"
+      DISTRIBUTION=$([ "$label" = this ] && echo "$own" || echo "$against") start start-sluice.sh "$data"
       echo "$started" | record
       workloads "w0 w2 w4 w8" 0.25 | record
       clean

@@ -151,7 +151,7 @@ public final class SecurityLoad {
                 IN_FLIGHT,
                 partition -> Collections.nCopies(fetches * BATCHES_PER_FETCH, WireClient.produce(partition, batch)));
         measure(what + " consume", broker, partitions, fetches * perFetch, 1, partition -> IntStream.range(0, fetches)
-                .mapToObj(i -> WireClient.fetch(partition, i * perFetch, BATCHES_PER_FETCH * batch.sizeInBytes()))
+                .mapToObj(i -> WireClient.fetch(partition, i * perFetch, BATCHES_PER_FETCH * batch.sizeInBytes(), 0))
                 .toList());
     }
 

@@ -90,12 +90,14 @@ public final class WireClient extends SimpleChannelInboundHandler<ByteBuf> imple
         return new Request(frame(request, PRODUCE_VERSION), errorAt(partition), 0);
     }
 
-    static Request fetch(TopicPartition partition, long offset, int bytes) {
+    public static Request fetch(TopicPartition partition, long offset, int bytes, int waitMs) {
         var data = new FetchRequestData.FetchPartition()
                 .setPartition(partition.partition())
                 .setFetchOffset(offset)
                 .setPartitionMaxBytes(bytes);
         FetchRequestData request = new FetchRequestData()
+                .setMaxWaitMs(waitMs)
+                .setMinBytes(1)
                 .setTopics(List.of(new FetchRequestData.FetchTopic()
                         .setTopic(partition.topic())
                         .setPartitions(List.of(data))));
