@@ -161,8 +161,7 @@ final class NodeParts {
         this.limits = NodeLimits.of(settings);
         this.topicMeters = new TopicMeters(options.metrics(), settings.intValue("sluice.metrics.topics.max"));
         this.meters = new PartitionMeters(topicMeters::traffic);
-        this.partitionLimits = new PartitionLimits(
-                limits.partitionsPerTopic(), limits.partitions(), settings.intValue("sluice.node.replicas.max"));
+        this.partitionLimits = new PartitionLimits(limits.partitionsPerTopic(), limits.partitions(), replicasMax());
         this.rules = new CatalogConfigRules(settings, options.internalTopics());
         this.batches = new MetadataBatches(options.clock());
         this.folders = new PartitionFolders(directory.path());
@@ -215,6 +214,10 @@ final class NodeParts {
         this.leaderWaits = new LeaderWaits(leaderships, Duration.ofMillis(settings.leaderWaitMaxMs()));
         this.elections = new PreferredElections(leaderships, images::image, this::seekLeader);
         listen();
+    }
+
+    private int replicasMax() {
+        return options.settings().intValue("sluice.node.replicas.max");
     }
 
     private PartitionContext partitionContext() {
