@@ -192,7 +192,11 @@ class TieredClusterIT {
         createWithHistory("again");
         long localStart = topic.view(1).localStartOffset();
         topic.configure(Map.of("remote.storage.enable", "false", "remote.log.delete.on.disable", "true"));
-        awaitLogStart(localStart);
+        // A follower that was slow has restarted at the tiered end, so its local start can be later.
+        await().untilAsserted(() -> assertThat(List.of(1, 2, 3))
+                .map(topic::view)
+                .allMatch(view -> !view.tier().isTiered() && view.logStartOffset() == view.localStartOffset()));
+        assertThat(topic.view(1).logStartOffset()).isEqualTo(localStart);
         topic.assertReadableFrom(localStart);
 
         // When
