@@ -53,6 +53,9 @@ public final class LogWriter {
         this.durability = new Durability(context, folder.path(), recovered.recoveryPoint());
         this.logEndOffset = recovered.logEndOffset();
         this.lastEpoch = recovered.lastEpoch();
+        if (recovered.recoveryPoint() < logEndOffset) {
+            durability.fileMade(); // The process that made these segments may have died before it forced the folder.
+        }
         continueWith(recovered.producers());
     }
 

@@ -91,6 +91,18 @@ class EvictionTest {
     }
 
     @Test
+    void aSegmentOfAKilledProcessIsForcedWithItsFolder() throws IOException {
+        TieredRig rig = new TieredRig();
+        rig.append(2);
+        rig.open(rig.files);
+        int before = rig.files.forces();
+
+        rig.log.force();
+
+        assertThat(rig.files.forces()).isGreaterThan(before);
+    }
+
+    @Test
     void aStopCompletesIt() throws IOException {
         TieredRig rig = uploaded(40);
         rig.tiered.evictBefore(Long.MAX_VALUE);
