@@ -12,6 +12,11 @@
   <name>Sluice sql</name>
   <description>Streaming SQL: the language, and its queries as topologies of Kafka Streams</description>
 
+  <properties>
+    <!-- the last module that deploy waits for -->
+    <sluice.unit.forks>2</sluice.unit.forks>
+  </properties>
+
   <dependencies>
     <!-- only for io.sluice.engine.child and .login, which need nothing but the JDK -->
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-engine</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
