@@ -30,10 +30,10 @@ import java.util.function.LongSupplier;
  */
 final class Wakeups implements DataWaiter {
     /**
-     * The pause for each subscriber: two or three times what it takes to serve it, messages, socket and all. So the rounds of one partition keep at most half a processor busy, however its
+     * The pause for each subscriber: more than it takes to serve it, messages, socket and all. So the rounds of one partition keep less than one processor busy, however its
      * records come.
      */
-    static final long NANOS_PER_SUBSCRIBER = 80_000;
+    static final long NANOS_PER_SUBSCRIBER = 40_000;
 
     /** A shorter pause is none: few subscribers are cheap. */
     static final long MIN_LINGER_NANOS = 1_000_000;

@@ -184,7 +184,7 @@ class WakeupsTest {
 
     @Test
     void thePauseGrowsWithTheSubscribersUpToItsLimitAndIsNoneForAFew() {
-        for (int many : new int[] {1, 12, 13, 100, 500, 10_000}) {
+        for (int many : new int[] {1, 24, 25, 100, 500, 10_000}) {
             // Given
             Wakeups fresh = wakeups(Wakeups.NANOS_PER_SUBSCRIBER);
             for (int i = 0; i < many; i++) {

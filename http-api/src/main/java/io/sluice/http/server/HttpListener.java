@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.server;
 
-import akka.Done;
 import akka.NotUsed;
 import akka.actor.Cancellable;
 import akka.actor.typed.ActorSystem;
@@ -13,13 +12,12 @@ import akka.stream.SystemMaterializer;
 import akka.stream.TLSProtocol;
 import akka.stream.javadsl.BidiFlow;
 import akka.stream.javadsl.Flow;
-import akka.stream.javadsl.Keep;
-import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.TLSPlacebo;
-import akka.stream.javadsl.Tcp;
 import akka.util.ByteString;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -28,17 +26,14 @@ import java.util.concurrent.TimeUnit;
 
 /** A port that speaks HTTP/1.1, and on each connection what a response switches it to. */
 final class HttpListener {
-    private final Tcp.ServerBinding binding;
-    private final Lines lines;
-    private final Cancellable clock;
+    private final Lines lines = new Lines();
+    private final Materializer materializer;
+    private final ServerSettings settings;
+    private final Flow<ByteString, ByteString, NotUsed> http;
+    private final Duration idleTimeout;
     private final Optional<Https> https;
-
-    private HttpListener(Tcp.ServerBinding binding, Lines lines, Cancellable clock, Optional<Https> https) {
-        this.https = https;
-        this.binding = binding;
-        this.lines = lines;
-        this.clock = clock;
-    }
+    private final TcpListener tcp;
+    private final Cancellable clock;
 
     /**
      * Binds and serves.
@@ -46,29 +41,25 @@ final class HttpListener {
      * @param requests one for each connection; finds its {@link Line.On} among its attributes
      * @param idleTimeout a connection over which no byte has come or gone for so long, or a quarter more, is closed
      */
-    static CompletionStage<HttpListener> bind(
+    HttpListener(
             ActorSystem<?> system,
-            String host,
-            int port,
+            InetSocketAddress address,
             ServerSettings settings,
             ConnectionStage requests,
             Duration idleTimeout,
-            Optional<Https> https) {
-        Lines lines = new Lines();
-        Flow<ByteString, ByteString, NotUsed> http = http(system, settings, requests);
-        Materializer materializer = SystemMaterializer.get(system).materializer();
-        return Tcp.get(system)
-                .bind(host, port, settings.getBacklog(), settings.getSocketOptions(), false, Optional.<Duration>empty())
-                .mapAsyncUnordered(
-                        settings.getMaxConnections(), connection -> serve(connection, http, lines, https, materializer))
-                .to(Sink.ignore())
-                .run(materializer)
-                .thenApply(binding -> {
-                    Duration tick = idleTimeout.dividedBy(Lines.TICKS);
-                    Cancellable clock =
-                            system.scheduler().scheduleAtFixedRate(tick, tick, lines::tick, system.executionContext());
-                    return new HttpListener(binding, lines, clock, https);
-                });
+            Optional<Https> https)
+            throws IOException {
+        this.materializer = SystemMaterializer.get(system).materializer();
+        this.settings = settings;
+        this.http = http(system, settings, requests);
+        this.idleTimeout = idleTimeout;
+        this.https = https;
+        this.tcp = TcpListener.bind(
+                address, settings.getBacklog(), settings.getMaxConnections(), connection -> system.executionContext()
+                        .execute(() -> serve(connection)));
+        system.getWhenTerminated().thenRun(tcp::close);
+        Duration tick = idleTimeout.dividedBy(Lines.TICKS);
+        this.clock = system.scheduler().scheduleAtFixedRate(tick, tick, lines::tick, system.executionContext());
     }
 
     private static Flow<ByteString, ByteString, NotUsed> http(
@@ -84,28 +75,31 @@ final class HttpListener {
                                 settings.getStreamCancellationDelay(), Attributes.cancellationStrategyFailStage()))));
     }
 
-    /** Never fails: the listener would end. */
-    private static CompletionStage<Done> serve(
-            Tcp.IncomingConnection connection,
-            Flow<ByteString, ByteString, NotUsed> http,
-            Lines lines,
-            Optional<Https> https,
-            Materializer materializer) {
-        InetAddress address = connection.remoteAddress().getAddress();
-        Optional<TlsStage> tls = https.map(shared -> new TlsStage(shared, address));
-        return tls.map(stage -> connection.flow().join(BidiFlow.fromGraph(stage)))
-                .orElseGet(connection::flow)
-                .joinMat(new LineStage(http, lines, address, () -> tls.flatMap(TlsStage::certificate)), Keep.right())
-                .run(materializer);
+    private void serve(TcpListener.Connection connection) {
+        try {
+            Socket socket = connection.channel().socket();
+            socket.setTcpNoDelay(true);
+            settings.getSocketOptions().forEach(option -> option.afterConnect(socket));
+            InetAddress address = socket.getInetAddress();
+            Flow<ByteString, ByteString, NotUsed> bytes = Flow.fromGraph(new TcpStage(connection, idleTimeout));
+            Optional<TlsStage> tls = https.map(shared -> new TlsStage(shared, address));
+            tls.map(stage -> bytes.join(BidiFlow.fromGraph(stage)))
+                    .orElse(bytes)
+                    .join(new LineStage(http, lines, address, () -> tls.flatMap(TlsStage::certificate)))
+                    .run(materializer);
+        } catch (IOException | IllegalStateException goneOrStopping) {
+            connection.close();
+        }
     }
 
-    /** Stops the threads for TLS handshakes, after {@link #close}. Blocks. */
+    /** Stops the threads for sockets and TLS handshakes, after {@link #close}. Blocks. */
     void stopThreads() {
+        tcp.close();
         https.ifPresent(Https::close);
     }
 
     InetSocketAddress address() {
-        return binding.localAddress();
+        return tcp.address();
     }
 
     /**
@@ -115,11 +109,10 @@ final class HttpListener {
      * @return done when all connections are closed
      */
     CompletionStage<Void> close(Duration finishWithin) {
-        CompletableFuture<?> unbound = binding.unbind().toCompletableFuture();
-        CompletableFuture<Void> closed = lines.finish().toCompletableFuture();
-        CompletableFuture<Void> inTime = closed.copy()
+        CompletableFuture<Void> inTime = tcp.unbind()
                 .completeOnTimeout(null, finishWithin.toMillis(), TimeUnit.MILLISECONDS)
                 .thenRun(lines::abort);
-        return CompletableFuture.allOf(unbound, inTime, closed).whenComplete((done, failure) -> clock.cancel());
+        return CompletableFuture.allOf(inTime, lines.finish().toCompletableFuture())
+                .whenComplete((done, failure) -> clock.cancel());
     }
 }

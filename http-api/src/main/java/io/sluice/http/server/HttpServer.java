@@ -6,6 +6,7 @@ import akka.actor.typed.ActorSystem;
 import akka.http.javadsl.ServerBinding;
 import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.HttpResponse;
+import akka.http.javadsl.settings.ServerSettings;
 import akka.stream.KillSwitches;
 import akka.stream.Materializer;
 import akka.stream.SharedKillSwitch;
@@ -181,17 +182,8 @@ public final class HttpServer implements Protocol.Server {
                 return (peer, request) -> router.handle(peer, proxies.resolve(request));
             };
             Admission admission = new Admission(limits, metrics, proxies::contains, node.quotas()::admitConnection);
-            CompletableFuture<HttpListener> listener = HttpListener.bind(
-                            system,
-                            options.host(),
-                            options.port(),
-                            ServerConfig.of(
-                                    limits, options.sockets(), system.settings().config()),
-                            new ConnectionStage(admission, pages, serve.apply(all)),
-                            limits.idleTimeout(),
-                            https(node, options))
-                    .toCompletableFuture();
-            HttpListener bound = awaitBound(listener, system, new HostPort(options.host(), options.port()));
+            HttpListener bound =
+                    listen(node, system, address, options, new ConnectionStage(admission, pages, serve.apply(all)));
             return new HttpServer(
                             system,
                             blocking,
@@ -205,6 +197,22 @@ public final class HttpServer implements Protocol.Server {
         } catch (IOException | RuntimeException e) {
             ThreadPools.stop(blocking, FINISH_MAX);
             throw e;
+        }
+    }
+
+    private static HttpListener listen(
+            Node node, ActorSystem<?> system, InetSocketAddress address, HttpOptions options, ConnectionStage requests)
+            throws IOException {
+        if (system.getWhenTerminated().toCompletableFuture().isDone()) {
+            throw new IllegalStateException("could not start HTTP: the node has stopped");
+        }
+        ServerSettings settings = ServerConfig.of(
+                options.limits(), options.sockets(), system.settings().config());
+        try {
+            return new HttpListener(
+                    system, address, settings, requests, options.limits().idleTimeout(), https(node, options));
+        } catch (IOException e) {
+            throw cant(options.host(), options.port(), e);
         }
     }
 

@@ -3,7 +3,6 @@ package io.sluice.http.server;
 
 import akka.Done;
 import akka.NotUsed;
-import akka.japi.Pair;
 import akka.stream.Attributes;
 import akka.stream.FlowShape;
 import akka.stream.Graph;
@@ -12,17 +11,15 @@ import akka.stream.Outlet;
 import akka.stream.SubscriptionWithCancelException;
 import akka.stream.javadsl.Flow;
 import akka.stream.javadsl.Source;
-import akka.stream.stage.AbstractGraphStageWithMaterializedValue;
 import akka.stream.stage.AbstractInHandler;
 import akka.stream.stage.AbstractOutHandler;
 import akka.stream.stage.AsyncCallback;
+import akka.stream.stage.GraphStage;
 import akka.stream.stage.GraphStageLogic;
 import akka.util.ByteString;
 import io.sluice.http.auth.ClientCertificate;
 import java.net.InetAddress;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -41,8 +38,7 @@ import java.util.function.Supplier;
  * <p>Backpressure: bytes are asked for when the protocol asks for some, and taken from it when the connection takes some. Once the protocol takes no
  * more, what comes is thrown away until it has said its last: a connection with bytes that nobody has read is reset, and the client would not see the answer.
  */
-final class LineStage
-        extends AbstractGraphStageWithMaterializedValue<FlowShape<ByteString, ByteString>, CompletionStage<Done>> {
+final class LineStage extends GraphStage<FlowShape<ByteString, ByteString>> {
     private static final ByteString SWITCHING = ByteString.fromString("HTTP/1.1 101 ");
 
     private final Inlet<ByteString> in = Inlet.create("line.in");
@@ -70,15 +66,12 @@ final class LineStage
         return shape;
     }
 
-    /** The value is completed when the connection is over. */
     @Override
-    public Pair<GraphStageLogic, CompletionStage<Done>> createLogicAndMaterializedValuePair(Attributes inherited) {
-        Logic logic = new Logic();
-        return Pair.create(logic, logic.over);
+    public GraphStageLogic createLogic(Attributes inherited) {
+        return new Logic();
     }
 
     private final class Logic extends GraphStageLogic implements Line, Lines.Open {
-        private final CompletableFuture<Done> over = new CompletableFuture<>();
         private AsyncCallback<Done> abort;
         private Protocol protocol;
         private Graph<FlowShape<ByteString, ByteString>, ?> next;
@@ -170,7 +163,6 @@ final class LineStage
         public void postStop() {
             protocol.leave(null);
             lines.closed(this);
-            over.complete(Done.getInstance());
         }
 
         private void change() {

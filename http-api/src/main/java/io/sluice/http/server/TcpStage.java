@@ -1,0 +1,185 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.http.server;
+
+import akka.stream.Attributes;
+import akka.stream.FlowShape;
+import akka.stream.Inlet;
+import akka.stream.Outlet;
+import akka.stream.StreamTcpException;
+import akka.stream.SubscriptionWithCancelException;
+import akka.stream.stage.AsyncCallback;
+import akka.stream.stage.GraphStage;
+import akka.stream.stage.GraphStageLogic;
+import akka.stream.stage.InHandler;
+import akka.stream.stage.OutHandler;
+import akka.stream.stage.TimerGraphStageLogic;
+import akka.util.ByteString;
+import java.io.IOException;
+import java.net.StandardSocketOptions;
+import java.nio.ByteBuffer;
+import java.nio.channels.SelectionKey;
+import java.time.Duration;
+
+/**
+ * A socket as a stage: what comes in is sent, and what is received goes out. It reads only on demand, and asks for more only when the
+ * kernel has taken all. If the peer stops sending, answers are still sent. If the stream ends, the connection is closed after the last
+ * byte, and if the stream fails, it is reset.
+ */
+final class TcpStage extends GraphStage<FlowShape<ByteString, ByteString>> {
+    /** Of one read or write. The JDK keeps a direct buffer of that size for each thread. */
+    private static final int CHUNK_BYTES = 128 << 10;
+
+    private static final ThreadLocal<ByteBuffer> RECEIVED =
+            ThreadLocal.withInitial(() -> ByteBuffer.allocate(CHUNK_BYTES));
+
+    private final Inlet<ByteString> in = Inlet.create("tcp.in");
+    private final Outlet<ByteString> out = Outlet.create("tcp.out");
+    private final FlowShape<ByteString, ByteString> shape = FlowShape.of(in, out);
+    private final TcpListener.Connection connection;
+    private final Duration linger;
+
+    /** @param linger when the stream has ended, a peer that takes no bytes for so long loses the rest */
+    TcpStage(TcpListener.Connection connection, Duration linger) {
+        this.connection = connection;
+        this.linger = linger;
+    }
+
+    @Override
+    public FlowShape<ByteString, ByteString> shape() {
+        return shape;
+    }
+
+    @Override
+    public GraphStageLogic createLogic(Attributes inherited) {
+        return new Logic();
+    }
+
+    @FunctionalInterface
+    private interface Step {
+        void run() throws IOException;
+    }
+
+    private final class Logic extends TimerGraphStageLogic implements InHandler, OutHandler {
+        private ByteString unsent = ByteString.emptyByteString();
+        private boolean peerFinished;
+
+        Logic() {
+            super(shape);
+            setHandlers(in, out, this);
+        }
+
+        @Override
+        public void preStart() {
+            // The last bytes may have to wait when both ports are closed.
+            setKeepGoing(true);
+            AsyncCallback<Integer> ready = createAsyncCallback(operations -> attempt(() -> {
+                if ((operations & SelectionKey.OP_WRITE) != 0) {
+                    send();
+                }
+                if ((operations & SelectionKey.OP_READ) != 0 && !peerFinished) {
+                    receive();
+                }
+            }));
+            connection.onReady(ready::invoke);
+            pull(in);
+        }
+
+        @Override
+        public void postStop() {
+            connection.close();
+        }
+
+        @Override
+        public void onPush() {
+            unsent = grab(in);
+            attempt(this::send);
+        }
+
+        private void send() throws IOException {
+            while (unsent.nonEmpty()) {
+                ByteBuffer chunk = unsent.take(CHUNK_BYTES).asByteBuffer();
+                unsent = unsent.drop(connection.channel().write(chunk));
+                if (chunk.hasRemaining()) {
+                    connection.await(SelectionKey.OP_WRITE);
+                    break;
+                }
+            }
+            if (isClosed(in)) {
+                end();
+            } else if (unsent.isEmpty()) {
+                pull(in);
+            }
+        }
+
+        @Override
+        public void onPull() {
+            attempt(() -> connection.await(SelectionKey.OP_READ));
+        }
+
+        private void receive() throws IOException {
+            ByteBuffer buffer = RECEIVED.get().clear();
+            int count = connection.channel().read(buffer);
+            if (count < 0) {
+                peerFinished = true;
+                complete(out);
+            } else if (count > 0 && !isClosed(out)) {
+                push(out, ByteString.fromByteBuffer(buffer.flip()));
+            } else {
+                connection.await(SelectionKey.OP_READ);
+            }
+        }
+
+        @Override
+        public void onUpstreamFinish() {
+            end();
+        }
+
+        @Override
+        public void onDownstreamFinish(Throwable cause) {
+            if (cause instanceof SubscriptionWithCancelException.NonFailureCancellation) {
+                // The last bytes may still be on their way. Closing a socket with unread input would lose them, so
+                // input is discarded.
+                onPull();
+            } else {
+                reset(cause);
+            }
+        }
+
+        @Override
+        public void onUpstreamFailure(Throwable failure) {
+            reset(failure);
+        }
+
+        private void end() {
+            if (unsent.isEmpty()) {
+                completeStage();
+            } else {
+                scheduleOnce(linger, linger);
+            }
+        }
+
+        @Override
+        public void onTimer(Object key) {
+            // The kernel reports room only when there is much of it.
+            int before = unsent.length();
+            attempt(this::send);
+            if (unsent.length() == before) {
+                reset(new StreamTcpException("the peer does not read its last bytes"));
+            }
+        }
+
+        /** So that the peer does not take a broken answer for a complete one. */
+        private void reset(Throwable cause) {
+            attempt(() -> connection.channel().setOption(StandardSocketOptions.SO_LINGER, 0));
+            failStage(cause);
+        }
+
+        private void attempt(Step step) {
+            try {
+                step.run();
+            } catch (IOException failure) {
+                failStage(new StreamTcpException("the connection has failed: " + failure));
+            }
+        }
+    }
+}

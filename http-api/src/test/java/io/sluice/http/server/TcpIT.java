@@ -1,0 +1,168 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.http.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import akka.NotUsed;
+import akka.actor.ActorSystem;
+import akka.stream.javadsl.Flow;
+import akka.util.ByteString;
+import io.sluice.testing.Patience;
+import io.sluice.testing.Seed;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** {@link TcpListener} and {@link TcpStage}, with plain sockets on the other side. */
+class TcpIT {
+    private static final ActorSystem SYSTEM = ActorSystem.create("tcp");
+    private static final int WITHIN_MS = (int) Patience.WITHIN.toMillis();
+
+    /** More than the buffers of two sockets hold. */
+    private static final byte[] LARGE = new byte[32 << 20];
+
+    private TcpListener listener;
+
+    @BeforeAll
+    static void fill() {
+        new Random(Seed.get()).nextBytes(LARGE);
+    }
+
+    @AfterAll
+    static void stopSystem() {
+        SYSTEM.terminate();
+        SYSTEM.getWhenTerminated().toCompletableFuture().join();
+    }
+
+    @AfterEach
+    void stopListener() {
+        listener.close();
+    }
+
+    private void serve(int connectionsMax, Duration linger, Flow<ByteString, ByteString, NotUsed> server)
+            throws IOException {
+        listener = TcpListener.bind(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                10,
+                connectionsMax,
+                connection -> server.join(new TcpStage(connection, linger)).run(SYSTEM));
+    }
+
+    private Socket connect() throws IOException {
+        Socket socket =
+                new Socket(listener.address().getAddress(), listener.address().getPort());
+        socket.setSoTimeout(WITHIN_MS);
+        return socket;
+    }
+
+    private static Flow<ByteString, ByteString, NotUsed> answersOnceWithLarge() {
+        return Flow.of(ByteString.class).take(1).map(request -> ByteString.fromArrayUnsafe(LARGE));
+    }
+
+    private static int echo(Socket socket) throws IOException {
+        socket.getOutputStream().write(7);
+        return socket.getInputStream().read();
+    }
+
+    @Test
+    void theLastAnswerArrivesWholeAfterItsStreamHasEnded() throws IOException {
+        serve(1, Patience.WITHIN, answersOnceWithLarge());
+        try (Socket client = connect()) {
+            client.getOutputStream().write(1);
+
+            assertThat(Arrays.mismatch(client.getInputStream().readAllBytes(), LARGE))
+                    .isEqualTo(-1);
+        }
+    }
+
+    @Test
+    void aClientThatSendsMoreThanIsWantedGetsTheLastAnswer() throws IOException {
+        serve(1, Patience.WITHIN, answersOnceWithLarge());
+        try (Socket client = connect()) {
+            client.getOutputStream().write(LARGE);
+
+            assertThat(Arrays.mismatch(client.getInputStream().readAllBytes(), LARGE))
+                    .isEqualTo(-1);
+        }
+    }
+
+    @Test
+    void aClientThatHasFinishedSendingGetsItsAnswer() throws IOException {
+        serve(1, Patience.WITHIN, Flow.of(ByteString.class).reduce(ByteString::concat));
+        try (Socket client = connect()) {
+            client.getOutputStream().write(LARGE);
+            client.shutdownOutput();
+
+            assertThat(Arrays.mismatch(client.getInputStream().readAllBytes(), LARGE))
+                    .isEqualTo(-1);
+        }
+    }
+
+    @Test
+    void aStreamThatFailsResetsItsConnection() throws IOException {
+        serve(1, Patience.WITHIN, Flow.of(ByteString.class).map(request -> {
+            throw new IllegalStateException("planned");
+        }));
+        try (Socket client = connect()) {
+            assertThatThrownBy(() -> echo(client)).isInstanceOf(SocketException.class);
+        }
+    }
+
+    @Test
+    void aClientThatDoesNotReadItsLastAnswerLosesTheConnection() throws IOException {
+        serve(1, Duration.ofMillis(50), answersOnceWithLarge());
+        try (Socket client = connect()) {
+            client.getOutputStream().write(1);
+            await().until(() -> client.getInputStream().available() > 0);
+
+            assertThat(listener.unbind()).succeedsWithin(Patience.WITHIN);
+        }
+    }
+
+    @Test
+    void aConnectionBeyondTheLimitIsServedWhenAnotherHasEnded() throws IOException {
+        serve(1, Patience.WITHIN, Flow.create());
+        try (Socket first = connect();
+                Socket second = connect()) {
+            second.getOutputStream().write(2);
+            for (int round = 0; round < 100; round++) {
+                assertThat(echo(first)).isEqualTo(7);
+            }
+            assertThat(second.getInputStream().available()).isZero();
+
+            first.shutdownOutput();
+
+            assertThat(second.getInputStream().read()).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void openConnectionsGoOnWhenThePortIsFree() throws IOException {
+        serve(10, Patience.WITHIN, Flow.create());
+        CompletableFuture<Void> drained;
+        try (Socket client = connect()) {
+            echo(client);
+
+            drained = listener.unbind();
+
+            await().untilAsserted(
+                            () -> assertThatThrownBy(() -> connect().close()).isInstanceOf(ConnectException.class));
+            assertThat(echo(client)).isEqualTo(7);
+            assertThat(drained).isNotDone();
+        }
+        assertThat(drained).succeedsWithin(Patience.WITHIN);
+    }
+}
