@@ -18,8 +18,11 @@ import io.sluice.cluster.tier.TierCleanup;
 import io.sluice.cluster.tier.TierMetrics;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.RejectedExecutionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,6 +39,7 @@ final class PeriodicTasks {
     private final BrokerSettings settings;
     private final BrokerRegistration registration;
     private final Backlogs backlogs;
+    private final Map<Duration, List<Runnable>> tasks = new HashMap<>();
     private final List<Cancellable> tickers = new CopyOnWriteArrayList<>();
 
     PeriodicTasks(NodeParts parts, BrokerRegistration registration, Backlogs backlogs) {
@@ -115,10 +119,29 @@ final class PeriodicTasks {
         tickers.forEach(Cancellable::cancel);
     }
 
-    private void every(Duration interval, Runnable task) {
-        tickers.add(parts.system
-                .scheduler()
-                .scheduleWithFixedDelay(interval, interval, task, parts.system.executionContext()));
+    /** Tasks with the same interval share a timer, because waking up is most of what an idle node does. */
+    private synchronized void every(Duration interval, Runnable task) {
+        List<Runnable> group = tasks.computeIfAbsent(interval, first -> new CopyOnWriteArrayList<>());
+        group.add(task);
+        if (group.size() == 1) {
+            tickers.add(parts.system
+                    .scheduler()
+                    .scheduleWithFixedDelay(
+                            interval,
+                            interval,
+                            () -> group.forEach(PeriodicTasks::run),
+                            parts.system.executionContext()));
+        }
+    }
+
+    private static void run(Runnable task) {
+        try {
+            task.run();
+        } catch (RejectedExecutionException stopping) {
+            LOG.debug("a periodic task was refused", stopping);
+        } catch (RuntimeException failure) {
+            LOG.error("a periodic task has failed, and will run again", failure);
+        }
     }
 
     /** Only the partitions in which a producer may be due get a message. */
