@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Sluice beside the machine's limit, Kafka, Redis, NATS and RabbitMQ. The servers of a part run at once and take turns. README.md describes the parts.
 # Usage: bench/peers.sh [--what "limit backlog latency queue replicas"] [--warmup N] [--rounds N] [--scale S] [--against DIR] [--out DIR]
-#   --warmup   rounds that are not counted (2)
+#   --warmup   rounds that are not counted (3)
 #   --rounds   rounds that are counted (5)
 #   --scale    multiplies the work of a round, e.g. 0.05 for a trial (1)
 #   --against  the distribution of another build, which then takes part too
@@ -11,7 +11,7 @@
 # shellcheck disable=SC2317 # parts are called by name
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-what="limit backlog latency queue replicas" warmup=2 rounds=5 scale=1 against='' out=''
+what="limit backlog latency queue replicas" warmup=3 rounds=5 scale=1 against='' out=''
 while [ $# -gt 0 ]; do
   case $1 in
   --what) what=$2 ;;

@@ -132,11 +132,13 @@ run_replicas() {
 }
 
 # With five voters and five replicas, any two nodes may fail.
+# Nine young JVMs overload a small machine, so they get no second compiler and more patience. A killed node is still noticed by its port.
 run_nodes() {
   partitions=900 label=nine-nodes
   voters 5
+  settings+=(sluice.cluster.heartbeat.interval.ms=1000 sluice.cluster.heartbeat.pause.ms=30000)
   for node in $(seq 9); do
-    SLUICE_JAVA_OPTS="-Xmx128m ${SLUICE_JAVA_OPTS:-}" launch "$node"
+    SLUICE_JAVA_OPTS="-Xmx128m -XX:TieredStopAtLevel=1 ${SLUICE_JAVA_OPTS:-}" launch "$node"
     case $node in 5) await_ready 1 2 3 4 5 ;; [6-9]) await_ready "$node" ;; esac # a new cluster needs all its voters
   done
   step create create replicas=5
