@@ -21,9 +21,9 @@ import java.nio.channels.SelectionKey;
 import java.time.Duration;
 
 /**
- * A socket as a stage: what comes in is sent, and what is received goes out. It reads only on demand, and asks for more only when the
- * kernel has taken all. If the peer stops sending, answers are still sent. If the stream ends, the connection is closed after the last
- * byte, and if the stream fails, it is reset.
+ * A socket as a stage: what comes in is sent, and what is received goes out. It asks for more only when the kernel has taken all.
+ * It reads one chunk ahead of the demand, to notice a peer that leaves while its request waits. If the peer stops sending, answers are still
+ * sent. If the stream ends, the connection is closed after the last byte, and if the stream fails, it is reset.
  */
 final class TcpStage extends GraphStage<FlowShape<ByteString, ByteString>> {
     /** Of one read or write. The JDK keeps a direct buffer of that size for each thread. */
@@ -61,7 +61,7 @@ final class TcpStage extends GraphStage<FlowShape<ByteString, ByteString>> {
 
     private final class Logic extends TimerGraphStageLogic implements InHandler, OutHandler {
         private ByteString unsent = ByteString.emptyByteString();
-        private boolean peerFinished;
+        private ByteString received = ByteString.emptyByteString();
 
         Logic() {
             super(shape);
@@ -76,12 +76,13 @@ final class TcpStage extends GraphStage<FlowShape<ByteString, ByteString>> {
                 if ((operations & SelectionKey.OP_WRITE) != 0) {
                     send();
                 }
-                if ((operations & SelectionKey.OP_READ) != 0 && !peerFinished) {
+                if ((operations & SelectionKey.OP_READ) != 0) {
                     receive();
                 }
             }));
             connection.onReady(ready::invoke);
             pull(in);
+            readOn();
         }
 
         @Override
@@ -113,6 +114,14 @@ final class TcpStage extends GraphStage<FlowShape<ByteString, ByteString>> {
 
         @Override
         public void onPull() {
+            if (received.nonEmpty()) {
+                push(out, received);
+                readOn();
+            }
+        }
+
+        private void readOn() {
+            received = ByteString.emptyByteString();
             attempt(() -> connection.await(SelectionKey.OP_READ));
         }
 
@@ -120,12 +129,14 @@ final class TcpStage extends GraphStage<FlowShape<ByteString, ByteString>> {
             ByteBuffer buffer = RECEIVED.get().clear();
             int count = connection.channel().read(buffer);
             if (count < 0) {
-                peerFinished = true;
                 complete(out);
-            } else if (count > 0 && !isClosed(out)) {
-                push(out, ByteString.fromByteBuffer(buffer.flip()));
+            } else if (count == 0 || isClosed(out)) {
+                readOn();
             } else {
-                connection.await(SelectionKey.OP_READ);
+                received = ByteString.fromByteBuffer(buffer.flip());
+                if (isAvailable(out)) {
+                    onPull();
+                }
             }
         }
 
@@ -139,7 +150,7 @@ final class TcpStage extends GraphStage<FlowShape<ByteString, ByteString>> {
             if (cause instanceof SubscriptionWithCancelException.NonFailureCancellation) {
                 // The last bytes may still be on their way. Closing a socket with unread input would lose them, so
                 // input is discarded.
-                onPull();
+                readOn();
             } else {
                 reset(cause);
             }

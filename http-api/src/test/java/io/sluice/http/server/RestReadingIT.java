@@ -153,6 +153,7 @@ class RestReadingIT {
                             .getBytes(StandardCharsets.US_ASCII));
             Awaitility.await().until(() -> web.metric("sluice.http.waits") == 1);
         }
-        Awaitility.await().atMost(Duration.ofSeconds(90)).until(() -> web.metric("sluice.http.waits") == 0);
+        // The wait ends by itself after 60 s.
+        Awaitility.await().atMost(Duration.ofSeconds(45)).until(() -> web.metric("sluice.http.waits") == 0);
     }
 }

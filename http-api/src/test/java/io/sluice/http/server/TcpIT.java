@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import akka.Done;
 import akka.NotUsed;
 import akka.actor.ActorSystem;
 import akka.stream.javadsl.Flow;
+import akka.stream.javadsl.Sink;
+import akka.stream.javadsl.Source;
 import akka.util.ByteString;
 import io.sluice.testing.Patience;
 import io.sluice.testing.Seed;
@@ -109,6 +112,22 @@ class TcpIT {
             assertThat(Arrays.mismatch(client.getInputStream().readAllBytes(), LARGE))
                     .isEqualTo(-1);
         }
+    }
+
+    @Test
+    void aClientThatLeavesIsNoticedWithoutDemand() throws IOException {
+        CompletableFuture<Done> left = new CompletableFuture<>();
+        Sink<ByteString, NotUsed> neverAsks = Flow.of(ByteString.class)
+                .watchTermination((nothing, ended) -> {
+                    ended.thenAccept(left::complete);
+                    return nothing;
+                })
+                .to(Sink.never());
+        serve(1, Patience.WITHIN, Flow.fromSinkAndSource(neverAsks, Source.never()));
+
+        connect().close();
+
+        assertThat(left).succeedsWithin(Patience.WITHIN);
     }
 
     @Test
