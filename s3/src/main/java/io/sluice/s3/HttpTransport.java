@@ -91,6 +91,9 @@ final class HttpTransport implements SdkHttpClient {
             return new FilterInputStream(content) {
                 @Override
                 public int read(byte[] into, int offset, int length) throws IOException {
+                    if (watchdog.isShutdown()) {
+                        throw new IOException("the store is closed");
+                    }
                     progressNanos = System.nanoTime();
                     return in.read(into, offset, length);
                 }

@@ -188,6 +188,21 @@ class S3FaultsIT {
         }
     }
 
+    @Test
+    void closingEndsAnUploadThatIsUnderWay(@TempDir Path folder) throws IOException {
+        serve(exchange -> {
+            store.close();
+            exchange.getRequestBody().transferTo(OutputStream.nullOutputStream());
+            exchange.sendResponseHeaders(200, -1);
+            exchange.close();
+        });
+
+        try (LogFile file = largeFile(folder)) {
+            assertThatThrownBy(() -> store.put("key", new Content(file, 0, LARGE_BYTES, ByteBuffer.allocate(0))))
+                    .isExactlyInstanceOf(IOException.class);
+        }
+    }
+
     private static LogFile largeFile(Path folder) throws IOException {
         try (RandomAccessFile zeros = new RandomAccessFile(folder.resolve("log").toFile(), "rw")) {
             zeros.setLength(LARGE_BYTES);

@@ -27,7 +27,7 @@ public final class ThreadPools {
         try {
             if (!pool.awaitTermination(limit.toMillis(), TimeUnit.MILLISECONDS)) {
                 LOG.warn(
-                        "{} tasks are still reading logs {} s after shutdown; they will end on their own",
+                        "{} tasks still run {} s after shutdown, and will end on their own. Check the disk and the object store",
                         pool.getActiveCount(),
                         limit.toSeconds());
             }

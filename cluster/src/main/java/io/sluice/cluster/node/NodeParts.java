@@ -93,7 +93,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
@@ -110,7 +109,7 @@ final class NodeParts {
     final NodePorts ports;
     final Security security;
     final Quotas quotas;
-    final Executor background;
+    final BackgroundTasks background;
     final Limits limits;
     final PartitionLimits partitionLimits;
     final TopicMeters topicMeters;
@@ -157,7 +156,7 @@ final class NodeParts {
                 QuotaSettings.of(settings),
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
                 options.metrics());
-        this.background = system.dispatchers().lookup(DispatcherSelector.fromConfig(DispatcherNames.BACKGROUND));
+        this.background = BackgroundTasks.of(system);
         this.limits = NodeLimits.of(settings);
         this.topicMeters = new TopicMeters(options.metrics(), settings.intValue("sluice.metrics.topics.max"));
         this.meters = new PartitionMeters(topicMeters::traffic);

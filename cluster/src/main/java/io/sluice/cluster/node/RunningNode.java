@@ -45,6 +45,7 @@ import io.sluice.log.file.DiskReserve;
 import io.sluice.log.tier.Tier;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -63,6 +64,7 @@ import org.slf4j.LoggerFactory;
 final class RunningNode implements SluiceNode {
     private static final Logger LOG = LoggerFactory.getLogger(RunningNode.class);
     static final long CLOSE_PARTITIONS_TIMEOUT_MS = 30_000;
+    private static final Duration LAST_TASKS_TIMEOUT = Duration.ofSeconds(10);
 
     final NodeParts parts;
     final BrokerRegistration registration;
@@ -421,7 +423,9 @@ final class RunningNode implements SluiceNode {
 
     private void release() {
         parts.replicas.close();
-        parts.tier.close();
+        // These threads write files, so they must end before another node can have the data directory.
+        parts.tier.stop(LAST_TASKS_TIMEOUT);
+        parts.background.awaitIdle(LAST_TASKS_TIMEOUT);
         parts.security.close();
         try {
             parts.states.close();

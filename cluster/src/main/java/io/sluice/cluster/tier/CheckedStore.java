@@ -113,6 +113,9 @@ final class CheckedStore implements ObjectStore {
     }
 
     private <T> T call(Call<T> call) throws IOException {
+        if (closed) {
+            throw new IOException("the node is stopping");
+        }
         if (!verified) {
             verify();
         }
@@ -188,7 +191,7 @@ final class CheckedStore implements ObjectStore {
         });
     }
 
-    /** Does not wait for a check that is under way. */
+    /** Refuses further requests. Does not wait for those that are under way, nor for a check. */
     @Override
     public void close() {
         closed = true;

@@ -10,6 +10,7 @@ import io.sluice.log.tier.ChunkCache;
 import io.sluice.log.tier.ObjectStore;
 import io.sluice.log.tier.Tier;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -19,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A node's tiered storage. Until it is used it has no thread and makes no request. Thread-safe. */
-public final class NodeTier implements AutoCloseable {
+public final class NodeTier {
     private static final Logger LOG = LoggerFactory.getLogger(NodeTier.class);
 
     /** The cache may take this part of {@code sluice.disk.max.bytes}. */
@@ -35,8 +36,8 @@ public final class NodeTier implements AutoCloseable {
     private final StoreLocation location;
     private final CheckedStore store;
     private final AtomicBoolean inspecting = new AtomicBoolean();
+    private final TierThreads threads = new TierThreads();
     private volatile Tier tier;
-    private boolean closed;
 
     /** @param dynamic gives a setting that may change while the node runs */
     public NodeTier(ServiceContext node, LogContext logs, Function<String, LongSupplier> dynamic) {
@@ -78,10 +79,7 @@ public final class NodeTier implements AutoCloseable {
 
     private synchronized Tier create() {
         if (tier == null) {
-            tier = new Tier(store, logs, settings, Tier.Threads.start());
-            if (closed) {
-                tier.close();
-            }
+            tier = new Tier(store, logs, settings, threads.executors());
         }
         return tier;
     }
@@ -146,13 +144,10 @@ public final class NodeTier implements AutoCloseable {
         }
     }
 
-    @Override
-    public synchronized void close() {
-        closed = true;
-        if (tier != null) {
-            tier.close();
-        } else {
-            store.close();
-        }
+    /** Blocks until the requests that are under way have ended, or until the limit of their threads is over. */
+    public void stop(Duration limit) {
+        store.close();
+        ifUsed().ifPresent(Tier::close);
+        threads.stop(limit);
     }
 }

@@ -185,6 +185,17 @@ class CheckedStoreTest {
     }
 
     @Test
+    void aClosedStoreGetsNoMoreRequests() throws IOException {
+        store.put("a", CONTENT);
+
+        store.close();
+
+        assertThatThrownBy(() -> store.delete("a")).hasMessage("the node is stopping");
+        assertThat(bucket.objects.keys()).contains("c/a");
+        assertThat(store.outages.failures.sum()).isZero();
+    }
+
+    @Test
     void conflictsAndMissingObjectsAreNoFailures() {
         assertThatThrownBy(() -> store.get("a", 0)).isInstanceOf(ObjectStore.NoSuchObjectException.class);
         assertThatThrownBy(() -> store.replace("a", ByteBuffer.allocate(1), "old"))

@@ -53,6 +53,7 @@ public final class FolderStore implements ObjectStore {
     private final Path root;
     private final Path work;
     private volatile boolean used;
+    private volatile boolean closed;
     private volatile long sweptMs;
     private volatile Listing unfinished;
 
@@ -139,6 +140,9 @@ public final class FolderStore implements ObjectStore {
     private long copySlice(Content content, long from, FileChannel out) throws IOException {
         copies.acquireUninterruptibly();
         try {
+            if (closed) {
+                throw new IOException("the store is closed");
+            }
             return content.file()
                     .channel()
                     .transferTo(content.position() + from, Math.min(SLICE_BYTES, content.fileBytes() - from), out);
@@ -309,7 +313,9 @@ public final class FolderStore implements ObjectStore {
     }
 
     @Override
-    public void close() {}
+    public void close() {
+        closed = true;
+    }
 
     @Override
     public String toString() {

@@ -89,6 +89,7 @@ public interface ObjectStore extends AutoCloseable {
         return false;
     }
 
+    /** A long upload that is under way fails soon. Does not wait for that. */
     @Override
     void close();
 }

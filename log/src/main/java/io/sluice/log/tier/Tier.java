@@ -3,23 +3,12 @@ package io.sluice.log.tier;
 
 import io.sluice.log.LogContext;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 
 /** What the tiered logs of a node share: the store, the threads that wait for it, and the caches. Thread-safe. */
 public final class Tier implements AutoCloseable {
-    private static final int UPLOAD_THREADS = 4;
-    private static final int DOWNLOAD_THREADS = 12;
-    private static final long IDLE_THREAD_SECONDS = 30;
-    private static final long RETRY_MIN_MS = 500;
-    private static final long RETRY_MAX_MS = 1_500;
     private static final long INDEXES_HEAP_BYTES = 32 << 20;
 
     /**
@@ -46,30 +35,7 @@ public final class Tier implements AutoCloseable {
      *
      * @param afterPause runs a task when it is time to try a download again
      */
-    public record Threads(Executor uploads, Executor downloads, Executor afterPause) {
-        /** Threads that exist only while they have work. They are never interrupted, which would close a segment's file. */
-        public static Threads start() {
-            return new Threads(
-                    pool("sluice-tier-upload", UPLOAD_THREADS),
-                    pool("sluice-tier-download", DOWNLOAD_THREADS),
-                    task -> CompletableFuture.delayedExecutor(
-                                    ThreadLocalRandom.current().nextLong(RETRY_MIN_MS, RETRY_MAX_MS),
-                                    TimeUnit.MILLISECONDS,
-                                    Runnable::run)
-                            .execute(task));
-        }
-
-        private static Executor pool(String name, int threads) {
-            ThreadPoolExecutor pool = new ThreadPoolExecutor(
-                    threads, threads, IDLE_THREAD_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
-                        Thread thread = new Thread(task, name);
-                        thread.setDaemon(true);
-                        return thread;
-                    });
-            pool.allowCoreThreadTimeOut(true);
-            return pool;
-        }
-    }
+    public record Threads(Executor uploads, Executor downloads, Executor afterPause) {}
 
     private final ObjectStore store;
     private final LogContext logs;
@@ -130,17 +96,11 @@ public final class Tier implements AutoCloseable {
         return stoppedPartitions;
     }
 
+    /** Whoever has opened the store and started the threads ends them. */
     @Override
     public void close() {
         uploadRate.close();
         downloadRate.close();
-        for (Executor executor : List.of(threads.uploads(), threads.downloads())) {
-            if (executor instanceof ThreadPoolExecutor pool) {
-                pool.shutdown();
-                pool.getQueue().clear();
-            }
-        }
         chunks.close();
-        store.close();
     }
 }

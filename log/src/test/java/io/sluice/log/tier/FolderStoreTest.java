@@ -4,6 +4,8 @@ package io.sluice.log.tier;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sluice.log.file.LogFile;
+import io.sluice.log.file.NioLogFiles;
 import io.sluice.testing.store.StoreContract;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -108,6 +110,19 @@ class FolderStoreTest extends StoreContract {
         assertThatThrownBy(() -> store.replace("a/key", bytes(""), "old"))
                 .isInstanceOf(ObjectStore.ConflictException.class);
 
+        assertThat(root().resolve(".work")).isDirectoryNotContaining("glob:**.draft");
+    }
+
+    @Test
+    void aClosedStoreCopiesNoMoreOfASegment() throws IOException {
+        store.close();
+
+        try (LogFile file = new NioLogFiles().open(Files.write(share.resolve("log"), new byte[1]))) {
+            assertThatThrownBy(() -> store.put("a/key", new ObjectStore.Content(file, 0, 1, bytes(""))))
+                    .hasMessageEndingWith("the store is closed");
+        }
+
+        assertThat(other.list("a/", "")).isEmpty();
         assertThat(root().resolve(".work")).isDirectoryNotContaining("glob:**.draft");
     }
 
