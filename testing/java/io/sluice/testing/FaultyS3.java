@@ -255,9 +255,17 @@ public final class FaultyS3 implements AutoCloseable {
         }
     }
 
+    /** Nothing is written into its folder afterwards. */
     @Override
     public void close() {
         server.stop(0);
         threads.shutdownNow();
+        try {
+            if (!threads.awaitTermination(1, TimeUnit.MINUTES)) {
+                throw new IllegalStateException("a request to the store does not end");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 }

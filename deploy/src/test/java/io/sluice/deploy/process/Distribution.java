@@ -187,7 +187,11 @@ public final class Distribution {
         @Override
         public void close() {
             if (process.isAlive()) {
-                process.destroyForcibly().onExit().join();
+                // SQL and Connect would stop by themselves, and still write into the test's folder.
+                List<ProcessHandle> children = process.descendants().toList();
+                process.destroyForcibly();
+                children.forEach(ProcessHandle::destroyForcibly);
+                process.onExit().join();
             }
         }
 
