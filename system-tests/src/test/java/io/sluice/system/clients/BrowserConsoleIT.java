@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.errors.WakeupException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
@@ -28,11 +29,16 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The console of three nodes in headless Chromium: every room of it, by keyboard and mouse, light, dark and on a phone; it leaves screenshots. */
 @Tag("browser")
-@Timeout(420)
+@Timeout(720)
 class BrowserConsoleIT {
     private static final Duration ENDS_WITHIN = Duration.ofMinutes(6);
+
+    /** This script is by far the longest, and takes over four minutes on a slow machine. */
+    private static final Duration ALL_ROOMS_WITHIN = Duration.ofMinutes(10);
+
     private static final int CHECKS_MIN = 50;
     private static final int NODES = 3;
+    private static final String OFFSETS = "__consumer_offsets";
     private static final Duration WHOLE_WITHIN = Duration.ofMinutes(1);
 
     /** A group that is slower than what is written, so that there is a lag to look at. */
@@ -120,6 +126,22 @@ class BrowserConsoleIT {
                 .body();
     }
 
+    /** The first group creates the topic of the coordinators. Until they have loaded, a request about a group may get 503. */
+    private static void awaitCoordinators(SluiceProcess broker) {
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrap()))) {
+            await("the coordinators serve").ignoreExceptions().untilAsserted(() -> {
+                assertThat(admin.describeTopics(List.of(OFFSETS))
+                                .allTopicNames()
+                                .get()
+                                .get(OFFSETS)
+                                .partitions())
+                        .allMatch(partition -> partition.replicas().get(0).equals(partition.leader()));
+                assertThat(admin.listGroups().all().get()).hasSize(1);
+                assertThat(get(broker, "/v1/queues/none")).contains("unknown-group");
+            });
+        }
+    }
+
     @Test
     void everyRoomWorks(@TempDir Path data) throws Exception {
         // Given
@@ -134,9 +156,11 @@ class BrowserConsoleIT {
                                     .as("what is between the addresses of all nodes")
                                     .hasSize(NODES + 1));
             SlowReader reader = new SlowReader(brokers.get(0).bootstrap());
+            awaitCoordinators(brokers.get(0));
 
             // When
             Command.Result result = browser("console.cjs", brokers.get(0).http(), images)
+                    .within(ALL_ROOMS_WITHIN)
                     .withEnvironment("NODE_3_PID", Long.toString(brokers.get(2).pid()))
                     .tryRun("");
             reader.stop();
