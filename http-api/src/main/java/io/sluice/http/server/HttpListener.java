@@ -26,6 +26,9 @@ import java.util.concurrent.TimeUnit;
 
 /** A port that speaks HTTP/1.1, and on each connection what a response switches it to. */
 final class HttpListener {
+    /** How long a client may go on sending after the last answer, before its connection is reset. */
+    private static final Duration CLOSE_WITHIN = Duration.ofSeconds(2);
+
     private final Lines lines = new Lines();
     private final Materializer materializer;
     private final ServerSettings settings;
@@ -81,7 +84,8 @@ final class HttpListener {
             socket.setTcpNoDelay(true);
             settings.getSocketOptions().forEach(option -> option.afterConnect(socket));
             InetAddress address = socket.getInetAddress();
-            Flow<ByteString, ByteString, NotUsed> bytes = Flow.fromGraph(new TcpStage(connection, idleTimeout));
+            Flow<ByteString, ByteString, NotUsed> bytes =
+                    Flow.fromGraph(new TcpStage(connection, idleTimeout, CLOSE_WITHIN));
             Optional<TlsStage> tls = https.map(shared -> new TlsStage(shared, address));
             tls.map(stage -> bytes.join(BidiFlow.fromGraph(stage)))
                     .orElse(bytes)

@@ -44,6 +44,7 @@ final class TcpListener implements AutoCloseable {
         private final SocketChannel channel;
         private final SelectionKey key;
         private volatile IntConsumer ready;
+        private volatile boolean outputShutdown;
 
         private Connection(SocketChannel channel) throws IOException {
             this.channel = channel;
@@ -67,6 +68,17 @@ final class TcpListener implements AutoCloseable {
                 throw new ClosedChannelException();
             }
             selector.wakeup();
+        }
+
+        /** Tells the peer that nothing more comes. From now on, the connection does not delay a stop. */
+        void shutdownOutput() throws IOException {
+            channel.shutdownOutput();
+            outputShutdown = true;
+            selector.wakeup();
+        }
+
+        boolean isOutputShutdown() {
+            return outputShutdown;
         }
 
         void close() {
@@ -114,7 +126,7 @@ final class TcpListener implements AutoCloseable {
             while (!closed) {
                 if (unbound) {
                     server.close();
-                    if (open.isEmpty()) {
+                    if (open.stream().allMatch(Connection::isOutputShutdown)) {
                         return;
                     }
                 } else {

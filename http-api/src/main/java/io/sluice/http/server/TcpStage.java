@@ -23,11 +23,17 @@ import java.time.Duration;
 /**
  * A socket as a stage: what comes in is sent, and what is received goes out. It asks for more only when the kernel has taken all.
  * It reads one chunk ahead of the demand, to notice a peer that leaves while its request waits. If the peer stops sending, answers are still
- * sent. If the stream ends, the connection is closed after the last byte, and if the stream fails, it is reset.
+ * sent. If the stream fails, the connection is reset.
+ *
+ * <p>If the stream ends, the connection is closed in stages (RFC 9112, section 9.6): the output after the last byte, and the socket when
+ * the peer has closed too. Input is discarded meanwhile, because the kernel answers input for a closed socket with a reset, and drops
+ * what it has not sent yet.
  */
 final class TcpStage extends GraphStage<FlowShape<ByteString, ByteString>> {
     /** Of one read or write. The JDK keeps a direct buffer of that size for each thread. */
     private static final int CHUNK_BYTES = 128 << 10;
+
+    private static final String TIMER = "end";
 
     private static final ThreadLocal<ByteBuffer> RECEIVED =
             ThreadLocal.withInitial(() -> ByteBuffer.allocate(CHUNK_BYTES));
@@ -37,11 +43,16 @@ final class TcpStage extends GraphStage<FlowShape<ByteString, ByteString>> {
     private final FlowShape<ByteString, ByteString> shape = FlowShape.of(in, out);
     private final TcpListener.Connection connection;
     private final Duration linger;
+    private final Duration closeWithin;
 
-    /** @param linger when the stream has ended, a peer that takes no bytes for so long loses the rest */
-    TcpStage(TcpListener.Connection connection, Duration linger) {
+    /**
+     * @param linger when the stream has ended, a peer that takes no bytes for so long loses the rest
+     * @param closeWithin how long the peer has to close its side after the last byte
+     */
+    TcpStage(TcpListener.Connection connection, Duration linger, Duration closeWithin) {
         this.connection = connection;
         this.linger = linger;
+        this.closeWithin = closeWithin;
     }
 
     @Override
@@ -128,7 +139,9 @@ final class TcpStage extends GraphStage<FlowShape<ByteString, ByteString>> {
         private void receive() throws IOException {
             ByteBuffer buffer = RECEIVED.get().clear();
             int count = connection.channel().read(buffer);
-            if (count < 0) {
+            if (count < 0 && connection.isOutputShutdown()) {
+                completeStage();
+            } else if (count < 0) {
                 complete(out);
             } else if (count == 0 || isClosed(out)) {
                 readOn();
@@ -142,14 +155,12 @@ final class TcpStage extends GraphStage<FlowShape<ByteString, ByteString>> {
 
         @Override
         public void onUpstreamFinish() {
-            end();
+            attempt(this::end);
         }
 
         @Override
         public void onDownstreamFinish(Throwable cause) {
             if (cause instanceof SubscriptionWithCancelException.NonFailureCancellation) {
-                // The last bytes may still be on their way. Closing a socket with unread input would lose them, so
-                // input is discarded.
                 readOn();
             } else {
                 reset(cause);
@@ -161,16 +172,23 @@ final class TcpStage extends GraphStage<FlowShape<ByteString, ByteString>> {
             reset(failure);
         }
 
-        private void end() {
-            if (unsent.isEmpty()) {
-                completeStage();
-            } else {
-                scheduleOnce(linger, linger);
+        private void end() throws IOException {
+            if (unsent.nonEmpty()) {
+                scheduleOnce(TIMER, linger);
+            } else if (!connection.isOutputShutdown()) {
+                connection.shutdownOutput();
+                complete(out);
+                scheduleOnce(TIMER, closeWithin);
+                receive();
             }
         }
 
         @Override
         public void onTimer(Object key) {
+            if (connection.isOutputShutdown()) {
+                completeStage();
+                return;
+            }
             // The kernel reports room only when there is much of it.
             int before = unsent.length();
             attempt(this::send);

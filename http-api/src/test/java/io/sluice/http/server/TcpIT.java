@@ -2,6 +2,7 @@
 package io.sluice.http.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
@@ -38,6 +39,7 @@ class TcpIT {
     private static final byte[] LARGE = new byte[32 << 20];
 
     private TcpListener listener;
+    private volatile Duration closeWithin = Patience.WITHIN.multipliedBy(2);
 
     @BeforeAll
     static void fill() {
@@ -61,7 +63,8 @@ class TcpIT {
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 10,
                 connectionsMax,
-                connection -> server.join(new TcpStage(connection, linger)).run(SYSTEM));
+                connection -> server.join(new TcpStage(connection, linger, closeWithin))
+                        .run(SYSTEM));
     }
 
     private Socket connect() throws IOException {
@@ -99,6 +102,50 @@ class TcpIT {
 
             assertThat(Arrays.mismatch(client.getInputStream().readAllBytes(), LARGE))
                     .isEqualTo(-1);
+        }
+    }
+
+    @Test
+    void aClientThatIsStillSendingAfterTheLastAnswerIsNotReset() throws IOException {
+        serve(1, Patience.WITHIN, Flow.of(ByteString.class).take(1));
+        try (Socket client = connect()) {
+            assertThat(echo(client)).isEqualTo(7);
+            assertThat(client.getInputStream().read()).isEqualTo(-1);
+
+            assertThatCode(() -> client.getOutputStream().write(LARGE)).doesNotThrowAnyException();
+        }
+    }
+
+    @Test
+    void aClientThatClosesAfterTheLastAnswerMakesRoom() throws IOException {
+        serve(1, Patience.WITHIN, Flow.of(ByteString.class).take(1));
+        for (int round = 0; round < 2; round++) {
+            try (Socket client = connect()) {
+                assertThat(echo(client)).isEqualTo(7);
+                assertThat(client.getInputStream().read()).isEqualTo(-1);
+            }
+        }
+    }
+
+    @Test
+    void aClientThatNeverClosesLosesTheConnection() throws IOException {
+        closeWithin = Duration.ofMillis(50);
+        serve(1, Patience.WITHIN, Flow.of(ByteString.class).take(1));
+        try (Socket first = connect();
+                Socket second = connect()) {
+            echo(first);
+
+            assertThat(echo(second)).isEqualTo(7);
+        }
+    }
+
+    @Test
+    void aClientThatHasItsLastAnswerDoesNotDelayAStop() throws IOException {
+        serve(1, Patience.WITHIN, Flow.of(ByteString.class).take(1));
+        try (Socket client = connect()) {
+            echo(client);
+
+            assertThat(listener.unbind()).succeedsWithin(Patience.WITHIN);
         }
     }
 
