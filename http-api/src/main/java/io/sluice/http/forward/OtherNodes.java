@@ -161,7 +161,10 @@ public final class OtherNodes {
     }
 
     private ConnectionPoolSettings newSettings() {
+        // The other node closes idle connections too, and a request that leaves at that moment would be lost.
+        long keepAliveMs = node.settings().longValue("sluice.http.idle.timeout.ms") / 2;
         return ConnectionPoolSettings.create(system.classicSystem())
+                .withKeepAliveTimeout(scala.concurrent.duration.Duration.create(keepAliveMs, "ms"))
                 .withMaxConnections(CONNECTIONS_MAX)
                 .withMaxOpenRequests(WAITING_MAX)
                 .withMaxRetries(0)
