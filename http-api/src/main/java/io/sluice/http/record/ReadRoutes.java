@@ -38,8 +38,11 @@ public final class ReadRoutes implements Routes {
     /** A page in JSON, compared with the records in it: base64 and escapes. */
     private static final int JSON_FACTOR = 2;
 
-    /** How long a leader has to make sure that it still leads, before it says that an offset is beyond its log. */
-    private static final long STILL_LEADS_MAX_MS = 500;
+    /**
+     * How long a leader has to make sure that it still leads, before it says that an offset is beyond its log. It is longer than the
+     * pause that a cluster tolerates by default: unlike Kafka's clients, most HTTP clients show a 503 and do not retry.
+     */
+    private static final long STILL_LEADS_MAX_MS = 3_000;
 
     private final PartitionFinder finder;
     private final OtherNodes others;

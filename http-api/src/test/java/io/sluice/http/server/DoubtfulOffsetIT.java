@@ -22,6 +22,9 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterAll;
@@ -116,6 +119,16 @@ class DoubtfulOffsetIT {
         serve(Map.of("confirmLeads", answer(true)));
         JsonNode wrong = problem(get(BEYOND), 416, "offset-out-of-range");
         assertThat(wrong.path("end").asLong()).isEqualTo(1);
+    }
+
+    @Test
+    void aLeaderWhoseReplicasPauseIsWaitedFor() throws Exception {
+        // On the thread of the timeout, so that a slow machine does not change their order.
+        Executor afterAPause = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Runnable::run);
+        serve(Map.of(
+                "confirmLeads",
+                arguments -> CompletableFuture.runAsync(() -> answer(true).apply(arguments), afterAPause)));
+        problem(get(BEYOND), 416, "offset-out-of-range");
     }
 
     @Test
