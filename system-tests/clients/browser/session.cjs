@@ -104,8 +104,14 @@ async function open(browser, options, address = base) {
   const context = await browser.newContext({ viewport: DESK, timezoneId: 'UTC', locale: 'en-GB', ...options });
   const page = await context.newPage();
   page.setDefaultTimeout(PATIENCE);
+  /** The last error of the node for each address. The browser tells only its status. @type {Map<string, any>} */
+  const errors = new Map();
+  page.on('response', (response) => response.status() >= 500 && errors.set(response.url(), response));
   page.on('console', (message) => {
-    if (['error', 'warning'].includes(message.type()) && !REMARK.test(message.text()) && !expected?.test(message.text())) complaints.push(`${message.text()} (${message.location().url})`);
+    if (!['error', 'warning'].includes(message.type()) || REMARK.test(message.text()) || expected?.test(message.text())) return;
+    const { url } = message.location();
+    const at = complaints.push(`${message.text()} (${url})`) - 1;
+    errors.get(url)?.text().then((/** @type {string} */ body) => { complaints[at] += ` ${body}`; }, () => {});
   });
   page.on('pageerror', (error) => complaints.push(error.stack));
   page.on('request', (request) => hosts.add(new URL(request.url()).host));
