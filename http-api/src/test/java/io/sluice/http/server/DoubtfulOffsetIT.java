@@ -127,7 +127,7 @@ class DoubtfulOffsetIT {
         Executor afterAPause = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Runnable::run);
         serve(Map.of(
                 "confirmLeads",
-                arguments -> CompletableFuture.runAsync(() -> answer(true).apply(arguments), afterAPause)));
+                arguments -> CompletableFuture.supplyAsync(() -> answer(true).apply(arguments), afterAPause)));
         problem(get(BEYOND), 416, "offset-out-of-range");
     }
 
