@@ -66,7 +66,8 @@ class TieredClusterIT {
         create(name, List.of(1, 2, 3), Map.of());
         topic.write(100);
         topic.awaitEvicted(1, 2, 3);
-        awaitUploaded(1);
+        long tieredEnd = awaitUploaded(1);
+        await("the leader evicts its last upload").until(() -> topic.view(1).localStartOffset() == tieredEnd);
     }
 
     /** @return the tiered end when only the active segment is pending */
@@ -100,7 +101,10 @@ class TieredClusterIT {
         create("failover", List.of(1, 2, 3), KEEP_ON_DISK);
         try (var early = topic.newProducer(Map.of())) {
             // Given: the records of the early producer are far below the tiered end
-            topic.write(early, 50, TopicUnderTest.RECORD_BYTES);
+            topic.write(early, 1, TopicUnderTest.RECORD_BYTES);
+            await("the second replica is not empty, so it will copy all")
+                    .until(() -> topic.view(2).logEndOffset() == 1);
+            topic.write(early, 49, TopicUnderTest.RECORD_BYTES);
             awaitUploaded(1);
             cluster.member(1).stop();
             topic.write(100);
