@@ -10,9 +10,9 @@ import io.sluice.actors.subscription.Isolation;
 import io.sluice.actors.subscription.SubscriptionException;
 import io.sluice.deploy.testing.SluiceBroker;
 import io.sluice.log.LogView;
+import io.sluice.testing.LiveFiles;
 import io.sluice.testing.LogLines;
 import io.sluice.testing.node.Readiness;
-import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +27,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -269,12 +268,10 @@ class TieredReadersIT {
         return leader.broker().node().metadata().topic(topic).orElseThrow().id();
     }
 
-    private static List<Path> segments(String topic) throws IOException {
-        try (Stream<Path> files = Files.walk(store)) {
-            return files.filter(file -> file.toString().matches(".*" + id(topic) + ".*\\.segment"))
-                    .sorted()
-                    .toList();
-        }
+    private static List<Path> segments(String topic) {
+        return LiveFiles.below(store).stream()
+                .filter(file -> file.toString().matches(".*" + id(topic) + ".*\\.segment"))
+                .toList();
     }
 
     private static String records(String topic, String offset) {

@@ -4,6 +4,7 @@ package io.sluice.system.cluster;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.system.broker.SluiceProcess;
+import io.sluice.testing.LiveFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -87,7 +88,7 @@ final class Dump {
 
     private static String files(TestNode node) throws IOException {
         var text = new StringBuilder();
-        for (Path file : Folders.files(node.data())) {
+        for (Path file : LiveFiles.below(node.data())) {
             text.append("%10d %s%n".formatted(Files.size(file), node.data().relativize(file)));
         }
         return text.toString();

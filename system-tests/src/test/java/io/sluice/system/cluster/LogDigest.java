@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.system.cluster;
 
+import io.sluice.testing.LiveFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -15,7 +16,7 @@ record LogDigest(long bytes, long crc32c) {
     static Map<String, LogDigest> ofTopic(Path data, String topic) {
         var segments = new TreeMap<String, CRC32C>();
         var sizes = new TreeMap<String, Long>();
-        for (Path file : Folders.files(data.resolve("topics").resolve(topic))) {
+        for (Path file : LiveFiles.below(data.resolve("topics").resolve(topic))) {
             if (file.toString().endsWith(".log")) { // by their first offset, for the paths are sorted
                 String partition = file.getParent().getFileName().toString();
                 byte[] content = read(file);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.system.cluster;
 
+import io.sluice.testing.LiveFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -27,7 +28,7 @@ final class LostTail {
 
     private static Map<Path, Path> newestLogs(Path topics) {
         var newest = new TreeMap<Path, Path>();
-        for (Path file : Folders.files(topics)) {
+        for (Path file : LiveFiles.below(topics)) {
             if (file.toString().endsWith(".log")) {
                 newest.merge(file.getParent(), file, (a, b) -> a.compareTo(b) > 0 ? a : b);
             }

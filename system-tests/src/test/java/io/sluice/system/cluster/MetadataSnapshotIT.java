@@ -4,6 +4,7 @@ package io.sluice.system.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.sluice.testing.LiveFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -147,12 +147,10 @@ class MetadataSnapshotIT {
         });
     }
 
-    private static List<Path> snapshots(TestNode node) throws IOException {
-        try (Stream<Path> files = Files.walk(node.data().resolve("topics").resolve("__cluster_metadata"))) {
-            return files.filter(file -> file.toString().endsWith(".image"))
-                    .sorted()
-                    .toList();
-        }
+    private static List<Path> snapshots(TestNode node) {
+        return LiveFiles.below(node.data().resolve("topics").resolve("__cluster_metadata")).stream()
+                .filter(file -> file.toString().endsWith(".image"))
+                .toList();
     }
 
     private static void damage(Path file) throws IOException {

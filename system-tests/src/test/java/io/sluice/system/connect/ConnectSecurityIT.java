@@ -9,9 +9,11 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.system.connect.ConnectNode.Response;
 import io.sluice.system.connect.careless.CarelessSink;
+import io.sluice.testing.LiveFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -461,9 +463,11 @@ class ConnectSecurityIT {
         Map<String, String> texts = new HashMap<>();
         texts.put("answers", String.join("\n", ANSWERS));
         texts.put("log", node.process().output());
-        try (Stream<Path> files = Files.walk(node.data())) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
+        for (Path file : LiveFiles.below(node.data())) {
+            try {
                 texts.put(file.toString(), Files.readString(file, ISO_8859_1));
+            } catch (NoSuchFileException renamed) {
+                // The node replaces files such as that of its health all the time.
             }
         }
 
