@@ -99,9 +99,13 @@ class DoubtfulOffsetIT {
     }
 
     @SuppressWarnings("unchecked")
+    private static void confirm(Object[] arguments, boolean leads) {
+        ((Consumer<Boolean>) arguments[0]).accept(leads);
+    }
+
     private static Function<Object[], Object> answer(boolean leads) {
         return arguments -> {
-            ((Consumer<Boolean>) arguments[0]).accept(leads);
+            confirm(arguments, leads);
             return null;
         };
     }
@@ -125,9 +129,10 @@ class DoubtfulOffsetIT {
     void aLeaderWhoseReplicasPauseIsWaitedFor() throws Exception {
         // On the thread of the timeout, so that a slow machine does not change their order.
         Executor afterAPause = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Runnable::run);
-        serve(Map.of(
-                "confirmLeads",
-                arguments -> CompletableFuture.supplyAsync(() -> answer(true).apply(arguments), afterAPause)));
+        serve(Map.of("confirmLeads", arguments -> {
+            afterAPause.execute(() -> confirm(arguments, true));
+            return null;
+        }));
         problem(get(BEYOND), 416, "offset-out-of-range");
     }
 
