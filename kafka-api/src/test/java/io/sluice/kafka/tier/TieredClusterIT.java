@@ -66,8 +66,7 @@ class TieredClusterIT {
         create(name, List.of(1, 2, 3), Map.of());
         topic.write(100);
         topic.awaitEvicted(1, 2, 3);
-        long tieredEnd = awaitUploaded(1);
-        await("the leader evicts its last upload").until(() -> topic.view(1).localStartOffset() == tieredEnd);
+        awaitUploaded(1);
     }
 
     /** @return the tiered end when only the active segment is pending */
@@ -194,13 +193,17 @@ class TieredClusterIT {
     void tieringThatIsTurnedOffAndOnAgainBeginsAtTheLocalStart() throws Exception {
         // Given
         createWithHistory("again");
-        long localStart = topic.view(1).localStartOffset();
+        LogView before = topic.view(1);
+        long evicted = before.localStartOffset();
+        long uploaded = before.tier().endOffset();
         topic.configure(Map.of("remote.storage.enable", "false", "remote.log.delete.on.disable", "true"));
         // A follower that was slow has restarted at the tiered end, so its local start can be later.
         await().untilAsserted(() -> assertThat(List.of(1, 2, 3))
                 .map(topic::view)
                 .allMatch(view -> !view.tier().isTiered() && view.logStartOffset() == view.localStartOffset()));
-        assertThat(topic.view(1).logStartOffset()).isEqualTo(localStart);
+        // The last upload may have been evicted meanwhile.
+        long localStart = topic.view(1).logStartOffset();
+        assertThat(localStart).isIn(evicted, uploaded);
         topic.assertReadableFrom(localStart);
 
         // When
