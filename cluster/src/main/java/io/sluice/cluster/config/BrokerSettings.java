@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The settings that one broker was started with: immutable, and valid as a whole, for {@link #parse} refuses everything else. What was
@@ -24,6 +25,10 @@ public final class BrokerSettings {
 
     private final Map<String, String> values;
     private final List<ConfigLayer> layers;
+
+    /** The values never change, and some are read for each request. */
+    private final Map<String, ResolvedConfig> resolved = new ConcurrentHashMap<>();
+
     private final Path dataDirectory;
     private final boolean followsKafkaQuorum;
     private final ListenerAddresses addresses;
@@ -157,7 +162,7 @@ public final class BrokerSettings {
     }
 
     private ResolvedConfig resolve(String key) {
-        return ResolvedConfig.of(ConfigCatalog.BROKER.get(key), null, layers);
+        return resolved.computeIfAbsent(key, unused -> ResolvedConfig.of(ConfigCatalog.BROKER.get(key), null, layers));
     }
 
     public int nodeId() {

@@ -78,7 +78,9 @@ final class BrokerLink<A> implements ResponseFrames.Owner {
     private HelloSender hello;
 
     private boolean confirmed;
-    private boolean lingering;
+    /** Null unless the next request is held back. */
+    private ScheduledFuture<?> lingering;
+
     private boolean readingStopped;
     private boolean outage;
     private String failure;
@@ -183,12 +185,17 @@ final class BrokerLink<A> implements ResponseFrames.Owner {
         while (outstanding.size() < OUTSTANDING_MAX && traffic.hasNews()) {
             send();
         }
-        if (outstanding.isEmpty() && traffic.isAsking() && !lingering) {
+        if (outstanding.isEmpty() && traffic.isAsking() && lingering == null) {
             send();
         }
     }
 
     private void send() {
+        // The questions that it waited for have come, and its end would only wake the thread.
+        if (lingering != null) {
+            lingering.cancel(false);
+            lingering = null;
+        }
         try {
             // The first one tells at once whether this is the right broker.
             write(traffic.request(
@@ -293,11 +300,10 @@ final class BrokerLink<A> implements ResponseFrames.Owner {
     }
 
     private void linger() {
-        if (!lingering) {
-            lingering = true;
-            ScheduledFuture<?> unused = loop.schedule(
+        if (lingering == null) {
+            lingering = loop.schedule(
                     () -> {
-                        lingering = false;
+                        lingering = null;
                         goOn();
                     },
                     LINGER_MS,
