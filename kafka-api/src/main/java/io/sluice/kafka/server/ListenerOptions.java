@@ -32,7 +32,10 @@ public record ListenerOptions(
         InstantSource clock,
         MeterRegistry meters) {
 
-    /** Kafka's default number of network threads; on a machine with fewer cores fewer serve as well. */
+    /**
+     * Kafka's default number of network threads. A small machine gets one fewer than it has cores: the other threads need a core too, and
+     * a record whose producer and consumer share a thread arrives without a wake-up in between.
+     */
     private static final int EVENT_LOOPS_DEFAULT = 3;
 
     private static final int BLOCKING_THREADS = 2;
@@ -94,7 +97,7 @@ public record ListenerOptions(
     private static int eventLoops(BrokerSettings settings) {
         return settings.networkThreads()
                 .orElse(Math.min(
-                        EVENT_LOOPS_DEFAULT, Math.max(2, Runtime.getRuntime().availableProcessors())));
+                        EVENT_LOOPS_DEFAULT, Math.max(1, Runtime.getRuntime().availableProcessors() - 1)));
     }
 
     /** The name or address that the first listener binds; empty for all addresses. */
@@ -115,6 +118,11 @@ public record ListenerOptions(
     public ListenerOptions withClock(InstantSource other) {
         return new ListenerOptions(
                 listeners, advertised, eventLoops, blockingThreads, limits, transport, other, meters);
+    }
+
+    /** With another number of network threads. */
+    public ListenerOptions withEventLoops(int count) {
+        return new ListenerOptions(listeners, advertised, count, blockingThreads, limits, transport, clock, meters);
     }
 
     /** With another transport than the best one. */

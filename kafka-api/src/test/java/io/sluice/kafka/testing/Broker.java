@@ -34,7 +34,8 @@ public final class Broker implements AutoCloseable {
     private Broker(BrokerSettings settings, ListenerLimits limits) throws IOException {
         node.settings = settings;
         listener = KafkaListener.start(
-                node, ListenerOptions.of("127.0.0.1", 0, meters).withLimits(limits));
+                node,
+                ListenerOptions.of("127.0.0.1", 0, meters).withLimits(limits).withEventLoops(Cluster.EVENT_LOOPS));
     }
 
     /** A topic whose partitions are led here. */

@@ -33,6 +33,9 @@ import org.apache.kafka.clients.admin.TopicDescription;
 
 /** One or several whole nodes with their listeners, in this JVM. Each can be stopped and started again. */
 public final class Cluster implements AutoCloseable {
+    /** A small machine would get one, and no test would pass work between two. */
+    static final int EVENT_LOOPS = 2;
+
     /** One node. */
     public final class Member {
         private final int id;
@@ -99,7 +102,7 @@ public final class Cluster implements AutoCloseable {
             ListenerOptions options = hasOwnListeners
                     ? ListenerOptions.of(node.settings(), meters)
                     : ListenerOptions.of(node.settings(), new Listener("PLAINTEXT", "127.0.0.1", port), meters);
-            listener = KafkaListener.start(node, listenerOptions.apply(options));
+            listener = KafkaListener.start(node, listenerOptions.apply(options.withEventLoops(EVENT_LOOPS)));
         }
 
         /** Starts it again, and waits only until it serves. */
