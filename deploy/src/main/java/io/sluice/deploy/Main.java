@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.deploy;
 
+import io.sluice.cluster.node.AkkaConfig;
 import io.sluice.deploy.command.SluiceCommand;
 import io.sluice.deploy.logging.Logging;
 
@@ -10,6 +11,9 @@ public final class Main {
 
     /** Entry point of {@code bin/sluice}. */
     public static void main(String[] args) {
+        if (args.length > 0 && args[0].equals("start")) {
+            AkkaConfig.prefetch();
+        }
         Logging.off();
         System.exit(SluiceCommand.run(args));
     }

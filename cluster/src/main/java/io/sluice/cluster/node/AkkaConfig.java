@@ -13,11 +13,19 @@ import java.util.List;
 import java.util.Map;
 
 /** Akka's configuration of one node: {@code sluice-node.conf} with what is this node's own on top. System properties have no say. */
-final class AkkaConfig {
+public final class AkkaConfig {
     /** The method of Akka Discovery that asks Kubernetes. */
     static final String KUBERNETES_API = "kubernetes-api";
 
     private AkkaConfig() {}
+
+    /** Starts to parse Akka's defaults on another thread. That takes a tenth of the start, and the library keeps the result. */
+    public static void prefetch() {
+        Thread thread =
+                new Thread(() -> ConfigFactory.defaultReference(AkkaConfig.class.getClassLoader()), "akka-defaults");
+        thread.setDaemon(true);
+        thread.start();
+    }
 
     static Config of(BrokerSettings settings, String akkaHost, int akkaPort) {
         ClassLoader loader = AkkaConfig.class.getClassLoader();

@@ -47,6 +47,25 @@ class HeapChoiceTest {
         assertThat(words).filteredOn(word -> word.endsWith("GC")).containsExactly("-XX:+Use" + collector + "GC");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "'', -Xms160m -XX:NewSize=21m",
+        "-Xmx2g, -Xms160m -XX:NewSize=21m",
+        "-Xmx128m, -Xms64m",
+        "-Xmx4g, -Xms64m",
+        "-XX:MaxHeapSize=100m, -Xms64m",
+        "-XX:+UseG1GC, -Xms64m",
+        "-Xmn200m, -Xms64m",
+        "-Xms1g, -Xms64m -Xms1g"
+    })
+    void theOldGenerationStartsLargeUnlessThatContradictsTheOptions(String options, String sizes) throws Exception {
+        write("proc/meminfo", "MemTotal: 4194304 kB\n");
+
+        assertThat(start(options))
+                .filteredOn(word -> word.startsWith("-Xms") || word.startsWith("-XX:NewSize"))
+                .containsExactly(sizes.split(" ", -1));
+    }
+
     private List<String> start(String options) throws Exception {
         write("release", "JAVA_VERSION=\"17.0.1\"\n");
         assertThat(write("bin/java", "#!/bin/sh\nprintf '%s\\n' \"$@\"\n")

@@ -12,7 +12,6 @@ import akka.stream.SystemMaterializer;
 import akka.stream.TLSProtocol;
 import akka.stream.javadsl.BidiFlow;
 import akka.stream.javadsl.Flow;
-import akka.stream.javadsl.TLSPlacebo;
 import akka.util.ByteString;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -67,15 +66,26 @@ final class HttpListener {
 
     private static Flow<ByteString, ByteString, NotUsed> http(
             ActorSystem<?> system, ServerSettings settings, ConnectionStage requests) {
-        @SuppressWarnings("unchecked") // what comes in without TLS is nothing but bytes
-        BidiFlow<TLSProtocol.SslTlsOutbound, ByteString, ByteString, TLSProtocol.SslTlsInbound, NotUsed> plain =
-                (BidiFlow<TLSProtocol.SslTlsOutbound, ByteString, ByteString, TLSProtocol.SslTlsInbound, NotUsed>)
-                        (BidiFlow<?, ?, ?, ?, ?>) TLSPlacebo.getInstance();
+
         return Flow.fromGraph(requests)
-                .join(Http.get(system).serverLayer(settings).atop(plain))
+                .join(Http.get(system).serverLayer(settings).atop(withoutSession()))
                 .addAttributes(
                         Attributes.apply(new Attributes.CancellationStrategy(Attributes.cancellationStrategyAfterDelay(
                                 settings.getStreamCancellationDelay(), Attributes.cancellationStrategyFailStage()))));
+    }
+
+    /**
+     * Akka HTTP reads the TLS session only for a header and an attribute that are both off. Akka's {@code TLSPlacebo} makes one up,
+     * and loads all the trusted certificates of the JDK for it.
+     */
+    private static BidiFlow<TLSProtocol.SslTlsOutbound, ByteString, ByteString, TLSProtocol.SslTlsInbound, NotUsed>
+            withoutSession() {
+        return BidiFlow.fromFlows(
+                Flow.<TLSProtocol.SslTlsOutbound>create()
+                        .collectType(TLSProtocol.SendBytes.class)
+                        .map(TLSProtocol.SendBytes::bytes),
+                Flow.<ByteString, TLSProtocol.SslTlsInbound>fromFunction(
+                        bytes -> new TLSProtocol.SessionBytes(null, bytes)));
     }
 
     private void serve(TcpListener.Connection connection) {

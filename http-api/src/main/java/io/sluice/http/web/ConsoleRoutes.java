@@ -24,9 +24,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * The console: a page at {@code /} and what it is made of below {@code /console}. It has no build step: the browser gets the files as they are in the
@@ -146,28 +145,27 @@ public final class ConsoleRoutes implements Routes {
             "js", ContentTypes.parse("text/javascript; charset=UTF-8"),
             "svg", ContentTypes.parse("image/svg+xml"));
 
-    private final Asset page = Asset.read(PAGE);
-    private final Map<String, Asset> files =
-            FILES.stream().collect(Collectors.toUnmodifiableMap(Function.identity(), Asset::read));
+    /** A file is read when it is first asked for, as a class is, so a node whose console nobody opens does not pay for it. */
+    private final Map<String, Asset> assets = new ConcurrentHashMap<>();
 
     @Override
     public List<Endpoint> endpoints() {
         return List.of(
-                Endpoint.of(HttpMethods.GET, "/", Right.OPEN, exchange -> answer(exchange, page)),
+                Endpoint.of(HttpMethods.GET, "/", Right.OPEN, exchange -> answer(exchange, PAGE)),
                 Endpoint.of(HttpMethods.GET, "/console/{file}", Right.OPEN, this::file));
     }
 
     private CompletionStage<HttpResponse> file(Exchange exchange) {
         String name = exchange.path("file");
-        Asset asset = files.get(name);
-        if (asset == null) {
+        if (!FILES.contains(name)) {
             throw Problem.of(ProblemKind.NOTHING_HERE, "The console has no file " + Problem.quoted(name) + ".")
                     .asException();
         }
-        return answer(exchange, asset);
+        return answer(exchange, name);
     }
 
-    private static CompletionStage<HttpResponse> answer(Exchange exchange, Asset asset) {
+    private CompletionStage<HttpResponse> answer(Exchange exchange, String name) {
+        Asset asset = assets.computeIfAbsent(name, Asset::read);
         boolean known = HeaderLines.joined(exchange.request(), "If-None-Match")
                 .filter(asset::isNamedBy)
                 .isPresent();
