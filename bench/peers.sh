@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
 # Sluice beside the machine's limit, Kafka, Redis, NATS and RabbitMQ. The servers of a part run at once and take turns. README.md describes the parts.
-# Usage: bench/peers.sh [--what "limit backlog latency queue replicas"] [--warmup N] [--rounds N] [--scale S] [--against DIR] [--out DIR]
+# Usage: bench/peers.sh [--what "limit backlog latency queue replicas transactions"] [--warmup N] [--rounds N] [--scale S] [--against DIR] [--out DIR]
 #   --warmup   rounds that are not counted (3)
 #   --rounds   rounds that are counted (5)
 #   --scale    multiplies the work of a round, e.g. 0.05 for a trial (1)
@@ -11,7 +11,7 @@
 # shellcheck disable=SC2317 # parts are called by name
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-what="limit backlog latency queue replicas" warmup=3 rounds=5 scale=1 against='' out=''
+what="limit backlog latency queue replicas transactions" warmup=3 rounds=5 scale=1 against='' out=''
 while [ $# -gt 0 ]; do
   case $1 in
   --what) what=$2 ;;
@@ -129,6 +129,13 @@ run_replicas() {
   cluster kafka kafka
   broker one-node start-sluice.sh
   turns throughput
+}
+
+run_transactions() {
+  cluster sluice sluice
+  [ -z "$against" ] || DISTRIBUTION=$against cluster other sluice
+  broker one-node start-sluice.sh
+  turns transactions
 }
 
 for part in $what; do

@@ -37,6 +37,7 @@ public final class Transactions {
     // Guarded by this.
     private final Histogram commitTimes = new Histogram();
     private long committed;
+    private double cpuMsForEach;
 
     private Transactions(Options options, int partitions, int producerCount) {
         this.options = options;
@@ -52,6 +53,13 @@ public final class Transactions {
         var options = new Options(args);
         runAll(options, options.number("warmup", 5));
         runAll(options, options.number("seconds", 10)).forEach(Figures::print);
+    }
+
+    /** Runs one combination, and returns the CPU time of the servers for each transaction. */
+    public static double cpuMsForEach(Options options, int partitions, int producers, int seconds) throws Exception {
+        var load = new Transactions(options, partitions, producers);
+        load.run(seconds);
+        return load.cpuMsForEach;
     }
 
     private static List<Figures> runAll(Options options, int seconds) throws Exception {
@@ -129,13 +137,14 @@ public final class Transactions {
     }
 
     private synchronized Figures figures(double seconds, double cpuSeconds) {
+        cpuMsForEach = cpuSeconds * 1e3 / committed;
         return new Figures(options.text("label"), topic)
                 .with("nodes", servers.size())
                 .with("partitions", partitions)
                 .with("producers", producerCount)
                 .with("transactions", committed)
                 .with("txn_s", committed / seconds)
-                .with("srv_cpu_ms", cpuSeconds * 1e3 / committed)
+                .with("srv_cpu_ms", cpuMsForEach)
                 .with("p50_ms", commitTimes.quantileMs(0.5))
                 .with("p99_ms", commitTimes.quantileMs(0.99));
     }

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * {@code what=throughput|backlog|latency|queue servers=SERVER,.. warmup=N rounds=N scale=X}: runs a workload on each server in turn, so that a drift
+ * {@code what=throughput|backlog|latency|queue|transactions servers=SERVER,.. warmup=N rounds=N scale=X}: runs a workload on each server in turn, so that a drift
  * of the machine affects all alike. Prints a table, whose ratios compare the first server with the others in the same round.
  */
 public final class Turns {
@@ -30,6 +30,7 @@ public final class Turns {
                     case "backlog" -> new Backlog(scale);
                     case "latency" -> new OneRecord(scale);
                     case "queue" -> new Jobs(scale);
+                    case "transactions" -> new Commits(scale);
                     default -> throw new IllegalArgumentException("unknown workload " + options.text("what"));
                 };
         List<Server> servers =
