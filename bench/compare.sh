@@ -59,10 +59,12 @@ for run in $(seq "$runs"); do
     *) echo "unknown broker $broker" >&2; exit 2 ;;
     esac
     echo "run $run: $broker" >&2
-    fill_page_cache "$out/cache"
+    # The last run has pushed the programs out of the page cache, and a start would measure the disk.
+    find "$DISTRIBUTION/lib" "$LIBS" -maxdepth 1 -type f -exec cat {} + >/dev/null
     case $list in *" startup "*) idle=20 ;; *) idle=0 ;; esac
     line=$(IDLE_S=$idle "$here/startup.sh" "$broker" "127.0.0.1:$port" "${start[@]}")
     pid=${line##*\"pid\":}; pid=${pid%\}}
+    [ "$list" = " startup " ] || fill_page_cache "$out/cache"
     { [ "$idle" = 0 ] || echo "$line"
       SERVER_PID=$pid SCALE=$scale WORKLOADS=${list//startup/} BENCH_LOGS=$out/logs-$run "$here/run.sh" "127.0.0.1:$port" "$broker"
     } | tee -a "$out/figures.jsonl" >&2

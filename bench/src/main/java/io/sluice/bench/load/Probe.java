@@ -22,7 +22,8 @@ public final class Probe {
     private static final byte[] CLIENT_ID = "probe".getBytes(StandardCharsets.US_ASCII);
     private static final int CONNECT_TIMEOUT_MS = 500;
     private static final int ANSWER_TIMEOUT_MS = 2_000;
-    private static final long PAUSE_NS = 5_000_000L;
+    /** As a client's {@code reconnect.backoff.ms}. Hundreds of connections a second would slow the start that is measured. */
+    private static final long PAUSE_NS = 50_000_000L;
 
     private Probe() {}
 
