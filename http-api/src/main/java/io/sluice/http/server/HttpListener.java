@@ -66,7 +66,6 @@ final class HttpListener {
 
     private static Flow<ByteString, ByteString, NotUsed> http(
             ActorSystem<?> system, ServerSettings settings, ConnectionStage requests) {
-
         return Flow.fromGraph(requests)
                 .join(Http.get(system).serverLayer(settings).atop(withoutSession()))
                 .addAttributes(
