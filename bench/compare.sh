@@ -5,6 +5,7 @@
 #   --runs       each broker is started afresh in every run, one after the other: A B A B .. (default 3)
 #   --scale      multiplies the number of records, e.g. 0.1 for a trial (default 1)
 #   --brokers    kafka-1m is Kafka with 1 MiB indexes (log.index.size.max.bytes=1048576); it runs startup-free w0 and w7 alone
+#                akka is an empty cluster of Akka with sharding and HTTP, the lower limit of startup; it runs nothing else
 #   --out        folder for results and every tool's own output (default bench/target/compare/TIME)
 # Both brokers get fresh data each time, on the same file system (below --out). Other work on the machine spoils the times.
 set -euo pipefail
@@ -17,7 +18,7 @@ while [ $# -gt 0 ]; do
   --scale) scale=$2 ;;
   --brokers) brokers=$2 ;;
   --out) out=$2 ;;
-  *) sed -n '2,9s/^# //p' "$0" >&2; exit 2 ;;
+  *) sed -n '2,10s/^# //p' "$0" >&2; exit 2 ;;
   esac
   shift 2
 done
@@ -51,9 +52,14 @@ for run in $(seq "$runs"); do
     if [ "$broker" = kafka-1m ]; then
       case $list in *" w7 "*) list=" w0 w7 " ;; *) continue ;; esac
     fi
+    if [ "$broker" = akka ]; then
+      case $list in *" startup "*) list=" startup " ;; *) continue ;; esac
+      [ -d "$out/akka" ] || "$here/akka-alone.sh" "$out/akka" >&2
+    fi
     port=$((port + 1)) data=$out/data-$broker-$run
     case $broker in
     sluice) start=("$here/start-sluice.sh" "$port" "$data") ;;
+    akka) start=(env DISTRIBUTION="$out/akka" "$here/start-sluice.sh" "$port" "$data") ;;
     kafka) start=("$here/kafka-peer/start.sh" "$port" "$data") ;;
     kafka-1m) start=("$here/kafka-peer/start.sh" "$port" "$data" log.index.size.max.bytes=1048576) ;;
     *) echo "unknown broker $broker" >&2; exit 2 ;;

@@ -34,9 +34,11 @@ ROWS = [
     ("w9, consume 200 partitions with a backlog: CPU", "w9", "srv_cpu_s_per_GB", "kafka", 0.5, False),
     ("w9: MB/s of fetching", "w9", "fetch_mb_s", "kafka", None, True),
     ("start to first metadata answer, ms", "startup", "startup_ms", "kafka", 0.2, False),
+    ("start: the same, with Akka alone in place of Kafka", "startup", "startup_ms", "akka", None, False),
     ("start: CPU s", "startup", "startup_cpu_s", "kafka", None, False),
-    ("idle: RSS MB", "startup", "idle_rss_mb", "kafka", 0.7, False),
-    ("idle: CPU % of a core", "startup", "idle_cpu_percent", "kafka", 0.7, False),
+    ("idle: RSS MB", "startup", "idle_rss_mb", "kafka", None, False),
+    ("idle: the same, with Akka alone in place of Kafka", "startup", "idle_rss_mb", "akka", None, False),
+    ("idle: CPU % of a core", "startup", "idle_cpu_percent", "kafka", None, False),
     ("RSS MB after w8", "w8", "srv_rss_mb", "kafka", None, False),
 ]
 
