@@ -15,6 +15,7 @@ public record ServerProcess(long pid) {
     private static final double TICKS = 100;
 
     private static final int USER_TICKS = 11;
+    private static final int KERNEL_TICKS = 12;
     private static final double PAGE_MB = 4096 / 1048576.0;
     private static final Pattern RSS = Pattern.compile("VmRSS:\\s+(\\d+) kB");
     private static final Pattern TCP_PAGES = Pattern.compile("TCP: .* mem (\\d+)");
@@ -28,9 +29,13 @@ public record ServerProcess(long pid) {
 
     /** User and kernel together, since its start. */
     public double cpuSeconds() {
-        String stat = read(Path.of("/proc/" + pid + "/stat"));
-        String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
-        return (Long.parseLong(fields[USER_TICKS]) + Long.parseLong(fields[USER_TICKS + 1])) / TICKS;
+        String[] fields = stat();
+        return (Long.parseLong(fields[USER_TICKS]) + Long.parseLong(fields[KERNEL_TICKS])) / TICKS;
+    }
+
+    /** The kernel's part of {@link #cpuSeconds}. */
+    public double kernelSeconds() {
+        return Long.parseLong(stat()[KERNEL_TICKS]) / TICKS;
     }
 
     public long rssBytes() {
@@ -52,6 +57,12 @@ public record ServerProcess(long pid) {
     /** Kernel memory of all TCP sockets of this machine. */
     public static double tcpMegabytes() {
         return found(TCP_PAGES, read(Path.of("/proc/net/sockstat"))) * PAGE_MB;
+    }
+
+    /** The fields after the name, which can contain blanks. */
+    private String[] stat() {
+        String stat = read(Path.of("/proc/" + pid + "/stat"));
+        return stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
     }
 
     private static long found(Pattern pattern, String text) {

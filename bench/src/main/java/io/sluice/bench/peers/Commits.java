@@ -36,9 +36,13 @@ final class Commits implements Workload {
             });
             for (int partitions : PARTITIONS) {
                 for (int producers : PRODUCERS) {
-                    figures.accept(
-                            "partitions=" + partitions + " producers=" + producers + ": CPU for each, ms",
-                            Transactions.cpuMsForEach(options, partitions, producers, seconds));
+                    double cpuBefore = server.cpuSeconds();
+                    double kernelBefore = server.kernelSeconds();
+                    double cpuMs = Transactions.cpuMsForEach(options, partitions, producers, seconds);
+                    double kernelShare = (server.kernelSeconds() - kernelBefore) / (server.cpuSeconds() - cpuBefore);
+                    String name = "partitions=" + partitions + " producers=" + producers;
+                    figures.accept(name + ": CPU for each, ms", cpuMs);
+                    figures.accept(name + ": of that in the kernel, ms", cpuMs * kernelShare);
                 }
             }
         }

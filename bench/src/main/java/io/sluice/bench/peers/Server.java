@@ -28,6 +28,10 @@ record Server(String label, int port, List<ServerProcess> nodes) {
         return nodes.stream().mapToDouble(ServerProcess::cpuSeconds).sum();
     }
 
+    double kernelSeconds() {
+        return nodes.stream().mapToDouble(ServerProcess::kernelSeconds).sum();
+    }
+
     /** Deleting files and compiling must not slow down the next server. */
     void awaitIdle() {
         double before = 0;
