@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
@@ -35,6 +36,7 @@ final class RewrittenFile implements AutoCloseable {
     private final String consequence;
     private final Optional<DiskReserve> reserve;
     private final ScheduledExecutorService writer;
+    private byte[] written = {};
     private boolean failed;
 
     private RewrittenFile(Path file, Supplier<String> text, String consequence, Optional<DiskReserve> reserve) {
@@ -72,13 +74,36 @@ final class RewrittenFile implements AutoCloseable {
 
     private void write() {
         try {
-            replace(text.get().getBytes(UTF_8));
+            byte[] content = text.get().getBytes(UTF_8);
+            byte[] before = written;
+            written = new byte[0];
+            if (!patch(before, content)) {
+                replace(content);
+            }
+            written = content;
             failed = false;
         } catch (IOException | RuntimeException failure) {
             if (!failed) {
                 failed = true;
                 LOG.warn("{} can't be written, so {}: {}", file, consequence, failure.toString());
             }
+        }
+    }
+
+    /**
+     * Writes a change of one byte in place, because nobody can read half of that. Most often it is the last digit of the time. A new file
+     * costs several times the CPU, and ext4 writes it to the disk at once.
+     */
+    private boolean patch(byte[] before, byte[] content) {
+        int at = Arrays.mismatch(before, content);
+        int end = content.length;
+        if (at < 0 || before.length != end || !Arrays.equals(before, at + 1, end, content, at + 1, end)) {
+            return false;
+        }
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            return channel.size() == end && channel.write(ByteBuffer.wrap(content, at, 1), at) == 1;
+        } catch (IOException goneOrDiskFull) {
+            return false;
         }
     }
 
