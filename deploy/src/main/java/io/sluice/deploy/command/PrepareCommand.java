@@ -29,6 +29,7 @@ import picocli.CommandLine.Command;
 /**
  * {@code sluice prepare}: runs a broker and a few commands for a moment, under a JVM that the launcher told to keep the classes that were loaded
  * (AppCDS, {@code -XX:ArchiveClassesAtExit}). The build does it; a person may, after moving the distribution or changing the JDK.
+ * The commands run in a second JVM, so that each side has an archive with only its own classes.
  */
 @Command(
         name = "prepare",
@@ -38,53 +39,80 @@ final class PrepareCommand implements Callable<Integer> {
     private static final String RECORDS = "/v1/topics/rehearsal/partitions/0/records?offset=earliest";
     private static final int ANSWER_SECONDS = 20;
 
+    /** Set for the second JVM: the broker's Kafka address, a blank, and its HTTP address. The launcher reads it too. */
+    private static final String REHEARSAL = "SLUICE_REHEARSAL";
+
     @Override
-    public Integer call() throws Exception {
+    public Integer call() throws IOException, InterruptedException {
+        String broker = System.getenv().getOrDefault(REHEARSAL, "");
+        if (broker.isEmpty()) {
+            serve();
+        } else {
+            String[] addresses = broker.split(" ", -1);
+            beClient(addresses[0], URI.create(addresses[1]));
+        }
+        return 0;
+    }
+
+    private static void serve() throws IOException, InterruptedException {
+        String home = System.getProperty("sluice.home");
+        if (home == null) {
+            throw CommandFailure.usage("only the launcher can create the class archive: run bin/sluice prepare");
+        }
+        Logging.broker("warn", null);
+        try (SluiceBroker broker = SluiceBroker.start()) {
+            ProcessBuilder commands =
+                    new ProcessBuilder("sh", Path.of(home, "bin", "sluice").toString(), "prepare").inheritIO();
+            commands.environment()
+                    .put(REHEARSAL, broker.bootstrap() + " " + broker.http().orElseThrow());
+            int exitCode = commands.start().waitFor();
+            if (exitCode != 0) {
+                throw CommandFailure.failed(
+                        "can't create the class archive: the commands ended with exit code " + exitCode);
+            }
+        } catch (StartupException e) {
+            throw CommandFailure.failed("can't create the class archive: " + e.getMessage(), e);
+        }
+    }
+
+    private static void beClient(String address, URI http) throws IOException {
         Path input = Files.createTempFile("sluice-prepare", ".txt");
         PrintStream stdout = System.out;
         try (PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), false, UTF_8)) {
             Files.writeString(input, "a line\nanother\n".repeat(100));
             System.setOut(nowhere);
-            Logging.broker("warn", null);
-            rehearse(input);
-        } catch (StartupException e) {
-            throw CommandFailure.failed("can't create the class archive: " + e.getMessage(), e);
+            rehearse(address, http, input);
         } finally {
             System.setOut(stdout);
             Files.delete(input);
         }
-        return 0;
     }
 
-    private static void rehearse(Path input) {
-        try (SluiceBroker broker = SluiceBroker.start()) {
-            String address = broker.bootstrap();
-            for (List<String> command : List.of(
-                    List.of("topics", "create", "rehearsal", "-p", "2"),
-                    List.of("produce", "rehearsal", input.toString(), "-z", "lz4"),
-                    List.of("consume", "rehearsal"),
-                    List.of("consume", "rehearsal", "--group", "rehearsal", "--json"),
-                    List.of("topics", "describe", "rehearsal", "--json"),
-                    List.of("topics", "list"),
-                    List.of("groups", "lag", "rehearsal"),
-                    List.of("cluster", "status"))) {
-                run(command, address);
-            }
-            URI http = broker.http().orElseThrow();
-            for (String path : List.of("/health/ready", "/metrics", "/v1/topics", RECORDS)) {
-                get(http.resolve(path));
-            }
-            socket(
-                    http.resolve("/v1/produce"),
-                    "{\"type\":\"produce\",\"id\":\"a\",\"topic\":\"rehearsal\",\"records\":[{\"k\":\"k\",\"v\":\"v\"}]}",
-                    "\"produced\"");
-            // clients that another node sends here find it warm
-            socket(
-                    http.resolve("/v1/subscribe"),
-                    "{\"type\":\"subscribe\",\"id\":\"a\",\"topics\":[\"rehearsal\"],\"from\":\"earliest\",\"credit\":{\"records\":10}}",
-                    "\"records\"");
-            run(List.of("topics", "delete", "rehearsal"), address);
+    private static void rehearse(String address, URI http, Path input) {
+        for (List<String> command : List.of(
+                List.of("topics", "create", "rehearsal", "-p", "2"),
+                List.of("produce", "rehearsal", input.toString(), "-z", "lz4"),
+                List.of("consume", "rehearsal"),
+                List.of("consume", "rehearsal", "--group", "rehearsal", "--json"),
+                List.of("topics", "describe", "rehearsal", "--json"),
+                List.of("topics", "list"),
+                List.of("groups", "lag", "rehearsal"),
+                List.of("cluster", "status"))) {
+            run(command, address);
         }
+        for (String path : List.of("/health/ready", "/metrics", "/v1/topics", RECORDS)) {
+            get(http.resolve(path));
+        }
+        socket(
+                http.resolve("/v1/produce"),
+                "{\"type\":\"produce\",\"id\":\"a\",\"topic\":\"rehearsal\",\"records\":[{\"k\":\"k\",\"v\":\"v\"}]}",
+                "\"produced\"");
+        // clients that another node sends here find it warm
+        socket(
+                http.resolve("/v1/subscribe"),
+                "{\"type\":\"subscribe\",\"id\":\"a\",\"topics\":[\"rehearsal\"],\"from\":\"earliest\",\"credit\":{\"records\":10}}",
+                "\"records\"");
+        run(List.of("topics", "delete", "rehearsal"), address);
     }
 
     /** Says something over a WebSocket, until there is an answer with a word in it. */

@@ -49,8 +49,8 @@ class HeapChoiceTest {
 
     @ParameterizedTest
     @CsvSource({
-        "'', -Xms160m -XX:NewSize=21m",
-        "-Xmx2g, -Xms160m -XX:NewSize=21m",
+        "'', -Xms160m -XX:NewSize=6m",
+        "-Xmx2g, -Xms160m -XX:NewSize=6m",
         "-Xmx128m, -Xms64m",
         "-Xmx4g, -Xms64m",
         "-XX:MaxHeapSize=100m, -Xms64m",

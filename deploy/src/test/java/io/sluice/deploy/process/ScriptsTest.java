@@ -26,7 +26,12 @@ class ScriptsTest {
                 case $word in -XX:ArchiveClassesAtExit=*) printf new > "${word#*=}" ;; esac
             done
             printf '%s' "$LANGUAGE"
-            exit "$EXIT_CODE"
+            [ "$EXIT_CODE" = 0 ] || exit "$EXIT_CODE"
+            """;
+
+    /** What the node of a "prepare" does. */
+    private static final String REHEARSAL = """
+            [ -n "${SLUICE_REHEARSAL:-}" ] || SLUICE_REHEARSAL=addresses sh bin/sluice prepare
             """;
 
     private static final String REFUSING_LAUNCHER = """
@@ -53,7 +58,7 @@ class ScriptsTest {
         Files.writeString(home.resolve("release"), "JAVA_VERSION=\"17.0.1\"\n");
         assertThat(Files.writeString(home.resolve("bin/java"), JAVA).toFile().setExecutable(true))
                 .isTrue();
-        archive = Files.writeString(home.resolve("lib/sluice-17.0.1.jsa"), "old");
+        archive = Files.writeString(home.resolve("lib/sluice-17.0.1-node.jsa"), "old");
     }
 
     @ParameterizedTest
@@ -72,12 +77,36 @@ class ScriptsTest {
     }
 
     @Test
-    void aPrepareThatSucceedsReplacesAllArchives() throws Exception {
-        Files.writeString(home.resolve("lib/sluice-17.0.0.jsa"), "older");
+    void aPrepareThatSucceedsRemovesOtherArchives() throws Exception {
+        Files.writeString(home.resolve("lib/sluice-17.0.0-node.jsa"), "older");
+        Files.writeString(home.resolve("lib/sluice-17.0.1.jsa"), "of an earlier build");
 
         assertThat(run(0, "sh", launcher, "prepare").exitCode()).isZero();
 
         assertOnlyArchive("new");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"start, node", "topics list, commands"})
+    void aNodeAndTheCommandsHaveTheirOwnArchives(String words, String program) throws Exception {
+        Files.writeString(home.resolve("lib/sluice-17.0.1-commands.jsa"), "old");
+        Files.writeString(home.resolve("bin/java"), "#!/bin/sh\necho \"$@\"\n");
+
+        Result result = run(0, "sh", launcher, words);
+
+        assertThat(result.output())
+                .containsOnlyOnce("-XX:SharedArchiveFile=")
+                .contains("/lib/sluice-17.0.1-" + program + ".jsa ");
+    }
+
+    @Test
+    void aPrepareKeepsTheArchiveThatItsCommandsHaveMade() throws Exception {
+        Files.writeString(home.resolve("bin/java"), JAVA + REHEARSAL);
+
+        assertThat(run(0, "sh", launcher, "prepare").exitCode()).isZero();
+
+        assertThat(archive).hasContent("new");
+        assertThat(home.resolve("lib/sluice-17.0.1-commands.jsa")).hasContent("new");
     }
 
     @Test
