@@ -10,6 +10,7 @@
 #   --peers  of fanout ("sluice nats"); nats-server must be on the PATH (Debian: apt install nats-server), or in NATS_SERVER
 #   --out    folder for figures.jsonl and every tool's own output (default bench/target/ways-out/TIME)
 # FORMATS ("json cbor") of fanout's frames, RATE (1000) and SIZE (10240) of slow's records, WARMUP (60) seconds before both.
+# DURATION (60) of fanout in seconds; LINGER sets sluice.subscription.linger.ms.
 # PROFILE=1 records each with JFR, below --out: bench/hot.sh reads it. Other work on the machine spoils the times; read the server's CPU first.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
@@ -62,7 +63,7 @@ sluice() { # NAME: starts a broker with no data; sets pid, data, kafka, http
   stop
   data=$out/$1; mkdir -p "$data"
   SLUICE_JAVA_OPTS="-Xlog:gc:file=$data/gc.log ${SLUICE_JAVA_OPTS:-}" setsid nohup "$DISTRIBUTION/bin/sluice" start --data "$data/data" \
-    --kafka 127.0.0.1:0 --http 127.0.0.1:0 >"$data/stdout.log" 2>&1 </dev/null &
+    --kafka 127.0.0.1:0 --http 127.0.0.1:0 ${LINGER:+-D "sluice.subscription.linger.ms=$LINGER"} >"$data/stdout.log" 2>&1 </dev/null &
   pid=$!
   for _ in $(seq 600); do grep -q ' ready: ' "$data/stdout.log" && break; sleep 0.1; done
   line=$(grep ' ready: ' "$data/stdout.log") || { echo "the broker does not start: $data/stdout.log" >&2; exit 1; }
@@ -83,7 +84,7 @@ nats() { # NAME: starts NATS; sets pid and its WebSocket address
 
 fanout() {
   local run peer format s
-  s=$(n 60)
+  s=$(n "${DURATION:-60}")
   for run in $(seq "$runs"); do
     for peer in $peers; do
       if [ "$peer" = nats ]; then

@@ -133,14 +133,23 @@ public final class FanOut {
     }
 
     /** CPU of the server and of this program, and what was delivered. */
-    private record Usage(double server, double own, long delivered, long frames) {
+    private record Usage(double server, double kernel, double own, long delivered, long frames) {
         static Usage upToNow(ServerProcess server, Tally tally) {
-            return new Usage(server.cpuSeconds(), ownCpuSeconds(), tally.delivered.sum(), tally.frames.sum());
+            return new Usage(
+                    server.cpuSeconds(),
+                    server.kernelSeconds(),
+                    ownCpuSeconds(),
+                    tally.delivered.sum(),
+                    tally.frames.sum());
         }
 
         Usage minus(Usage before) {
             return new Usage(
-                    server - before.server, own - before.own, delivered - before.delivered, frames - before.frames);
+                    server - before.server,
+                    kernel - before.kernel,
+                    own - before.own,
+                    delivered - before.delivered,
+                    frames - before.frames);
         }
     }
 
@@ -157,6 +166,7 @@ public final class FanOut {
                 .with("records_per_frame", (double) usage.delivered() / Math.max(1, usage.frames()))
                 .with("srv_cpu_s", usage.server())
                 .with("srv_cpu_us_per_record", usage.server() * 1e6 / Math.max(1, usage.delivered()))
+                .with("srv_kernel_us_per_record", usage.kernel() * 1e6 / Math.max(1, usage.delivered()))
                 .with("cli_cpu_s", usage.own())
                 .with("p50_ms", tally.latencies().quantileMs(0.5))
                 .with("p99_ms", tally.latencies().quantileMs(0.99))
