@@ -59,6 +59,7 @@ final class Throughput implements Workload {
                 .map(port -> new WireClient(loops, port, Optional.empty()))
                 .toList();
         double gigabytes = (double) PARTITIONS * fetches * BATCHES_PER_FETCH * load.batchRecords() * RECORD_BYTES / 1e9;
+        double kernelBefore = server.kernelSeconds();
         double cpu = cpuOf(
                 server,
                 clients,
@@ -66,6 +67,7 @@ final class Throughput implements Workload {
                 index -> Collections.nCopies(
                         fetches * BATCHES_PER_FETCH, WireClient.produce(new TopicPartition(topic, index), batch)));
         figures.accept("write: CPU, s/GB", cpu / gigabytes);
+        figures.accept("write: of that in the kernel, s/GB", (server.kernelSeconds() - kernelBefore) / gigabytes);
         cpu = cpuOf(server, clients, 1, index -> IntStream.range(0, READ_PASSES * fetches)
                 .mapToObj(i -> WireClient.fetch(
                         new TopicPartition(topic, index),
