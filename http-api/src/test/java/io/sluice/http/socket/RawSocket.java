@@ -13,12 +13,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
 /** A WebSocket by hand, for what no client does. */
-final class RawSocket implements AutoCloseable {
+public final class RawSocket implements AutoCloseable {
     private final Socket socket;
     private final DataInputStream in;
     private final OutputStream out;
 
-    RawSocket(int port) throws IOException {
+    public RawSocket(int port) throws IOException {
         socket = new Socket(InetAddress.getLoopbackAddress(), port);
         socket.setSoTimeout(90_000);
         in = new DataInputStream(socket.getInputStream());
@@ -42,17 +42,17 @@ final class RawSocket implements AutoCloseable {
                 .doesNotContainIgnoringCase("Sec-WebSocket-Protocol");
     }
 
-    void send(byte[] bytes) throws IOException {
+    public void send(byte[] bytes) throws IOException {
         out.write(bytes);
         out.flush();
     }
 
-    void sendHex(String hex) throws IOException {
+    public void sendHex(String hex) throws IOException {
         send(HexFormat.of().parseHex(hex.replace(" ", "")));
     }
 
     /** "opcode payload", of the next frame; "end" at the end. */
-    String read() throws IOException {
+    public String read() throws IOException {
         int first = in.read();
         if (first < 0) {
             return "end";
