@@ -17,6 +17,7 @@ import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.produce.RecordProducer;
 import io.sluice.cluster.quota.Quotas;
+import io.sluice.cluster.relay.RemoteCalls;
 import io.sluice.cluster.security.Security;
 import io.sluice.cluster.security.port.Exposure;
 import io.sluice.cluster.tls.TlsSource;
@@ -33,6 +34,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** What a running node offers to the protocols on top of it. Every method may be called from any thread and none blocks. */
@@ -98,6 +100,9 @@ public interface Node {
 
     /** Ends transactions in the partitions that this node leads, including those of {@code __consumer_offsets}. */
     MarkerWriter markers();
+
+    /** Serves a request of another broker's relay that has come over the broker link, and replies once. */
+    void serveCall(int from, String relay, byte[] request, Consumer<RemoteCalls.Result> reply);
 
     /** How much partitions have behind offsets, whoever leads them. */
     Backlogs backlogs();

@@ -28,6 +28,9 @@ public final class Peers {
     /** The Akka role of a node that takes appends and lookups of producers over the broker link. Older releases close the connection. */
     public static final String APPENDS_ROLE = "link-appends-2";
 
+    /** Likewise of a node that takes the requests of relays there. */
+    public static final String CALLS_ROLE = "link-calls";
+
     private final int self;
     private final PeerTrust trust;
     private final Map<Integer, UniqueAddress> present = new ConcurrentHashMap<>();
@@ -35,6 +38,7 @@ public final class Peers {
     private final Map<Integer, InetSocketAddress> serving = new ConcurrentHashMap<>();
     private final Map<Integer, InetSocketAddress> served = new ConcurrentHashMap<>();
     private final Set<Integer> withoutAppends = ConcurrentHashMap.newKeySet();
+    private final Set<Integer> withCalls = ConcurrentHashMap.newKeySet();
     private final List<IntConsumer> joinListeners = new CopyOnWriteArrayList<>();
     private final List<IntConsumer> goneListeners = new CopyOnWriteArrayList<>();
 
@@ -99,6 +103,11 @@ public final class Peers {
         return !withoutAppends.isEmpty() && withoutAppends.stream().anyMatch(present::containsKey);
     }
 
+    /** Whether the broker has {@link #CALLS_ROLE}, and has said where it listens. */
+    public boolean takesCalls(int broker) {
+        return withCalls.contains(broker) && listening.containsKey(broker);
+    }
+
     public Set<Integer> brokers() {
         return Set.copyOf(present.keySet());
     }
@@ -146,6 +155,11 @@ public final class Peers {
                 withoutAppends.remove(id);
             } else {
                 withoutAppends.add(id);
+            }
+            if (event.member().hasRole(CALLS_ROLE)) {
+                withCalls.add(id);
+            } else {
+                withCalls.remove(id);
             }
             trust.joined(id, event.member().hasRole(PeerTrust.ROLE));
             joinListeners.forEach(listener -> listener.accept(id));

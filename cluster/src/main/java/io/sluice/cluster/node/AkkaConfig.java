@@ -41,6 +41,7 @@ public final class AkkaConfig {
                         "broker",
                         PeerTrust.ROLE,
                         Peers.APPENDS_ROLE,
+                        Peers.CALLS_ROLE,
                         ReplicaAllocationStrategy.ROLE_PREFIX + settings.nodeId())));
         return own.withFallback(
                         settings.cluster().hasSeeds()

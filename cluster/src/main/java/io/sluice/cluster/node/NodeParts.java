@@ -61,6 +61,7 @@ import io.sluice.cluster.metadata.TopicNames;
 import io.sluice.cluster.metrics.TopicMeters;
 import io.sluice.cluster.quota.QuotaSettings;
 import io.sluice.cluster.quota.Quotas;
+import io.sluice.cluster.relay.LinkRelays;
 import io.sluice.cluster.replication.MissingReplicas;
 import io.sluice.cluster.replication.ReplicaReporter;
 import io.sluice.cluster.replication.ReplicaTransport;
@@ -133,6 +134,7 @@ final class NodeParts {
     final NodeServices services = new NodeServices();
     final ServiceContext context;
     final NodeGroups groups;
+    final LinkRelays linkRelays;
     final NodeTransactions transactions;
     final PartitionContext partitionContext;
     final LocalReplicas localReplicas;
@@ -181,7 +183,9 @@ final class NodeParts {
                 rules,
                 replicas::logs,
                 background);
-        this.transactions = new NodeTransactions(context, new LocalMarkers(partitions, this::groupCoordinators));
+        this.linkRelays = new LinkRelays(peers, replicas::calls);
+        this.transactions =
+                new NodeTransactions(context, linkRelays, new LocalMarkers(partitions, this::groupCoordinators));
         this.groups = new NodeGroups(
                 context, transactions.enroller, new DeferredShareStates(() -> services.find(ShareStates.class)
                         .orElseThrow()));

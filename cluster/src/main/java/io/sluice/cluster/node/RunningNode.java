@@ -35,6 +35,7 @@ import io.sluice.cluster.produce.Leaders;
 import io.sluice.cluster.produce.ProducerLookups;
 import io.sluice.cluster.produce.RecordProducer;
 import io.sluice.cluster.quota.Quotas;
+import io.sluice.cluster.relay.RemoteCalls;
 import io.sluice.cluster.security.Security;
 import io.sluice.cluster.security.port.Exposure;
 import io.sluice.cluster.sharding.EntityIds;
@@ -57,6 +58,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -271,6 +273,11 @@ final class RunningNode implements SluiceNode {
     @Override
     public MarkerWriter markers() {
         return parts.transactions.markers;
+    }
+
+    @Override
+    public void serveCall(int from, String relay, byte[] request, Consumer<RemoteCalls.Result> reply) {
+        parts.linkRelays.serve(from, relay, request, reply);
     }
 
     @Override

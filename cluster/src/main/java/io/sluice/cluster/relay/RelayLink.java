@@ -22,7 +22,7 @@ public final class RelayLink {
     final Peers peers;
     final RelayLimits limits;
     final RelayMeters meters;
-    private final String name;
+    final String name;
     private final ActorRefResolver resolver;
     private final BiConsumer<Integer, Envelope.Single> sender;
     private final SaidOnce unknownSaid = new SaidOnce();

@@ -3,8 +3,10 @@ package io.sluice.cluster.relay;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Props;
+import io.sluice.cluster.relay.RemoteCalls.Result;
 import io.sluice.log.ErrorCode;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -14,7 +16,7 @@ import java.util.function.Consumer;
 
 /**
  * Sends requests to a service on this node or another, each at most once, and serves the requests of the other nodes.
- * Thread-safe. Only incoming messages pass through an actor, so a request for this node costs no change of thread.
+ * Thread-safe. Only incoming envelopes pass through an actor, so a request for this node costs no change of thread.
  *
  * @param <Q> a request
  * @param <R> a response
@@ -22,6 +24,7 @@ import java.util.function.Consumer;
 public final class RequestRelay<Q, R> {
     private final RelayedService<Q, R> service;
     private final RelayLink link;
+    private final LinkRelays linkRelays;
     private final Map<Long, Call> calls = new ConcurrentHashMap<>();
 
     /** Starts at random, so that a late answer for an earlier process matches no request. */
@@ -33,10 +36,17 @@ public final class RequestRelay<Q, R> {
 
     /** Starts the relay. A node has one for each service. */
     public RequestRelay(RelayedService<Q, R> service, RelayLink link) {
+        this(service, link, new LinkRelays(link.peers, Optional::empty));
+    }
+
+    /** Starts a relay that uses the broker link where it can. */
+    public RequestRelay(RelayedService<Q, R> service, RelayLink link, LinkRelays linkRelays) {
         this.service = service;
         this.link = link;
-        this.inbox = link.system.systemActorOf(
-                RelayInbox.create(this, new ServedRequests<>(service, link)), link.actorName(), Props.empty());
+        this.linkRelays = linkRelays;
+        ServedRequests<Q, R> served = new ServedRequests<>(service, link);
+        linkRelays.add(link.name, served);
+        this.inbox = link.system.systemActorOf(RelayInbox.create(this, served), link.actorName(), Props.empty());
         link.peers.onGone(broker -> inbox.tell(new RelayInbox.BrokerGone(broker)));
     }
 
@@ -81,10 +91,14 @@ public final class RequestRelay<Q, R> {
 
     private void forward(Call call) {
         byte[] bytes = service.encode(call.request);
-        if (link.fits(service.subject(call.request), bytes)) {
-            link.send(call.broker, new Envelope.Question(link.peers.self(), call.id, bytes));
-        } else {
+        Optional<RemoteCalls> remote = linkRelays.to(call.broker);
+        if (!link.fits(service.subject(call.request), bytes)) {
             call.fail(ErrorCode.MESSAGE_TOO_LARGE);
+        } else if (remote.isPresent()) {
+            call.onLink = remote.get().call(call.broker, link.name, bytes);
+            CompletableFuture<Void> unused = call.onLink.thenAccept(call::answered);
+        } else {
+            link.send(call.broker, new Envelope.Question(link.peers.self(), call.id, bytes));
         }
     }
 
@@ -96,14 +110,8 @@ public final class RequestRelay<Q, R> {
 
     void answered(Envelope.Answer answer) {
         Call call = calls.get(answer.id());
-        if (call == null || call.broker != answer.from()) {
-            return;
-        }
-        try {
-            call.accept(service.decodeResponse(call.request, answer.bytes()));
-        } catch (RuntimeException unknown) {
-            call.fail(ErrorCode.UNKNOWN_SERVER_ERROR);
-            link.reportUnknown(answer.from(), unknown);
+        if (call != null && call.broker == answer.from()) {
+            call.answered(Result.of(answer.bytes()));
         }
     }
 
@@ -144,6 +152,9 @@ public final class RequestRelay<Q, R> {
         /** Until this is set the call does not time out, because its cancellation would overtake it. */
         volatile boolean dispatched;
 
+        /** Null unless the request went over the broker link. */
+        volatile CompletableFuture<Result> onLink;
+
         Call(int broker, Q request, int timeoutMs) {
             this.broker = broker;
             this.request = request;
@@ -160,6 +171,19 @@ public final class RequestRelay<Q, R> {
             response.complete(value);
         }
 
+        void answered(Result result) {
+            if (result.error() != ErrorCode.NONE) {
+                fail(result.error());
+                return;
+            }
+            try {
+                accept(service.decodeResponse(request, result.response()));
+            } catch (RuntimeException unknown) {
+                fail(ErrorCode.UNKNOWN_SERVER_ERROR);
+                link.reportUnknown(broker, unknown);
+            }
+        }
+
         void fail(ErrorCode error) {
             accept(service.failed(request, error));
         }
@@ -170,7 +194,7 @@ public final class RequestRelay<Q, R> {
             }
             if (isLocal()) {
                 service.abandon(request, this);
-            } else {
+            } else if (onLink == null) {
                 link.send(broker, new Envelope.Cancel(link.peers.self(), id));
             }
         }
@@ -179,6 +203,10 @@ public final class RequestRelay<Q, R> {
             boolean registered = calls.remove(id) != null;
             if (registered) {
                 link.meters.waiting.decrementAndGet();
+            }
+            // Cancelling builds an exception, even if the future is done.
+            if (onLink != null && !onLink.isDone()) {
+                onLink.cancel(false);
             }
             return registered;
         }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.relay;
 
+import io.sluice.cluster.relay.RemoteCalls.Result;
 import io.sluice.log.ErrorCode;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -35,14 +36,27 @@ final class ServedRequests<Q, R> {
     }
 
     private void respond(Key key, Q request, R response) {
-        if (served.remove(key) == null) {
-            return;
+        if (served.remove(key) != null) {
+            link.send(key.broker(), new Envelope.Answer(link.peers.self(), key.id(), encode(request, response)));
         }
+    }
+
+    /** Serves a request that has come over the broker link. */
+    void serve(int from, byte[] bytes, Consumer<Result> reply) {
+        try {
+            Q request = service.decode(bytes);
+            service.submit(request, response -> reply.accept(Result.of(encode(request, response))));
+        } catch (RuntimeException unknown) {
+            link.reportUnknown(from, unknown);
+            reply.accept(Result.failed(ErrorCode.UNKNOWN_SERVER_ERROR));
+        }
+    }
+
+    private byte[] encode(Q request, R response) {
         byte[] bytes = service.encodeResponse(request, response);
-        if (!link.fits(service.subject(request), bytes)) {
-            bytes = service.encodeResponse(request, service.failed(request, ErrorCode.MESSAGE_TOO_LARGE));
-        }
-        link.send(key.broker(), new Envelope.Answer(link.peers.self(), key.id(), bytes));
+        return link.fits(service.subject(request), bytes)
+                ? bytes
+                : service.encodeResponse(request, service.failed(request, ErrorCode.MESSAGE_TOO_LARGE));
     }
 
     void cancel(Envelope.Cancel cancel) {

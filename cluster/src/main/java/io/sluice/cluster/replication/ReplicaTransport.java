@@ -17,6 +17,7 @@ import io.sluice.cluster.membership.Leaderships;
 import io.sluice.cluster.membership.Peers;
 import io.sluice.cluster.membership.ReplicaRouter;
 import io.sluice.cluster.produce.RemoteAppends;
+import io.sluice.cluster.relay.RemoteCalls;
 import io.sluice.cluster.security.port.NodePorts;
 import io.sluice.cluster.sharding.LocalPartitions;
 import io.sluice.cluster.tls.TlsSource;
@@ -89,6 +90,11 @@ public final class ReplicaTransport implements ReplicaLink, ReplicaSource {
     /** The link to other brokers takes appends too, unless this node is alone. After {@link #connect}. */
     public RemoteAppends appends() {
         return fetches instanceof RemoteAppends link ? link : RemoteAppends.NONE;
+    }
+
+    /** Likewise for the requests of relays. Empty before {@link #connect}. */
+    public Optional<RemoteCalls> calls() {
+        return fetches instanceof RemoteCalls link ? Optional.of(link) : Optional.empty();
     }
 
     // Out

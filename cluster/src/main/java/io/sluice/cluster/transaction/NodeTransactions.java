@@ -14,6 +14,7 @@ import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.membership.RelayMeters;
 import io.sluice.cluster.metadata.InternalTopic;
 import io.sluice.cluster.relay.CoordinatorLocator;
+import io.sluice.cluster.relay.LinkRelays;
 import io.sluice.cluster.relay.RelayLimits;
 import io.sluice.cluster.relay.RelayLink;
 import io.sluice.cluster.relay.RequestRelay;
@@ -34,7 +35,7 @@ public final class NodeTransactions {
     public final TransactionAccess access;
     public final Enroller enroller;
 
-    public NodeTransactions(ServiceContext node, MarkerWriter markers) {
+    public NodeTransactions(ServiceContext node, LinkRelays linkRelays, MarkerWriter markers) {
         BrokerSettings settings = node.options().settings();
         ActorSystem<?> system = node.system();
         CoordinatorLocator locator = node.locator(InternalTopic.TRANSACTION_STATE);
@@ -42,7 +43,8 @@ public final class NodeTransactions {
         Executor flusher = afterPartitions(system);
         RequestRelay<TransactionMarker, ErrorCode> markerRelay = new RequestRelay<>(
                 new MarkerService(markers),
-                new RelayLink(system, "marker", node.peers(), limits, markerRelayMeters, Optional.of(flusher)));
+                new RelayLink(system, "marker", node.peers(), limits, markerRelayMeters, Optional.of(flusher)),
+                linkRelays);
         this.markers = markers;
         this.delivery = new MarkerDelivery(
                 node.leaderships(),
@@ -60,7 +62,8 @@ public final class NodeTransactions {
         this.access = new TransactionRelay(
                 coordinators,
                 locator,
-                new RelayLink(system, "transaction", node.peers(), limits, relayMeters, Optional.of(flusher)));
+                new RelayLink(system, "transaction", node.peers(), limits, relayMeters, Optional.of(flusher)),
+                linkRelays);
         this.enroller = new BatchingEnroller(
                 access, settings.booleanValue("transaction.partition.verification.enable"), flusher);
     }

@@ -6,6 +6,7 @@ import io.sluice.actors.transaction.TransactionCoordinators;
 import io.sluice.actors.transaction.TransactionRequest;
 import io.sluice.actors.transaction.TransactionResponse;
 import io.sluice.cluster.relay.CoordinatorLocator;
+import io.sluice.cluster.relay.LinkRelays;
 import io.sluice.cluster.relay.RelayLink;
 import io.sluice.cluster.relay.RelayedService;
 import io.sluice.cluster.relay.RequestRelay;
@@ -19,9 +20,10 @@ public final class TransactionRelay implements TransactionAccess {
     private final RequestRelay<TransactionRequest<?>, TransactionResponse> relay;
 
     /** @param coordinators those of this node */
-    public TransactionRelay(TransactionCoordinators coordinators, CoordinatorLocator locator, RelayLink link) {
+    public TransactionRelay(
+            TransactionCoordinators coordinators, CoordinatorLocator locator, RelayLink link, LinkRelays linkRelays) {
         this.locator = locator;
-        this.relay = new RequestRelay<>(new Service(coordinators), link);
+        this.relay = new RequestRelay<>(new Service(coordinators), link, linkRelays);
     }
 
     @Override

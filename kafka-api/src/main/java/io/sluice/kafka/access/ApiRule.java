@@ -89,7 +89,8 @@ public enum ApiRule {
     HELLO(10000, NODE, ""),
     REPLICA_FETCH(10001, NODE, ""),
     LOG_READ(10002, NODE, ""),
-    APPEND(10003, NODE, "");
+    APPEND(10003, NODE, ""),
+    CALL(10004, NODE, "");
 
     /** Where a rule is enforced. */
     enum Enforcement {

@@ -35,11 +35,7 @@ public final class AppendHandler implements LinkHandler {
     public void handle(RequestContext context, ByteBuf frame, Reply reply) {
         WireReader in = new WireReader(frame);
         LinkRequest link = LinkRequest.read(in);
-        // A release without link keys may read without a proof, but it never appends.
-        if (!HelloReceiver.of(context).hasProven(link.from())) {
-            metrics.refused().increment();
-            LinkHandler.closeUnproven(context, link, node, reply);
-        } else if (!LinkHandler.refuse(context, link, node, reply, metrics)) {
+        if (!LinkHandler.refuseChange(context, link, node, reply, metrics)) {
             context.connection()
                     .states()
                     .of(this, () -> new ServedAppends(context.eventLoop(), node, limits, metrics))

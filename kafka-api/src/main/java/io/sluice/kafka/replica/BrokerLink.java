@@ -254,7 +254,7 @@ final class BrokerLink<A> implements ResponseFrames.Owner {
     private void onAnswers(ByteBuf frame, List<A> answers) {
         confirm();
         traffic.answered(frame, answers);
-        if (!answers.isEmpty()) {
+        if (!answers.isEmpty() && traffic.asksAgain()) {
             linger();
         }
     }

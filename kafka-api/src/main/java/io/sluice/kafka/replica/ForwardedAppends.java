@@ -28,12 +28,6 @@ final class ForwardedAppends implements LinkTraffic<AppendAnswer> {
     /** Appends share a request up to this size. A larger one has a request of its own. */
     private static final int REQUEST_BYTES = 1 << 20;
 
-    /** A larger request is answered at once. While it waited, its memory at the other broker could keep the next request from being read. */
-    private static final int WAITING_REQUEST_BYTES = 16 << 10;
-
-    /** More than a request has besides its appends. */
-    private static final int HEAD_BYTES = 256;
-
     private record Pending(int bytes, CompletableFuture<AppendAnswer> result) {}
 
     private final ReplicaFetchLimits limits;
@@ -66,7 +60,7 @@ final class ForwardedAppends implements LinkTraffic<AppendAnswer> {
         int bytes = entry.sizeInBytes();
         if (link.isClosed()) {
             result.complete(LinkAppends.STOPPING);
-        } else if (bytes > limits.requestMaxBytes() - HEAD_BYTES) {
+        } else if (bytes > limits.requestMaxBytes() - LinkRequest.HEAD_BYTES_MAX) {
             // The other broker would close the connection, and with it fail the appends of all other clients.
             result.complete(AppendAnswer.unsent(
                     ErrorCode.RECORD_LIST_TOO_LARGE,
@@ -113,16 +107,15 @@ final class ForwardedAppends implements LinkTraffic<AppendAnswer> {
     @Override
     public AppendRequest request(LinkRequest head) {
         List<AppendRequest.Entry> entries = new ArrayList<>();
-        long room = Math.min(REQUEST_BYTES, limits.requestMaxBytes() - HEAD_BYTES);
+        long room = Math.min(REQUEST_BYTES, limits.requestMaxBytes() - LinkRequest.HEAD_BYTES_MAX);
         while (!unsent.isEmpty() && (entries.isEmpty() || unsent.element().sizeInBytes() <= room)) {
             room -= unsent.element().sizeInBytes();
             entries.add(unsent.remove());
         }
         AppendRequest request = new AppendRequest(head, entries);
-        return request.sizeInBytes() <= WAITING_REQUEST_BYTES
+        return request.sizeInBytes() <= LinkRequest.WAITING_BYTES_MAX
                 ? request
-                : new AppendRequest(
-                        new LinkRequest(head.clusterId(), head.from(), head.to(), 0, head.maxBytes()), entries);
+                : new AppendRequest(head.withoutWait(), entries);
     }
 
     @Override

@@ -10,10 +10,6 @@ import io.sluice.cluster.produce.RemoteAppends;
 import io.sluice.cluster.produce.RemoteAppends.Append;
 import io.sluice.log.AppendResult;
 import io.sluice.log.ErrorCode;
-import java.net.InetSocketAddress;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.LongAdder;
@@ -25,17 +21,10 @@ final class LinkAppends implements RemoteAppends {
 
     record Metrics(Counter appends, Counter refused, Counter failures, LongAdder pendingBytes) {}
 
-    /** @param address where the broker listened when the link was made; null if that was unknown */
-    private record Link(InetSocketAddress address, ForwardedAppends appends) {}
-
-    private final Map<Integer, Link> brokers = new HashMap<>();
-    private final LinkContext context;
-    private final Metrics metrics;
-    private boolean closed;
+    private final LinksByBroker<ForwardedAppends> links;
 
     LinkAppends(LinkContext context, MeterRegistry meters) {
-        this.context = context;
-        this.metrics = new Metrics(
+        Metrics metrics = new Metrics(
                 Counter.builder("sluice.remote.appends")
                         .description("appends forwarded to other brokers")
                         .register(meters),
@@ -51,6 +40,8 @@ final class LinkAppends implements RemoteAppends {
                 .baseUnit("bytes")
                 .description("bytes of forwarded appends that have no answer yet")
                 .register(meters);
+        this.links = new LinksByBroker<>(
+                context, broker -> new ForwardedAppends(broker, context, metrics), ForwardedAppends::close);
     }
 
     @Override
@@ -63,26 +54,12 @@ final class LinkAppends implements RemoteAppends {
         return call(broker, key, lookup).thenApply(AppendAnswer::lookupResult);
     }
 
-    /** Synchronized with {@link #close}, so that no link is made or used after the others were closed. It only queues a task. */
-    private synchronized CompletionStage<AppendAnswer> call(int broker, ReplicaKey key, Call call) {
-        if (closed) {
-            return CompletableFuture.completedFuture(STOPPING);
-        }
-        InetSocketAddress address = context.peers().address(broker);
-        Link link = brokers.get(broker);
-        if (link == null || !Objects.equals(link.address(), address)) {
-            // A machine that dies closes no connection, so the old one would stay open and silent.
-            if (link != null) {
-                link.appends().close();
-            }
-            link = new Link(address, new ForwardedAppends(broker, context, metrics));
-            brokers.put(broker, link);
-        }
-        return link.appends().call(key, call);
+    private CompletionStage<AppendAnswer> call(int broker, ReplicaKey key, Call call) {
+        return links.use(broker, link -> link.call(key, call))
+                .orElseGet(() -> CompletableFuture.completedFuture(STOPPING));
     }
 
-    synchronized void close() {
-        closed = true;
-        brokers.values().forEach(link -> link.appends().close());
+    void close() {
+        links.close();
     }
 }

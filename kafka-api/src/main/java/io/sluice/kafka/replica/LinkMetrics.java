@@ -3,6 +3,7 @@ package io.sluice.kafka.replica;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 
 /**
  * What a broker counts that answers others.
@@ -16,12 +17,22 @@ record LinkMetrics(Counter responses, Counter bytes, Counter refused) {
      * @param responses what the responses are
      */
     static LinkMetrics of(MeterRegistry meters, String prefix, String responses) {
+        Counter bytes = Counter.builder(prefix + ".bytes")
+                .baseUnit("bytes")
+                .description("bytes of records in " + responses)
+                .register(meters);
+        return of(meters, prefix, responses, bytes);
+    }
+
+    /** The same without a metric for bytes, which would stay at zero. */
+    static LinkMetrics withoutRecords(MeterRegistry meters, String prefix, String responses) {
+        return of(meters, prefix, responses, new CompositeMeterRegistry().counter(prefix));
+    }
+
+    private static LinkMetrics of(MeterRegistry meters, String prefix, String responses, Counter bytes) {
         return new LinkMetrics(
                 Counter.builder(prefix + ".responses").description(responses).register(meters),
-                Counter.builder(prefix + ".bytes")
-                        .baseUnit("bytes")
-                        .description("bytes of records in " + responses)
-                        .register(meters),
+                bytes,
                 Counter.builder(prefix + ".refused")
                         .description(
                                 "requests refused because they did not come from a proven node of this cluster or were meant for another broker")

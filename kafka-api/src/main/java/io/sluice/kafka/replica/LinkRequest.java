@@ -26,7 +26,17 @@ import io.sluice.log.ErrorCode;
 record LinkRequest(String clusterId, int from, int to, int maxWaitMs, int maxBytes) {
     static final short VERSION = 0;
 
+    /** A larger request is answered at once. While it waited, its memory at the other broker could keep the next request from being read. */
+    static final int WAITING_BYTES_MAX = 16 << 10;
+
+    /** More than a request has besides its entries. */
+    static final int HEAD_BYTES_MAX = 256;
+
     private static final int HEADER_BYTES = 2 + 2 + 4 + 2;
+
+    LinkRequest withoutWait() {
+        return new LinkRequest(clusterId, from, to, 0, maxBytes);
+    }
 
     /** With the length and the header. */
     int sizeInBytes() {

@@ -26,6 +26,11 @@ interface LinkTraffic<A> {
     /** Whether the next request has something to say. */
     boolean hasNews();
 
+    /** Whether answers lead to new questions, so that the next request should wait a moment for them. */
+    default boolean asksAgain() {
+        return true;
+    }
+
     /** The next request, with what is new, as much as {@link BrokerLink#take} gives. */
     Request request(LinkRequest head);
 

@@ -15,8 +15,10 @@ import io.sluice.actors.replication.ReplicaKey;
 import io.sluice.actors.replication.ReplicaMessage;
 import io.sluice.cluster.produce.ProducerLookup;
 import io.sluice.cluster.produce.RemoteAppends;
+import io.sluice.cluster.relay.RemoteCalls;
 import io.sluice.log.AppendResult;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -26,9 +28,9 @@ import java.util.function.Function;
 
 /**
  * Fetches records for this broker's replicas from those of others, by their Kafka listeners: {@link LeaderFetches} for each
- * broker that is followed. Reads and appends inside this node take the same way.
+ * broker that is followed. Reads, appends and calls inside this node take the same way.
  */
-public final class ReplicaFetcher implements ReplicaFetches, RemoteAppends {
+public final class ReplicaFetcher implements ReplicaFetches, RemoteAppends, RemoteCalls {
     private static final long CLOSE_TIMEOUT_MS = 5_000;
 
     private final MultiThreadIoEventLoopGroup group;
@@ -38,6 +40,7 @@ public final class ReplicaFetcher implements ReplicaFetches, RemoteAppends {
     private final Map<ReplicaKey, Integer> leaders = new ConcurrentHashMap<>();
     private final LogReader logs;
     private final LinkAppends appends;
+    private final LinksByBroker<ForwardedCalls> calls;
     private volatile boolean closed;
 
     public ReplicaFetcher(Peers peers, Sink sink, ReplicaFetchLimits limits, MeterRegistry meters) {
@@ -64,6 +67,7 @@ public final class ReplicaFetcher implements ReplicaFetches, RemoteAppends {
         newLeader = broker -> new LeaderFetches(broker, context, sink, metrics, throttle);
         logs = new LogReader(context, meters);
         appends = new LinkAppends(context, meters);
+        calls = new LinksByBroker<>(context, broker -> new ForwardedCalls(broker, context), ForwardedCalls::close);
     }
 
     /** One with these limits and metrics for whatever node asks for it. */
@@ -111,11 +115,18 @@ public final class ReplicaFetcher implements ReplicaFetches, RemoteAppends {
     }
 
     @Override
+    public CompletableFuture<Result> call(int broker, String relay, byte[] request) {
+        return calls.use(broker, link -> link.call(relay, request))
+                .orElseGet(() -> CompletableFuture.completedFuture(ForwardedCalls.NOT_SENT));
+    }
+
+    @Override
     public void close() {
         closed = true;
         brokers.values().forEach(LeaderFetches::close);
         logs.close();
         appends.close();
+        calls.close();
         resolver.shutdownNow();
         group.shutdownGracefully(0, CLOSE_TIMEOUT_MS, TimeUnit.MILLISECONDS).awaitUninterruptibly(CLOSE_TIMEOUT_MS);
     }

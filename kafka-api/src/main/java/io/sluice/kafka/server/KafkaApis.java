@@ -14,6 +14,7 @@ import io.sluice.kafka.produce.ProduceHandler;
 import io.sluice.kafka.producer.ProducerHandlers;
 import io.sluice.kafka.quota.QuotaHandlers;
 import io.sluice.kafka.replica.AppendHandler;
+import io.sluice.kafka.replica.CallHandler;
 import io.sluice.kafka.replica.HelloHandler;
 import io.sluice.kafka.replica.LogReadHandler;
 import io.sluice.kafka.replica.ReplicaFetchHandler;
@@ -42,6 +43,7 @@ final class KafkaApis {
                 services, ReplicaFetchLimits.of(services.node().settings())));
         all.add(new AppendHandler(
                 services, ReplicaFetchLimits.of(services.node().settings())));
+        all.add(new CallHandler(services, ReplicaFetchLimits.of(services.node().settings())));
         all.addAll(OffsetHandlers.of(services));
         all.addAll(ProducerHandlers.of(services));
         all.addAll(AdminHandlers.of(services));

@@ -45,14 +45,14 @@ class ApiRuleTest {
     void onlyTheseApisHaveNoGuard() {
         assertThat(keys(Enforcement.OPEN)).containsExactly(17, 18, 36, 60);
         assertThat(keys(Enforcement.HANDLER)).containsExactly(0, 1, 3, 75, 78, 79);
-        assertThat(keys(Enforcement.NODE)).containsExactly(10000, 10001, 10002, 10003);
+        assertThat(keys(Enforcement.NODE)).containsExactly(10000, 10001, 10002, 10003, 10004);
     }
 
     /** Every login in the table uses the two SASL APIs. */
     @ParameterizedTest
     @EnumSource(
             mode = EnumSource.Mode.EXCLUDE,
-            names = {"SASL_HANDSHAKE", "SASL_AUTHENTICATE", "HELLO", "REPLICA_FETCH", "LOG_READ", "APPEND"})
+            names = {"SASL_HANDSHAKE", "SASL_AUTHENTICATE", "HELLO", "REPLICA_FETCH", "LOG_READ", "APPEND", "CALL"})
     void theTableCoversEveryVersionAndTheDeclaredRights(ApiRule rule) {
         Case declared = Case.of(rule, null);
 

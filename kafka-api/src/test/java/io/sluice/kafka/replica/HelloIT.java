@@ -79,6 +79,16 @@ class HelloIT {
     }
 
     @Test
+    void notEvenANodeWithoutLinkKeysCallsWithoutHello() throws Exception {
+        broker.node.linkKeys = FakeKeys.OLDER;
+
+        send(new CallRequest(FROM_TWO, List.of(new CallRequest.Entry(1, "marker", new byte[0]))));
+
+        assertRefused();
+        assertThat(broker.node.calls).isEmpty();
+    }
+
+    @Test
     void halfAHelloProvesNothing() throws Exception {
         exchange(new HelloSender(FROM_TWO, FakeKeys.KEY));
 

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.sluice.actors.replication.LinkKeys;
-import io.sluice.actors.replication.ReplicaFetches;
 import io.sluice.actors.replication.ReplicaKey;
 import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.produce.RemoteAppends.Append;
@@ -55,28 +53,7 @@ class RemoteAppendsIT {
         broker.node.linkKeys = FakeKeys.SHARED;
         partitions = broker.topic("orders", 2);
         address = broker.listener().address();
-        ReplicaFetches.Peers peers = new ReplicaFetches.Peers() {
-            @Override
-            public int self() {
-                return 2;
-            }
-
-            @Override
-            public String clusterId() {
-                return "";
-            }
-
-            @Override
-            public InetSocketAddress address(int id) {
-                return address;
-            }
-
-            @Override
-            public LinkKeys keys() {
-                return FakeKeys.SHARED;
-            }
-        };
-        link = new ReplicaFetcher(peers, null, ReplicaFetchLimits.of(SETTINGS), meters);
+        link = new ReplicaFetcher(new SecondBroker(() -> address), null, ReplicaFetchLimits.of(SETTINGS), meters);
     }
 
     @AfterEach

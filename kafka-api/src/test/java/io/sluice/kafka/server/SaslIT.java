@@ -240,7 +240,8 @@ class SaslIT {
     @CsvSource({"first,17 18 36 10000", "versions,17 36 10000", "handshake,17 18 36", "challenge,17 18 36"})
     void beforeTheLoginAllOtherApisAreRefusedWithoutWaitingForTheirBody(String state, String permitted)
             throws IOException {
-        int[] keys = IntStream.concat(IntStream.rangeClosed(-1, 100), IntStream.of(10_000, 10_001, 10_002))
+        int[] keys = IntStream.concat(
+                        IntStream.rangeClosed(-1, 100), IntStream.of(10_000, 10_001, 10_002, 10_003, 10_004))
                 .filter(key -> !List.of(permitted.split(" ")).contains("" + key))
                 .toArray();
         double before = broker.metric("sluice.kafka.requests.unauthenticated");

@@ -27,6 +27,7 @@ import io.sluice.cluster.produce.RecordProducer;
 import io.sluice.cluster.quota.QuotaRules;
 import io.sluice.cluster.quota.QuotaSettings;
 import io.sluice.cluster.quota.Quotas;
+import io.sluice.cluster.relay.RemoteCalls;
 import io.sluice.cluster.security.Security;
 import io.sluice.cluster.security.port.Exposure;
 import io.sluice.cluster.share.ShareGroups;
@@ -44,13 +45,21 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Consumer;
 
 /** A node without a cluster: partitions in memory, metadata by hand. */
 public class FakeNode implements Node {
+    /** A call of another broker, for the test to answer. */
+    public record Call(int from, String relay, byte[] request, Consumer<RemoteCalls.Result> reply) {}
+
+    public final BlockingQueue<Call> calls = new LinkedBlockingQueue<>();
+
     public static final int ID = 1;
 
     public volatile FakeImage image = new FakeImage();
@@ -247,6 +256,11 @@ public class FakeNode implements Node {
     @Override
     public TransactionAccess transactionAccess() {
         return TransactionAccess.NONE;
+    }
+
+    @Override
+    public void serveCall(int from, String relay, byte[] request, Consumer<RemoteCalls.Result> reply) {
+        calls.add(new Call(from, relay, request, reply));
     }
 
     @Override

@@ -153,6 +153,30 @@ class ClusterTransactionsIT {
     }
 
     @Test
+    @Order(2)
+    void enrolmentsAndMarkersTakeTheBrokerLink() throws Exception {
+        // Given
+        create("linked", Map.of(0, List.of(2, 3, 1)));
+        String id = idAt(1, "linked");
+        KafkaProducer<String, String> producer = producer(id, LONG_TIMEOUT_MS);
+        double atCoordinator = servedCalls(1);
+        double atLeader = servedCalls(2);
+
+        // When
+        begin(producer, "linked", 1, "value");
+        producer.commitTransaction();
+
+        // Then
+        await().until(() -> describe(id).state() == TransactionState.COMPLETE_COMMIT);
+        assertThat(servedCalls(1)).isGreaterThan(atCoordinator);
+        assertThat(servedCalls(2)).isGreaterThan(atLeader);
+    }
+
+    private static double servedCalls(int broker) {
+        return cluster.member(broker).metric("sluice.remote.calls.served.responses");
+    }
+
+    @Test
     @Order(3)
     void openTransactionsEndAfterTheirCoordinatorAndALeaderFail() throws Exception {
         // Given three open transactions of node 3. One is in a topic that has no other replica

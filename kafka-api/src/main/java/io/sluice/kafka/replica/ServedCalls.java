@@ -1,0 +1,60 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.kafka.replica;
+
+import io.netty.channel.EventLoop;
+import io.sluice.cluster.Node;
+import io.sluice.kafka.api.ConnectionStates;
+import io.sluice.kafka.api.Reply;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+
+/**
+ * The calls of another broker, on its connection. Each is answered when its service has answered, so a slow one delays no other. On the
+ * connection's event loop.
+ */
+final class ServedCalls implements ConnectionStates.State, ServedLink.Answers {
+    private final Node node;
+    private final ServedLink link;
+    private final Deque<CallAnswer> ready = new ArrayDeque<>();
+
+    ServedCalls(EventLoop loop, Node node, ReplicaFetchLimits limits, LinkMetrics metrics) {
+        this.node = node;
+        this.link = new ServedLink(loop, limits, metrics, this);
+    }
+
+    void take(int correlationId, CallRequest request, Reply reply) {
+        link.endWait();
+        for (CallRequest.Entry entry : request.entries()) {
+            long number = entry.number();
+            node.serveCall(
+                    request.link().from(),
+                    entry.relay(),
+                    entry.request(),
+                    result -> link.run(() -> ready.add(new CallAnswer(number, result))));
+        }
+        link.answer(correlationId, request.link(), reply);
+    }
+
+    @Override
+    public boolean isReady() {
+        return !ready.isEmpty();
+    }
+
+    @Override
+    public List<CallAnswer> collect(int maxBytes) {
+        List<CallAnswer> answers = new ArrayList<>();
+        long bytes = 0;
+        while (!ready.isEmpty() && answers.size() < ServedLink.ANSWERS_MAX && (answers.isEmpty() || bytes < maxBytes)) {
+            bytes += ready.element().sizeInBytes();
+            answers.add(ready.remove());
+        }
+        return answers;
+    }
+
+    @Override
+    public void connectionClosed() {
+        link.close();
+    }
+}
