@@ -12,6 +12,9 @@ public interface ReplicaFetches extends AutoCloseable {
     /** See {@link ReplicaLink#cancel}. */
     void cancel(ReplicaKey key);
 
+    /** The broker was declared dead or has left. */
+    default void gone(int broker) {}
+
     /** For a node that has no others. */
     Factory ALONE = (peers, sink) -> new ReplicaFetches() {
         @Override

@@ -134,7 +134,6 @@ final class NodeParts {
     final NodeServices services = new NodeServices();
     final ServiceContext context;
     final NodeGroups groups;
-    final LinkRelays linkRelays;
     final NodeTransactions transactions;
     final PartitionContext partitionContext;
     final LocalReplicas localReplicas;
@@ -183,9 +182,7 @@ final class NodeParts {
                 rules,
                 replicas::logs,
                 background);
-        this.linkRelays = new LinkRelays(peers, replicas::calls);
-        this.transactions =
-                new NodeTransactions(context, linkRelays, new LocalMarkers(partitions, this::groupCoordinators));
+        this.transactions = newTransactions();
         this.groups = new NodeGroups(
                 context, transactions.enroller, new DeferredShareStates(() -> services.find(ShareStates.class)
                         .orElseThrow()));
@@ -313,6 +310,11 @@ final class NodeParts {
                 images::image,
                 options.clock(),
                 options.settings().intValue("sluice.replica.away.max.ms"));
+    }
+
+    private NodeTransactions newTransactions() {
+        return new NodeTransactions(
+                context, new LinkRelays(replicas::calls), new LocalMarkers(partitions, this::groupCoordinators));
     }
 
     /** Groups and transactions need each other, so markers look the group coordinators up when they are used. */

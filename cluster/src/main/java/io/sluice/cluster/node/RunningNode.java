@@ -277,7 +277,7 @@ final class RunningNode implements SluiceNode {
 
     @Override
     public void serveCall(int from, String relay, byte[] request, Consumer<RemoteCalls.Result> reply) {
-        parts.linkRelays.serve(from, relay, request, reply);
+        parts.transactions.linkRelays.serve(from, relay, request, reply);
     }
 
     @Override

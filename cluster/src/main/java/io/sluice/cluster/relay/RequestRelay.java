@@ -36,7 +36,7 @@ public final class RequestRelay<Q, R> {
 
     /** Starts the relay. A node has one for each service. */
     public RequestRelay(RelayedService<Q, R> service, RelayLink link) {
-        this(service, link, new LinkRelays(link.peers, Optional::empty));
+        this(service, link, new LinkRelays(broker -> Optional.empty()));
     }
 
     /** Starts a relay that uses the broker link where it can. */
@@ -96,10 +96,22 @@ public final class RequestRelay<Q, R> {
             call.fail(ErrorCode.MESSAGE_TOO_LARGE);
         } else if (remote.isPresent()) {
             call.onLink = remote.get().call(call.broker, link.name, bytes);
-            CompletableFuture<Void> unused = call.onLink.thenAccept(call::answered);
+            CompletableFuture<Void> unused = call.onLink.thenAccept(result -> {
+                // The other broker's listener may be full of clients, which must not keep transactions open.
+                if (result.error() == ErrorCode.COORDINATOR_NOT_AVAILABLE) {
+                    overRemoting(call, bytes);
+                } else {
+                    call.answered(result);
+                }
+            });
         } else {
-            link.send(call.broker, new Envelope.Question(link.peers.self(), call.id, bytes));
+            overRemoting(call, bytes);
         }
+    }
+
+    private void overRemoting(Call call, byte[] bytes) {
+        call.onLink = null;
+        link.send(call.broker, new Envelope.Question(link.peers.self(), call.id, bytes));
     }
 
     private void startTimer() {
@@ -205,8 +217,9 @@ public final class RequestRelay<Q, R> {
                 link.meters.waiting.decrementAndGet();
             }
             // Cancelling builds an exception, even if the future is done.
-            if (onLink != null && !onLink.isDone()) {
-                onLink.cancel(false);
+            CompletableFuture<Result> sent = onLink;
+            if (sent != null && !sent.isDone()) {
+                sent.cancel(false);
             }
             return registered;
         }

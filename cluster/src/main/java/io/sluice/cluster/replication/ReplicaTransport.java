@@ -92,9 +92,9 @@ public final class ReplicaTransport implements ReplicaLink, ReplicaSource {
         return fetches instanceof RemoteAppends link ? link : RemoteAppends.NONE;
     }
 
-    /** Likewise for the requests of relays. Empty before {@link #connect}. */
-    public Optional<RemoteCalls> calls() {
-        return fetches instanceof RemoteCalls link ? Optional.of(link) : Optional.empty();
+    /** The link for the requests of relays. Empty if the broker runs an older release, or has not said yet where it listens. */
+    public Optional<RemoteCalls> calls(int broker) {
+        return peers.takesCalls(broker) && fetches instanceof RemoteCalls link ? Optional.of(link) : Optional.empty();
     }
 
     // Out
@@ -181,6 +181,7 @@ public final class ReplicaTransport implements ReplicaLink, ReplicaSource {
     }
 
     private void brokerGone(int broker) {
+        fetches.gone(broker);
         PartitionCommand gone = new PartitionCommand.BrokerGone(broker);
         partitions.allActors().forEach(replica -> replica.tell(gone));
     }

@@ -29,6 +29,7 @@ import java.util.concurrent.TimeUnit;
 public final class NodeTransactions {
     final RelayMeters relayMeters = new RelayMeters();
     final RelayMeters markerRelayMeters = new RelayMeters();
+    public final LinkRelays linkRelays;
     public final MarkerWriter markers;
     final MarkerDelivery delivery;
     public final TransactionCoordinatorService coordinators;
@@ -45,6 +46,7 @@ public final class NodeTransactions {
                 new MarkerService(markers),
                 new RelayLink(system, "marker", node.peers(), limits, markerRelayMeters, Optional.of(flusher)),
                 linkRelays);
+        this.linkRelays = linkRelays;
         this.markers = markers;
         this.delivery = new MarkerDelivery(
                 node.leaderships(),

@@ -9,6 +9,7 @@ import io.sluice.cluster.membership.Peers;
 import io.sluice.cluster.membership.RelayMeters;
 import io.sluice.cluster.membership.ReplicaRouter;
 import io.sluice.cluster.membership.TestCluster;
+import io.sluice.cluster.relay.RemoteCalls.Result;
 import io.sluice.log.ErrorCode;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -35,6 +36,10 @@ class RequestRelayTest {
     private static final BlockingQueue<Integer> ABANDONED_AT = new LinkedBlockingQueue<>();
     private static final RelayMeters METERS = new RelayMeters();
 
+    /** The calls on node 1's broker link, for the test to answer. */
+    private static final BlockingQueue<CompletableFuture<Result>> CALLS = new LinkedBlockingQueue<>();
+
+    private static volatile boolean linked;
     private static TestCluster cluster;
     private static RequestRelay<String, String> relay;
 
@@ -101,11 +106,19 @@ class RequestRelayTest {
                         peers,
                         new RelayLimits(1_000, 196_608, "the limit"),
                         METERS,
-                        Optional.of(flusher)));
+                        Optional.of(flusher)),
+                new LinkRelays(broker -> linked ? Optional.of(RequestRelayTest::call) : Optional.empty()));
+    }
+
+    private static CompletableFuture<Result> call(int broker, String name, byte[] request) {
+        CompletableFuture<Result> result = new CompletableFuture<>();
+        CALLS.add(result);
+        return result;
     }
 
     @AfterEach
     void nothingWaits() {
+        linked = false;
         assertThat(METERS.waiting).hasValue(0);
     }
 
@@ -142,6 +155,39 @@ class RequestRelayTest {
 
         assertThat(response).isEqualTo("REQUEST_TIMED_OUT");
         assertThat(ABANDONED_AT.take()).isEqualTo(2);
+    }
+
+    @Test
+    void aRequestThatTheLinkCouldNotSendTakesRemoting() throws Exception {
+        linked = true;
+        CompletableFuture<String> response = relay.ask(2, "a", TIMEOUT_MS);
+
+        CALLS.take().complete(Result.failed(ErrorCode.COORDINATOR_NOT_AVAILABLE));
+        FLUSHES.take().run();
+
+        assertThat(response.get()).isEqualTo("2:a");
+    }
+
+    @Test
+    void aRequestThatMayHaveArrivedOverTheLinkIsNotSentAgain() throws Exception {
+        linked = true;
+        CompletableFuture<String> response = relay.ask(2, "a", TIMEOUT_MS);
+
+        CALLS.take().complete(Result.failed(ErrorCode.NOT_COORDINATOR));
+
+        assertThat(response).isCompletedWithValue("NOT_COORDINATOR");
+        assertThat(FLUSHES).isEmpty();
+    }
+
+    @Test
+    void theLinkForgetsARequestThatTimesOut() throws Exception {
+        linked = true;
+
+        String response = relay.ask(2, "a", 1).get();
+
+        assertThat(response).isEqualTo("REQUEST_TIMED_OUT");
+        assertThat(CALLS.take()).isCancelled();
+        assertThat(FLUSHES).isEmpty();
     }
 
     @Test

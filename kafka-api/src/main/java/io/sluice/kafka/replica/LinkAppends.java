@@ -59,6 +59,10 @@ final class LinkAppends implements RemoteAppends {
                 .orElseGet(() -> CompletableFuture.completedFuture(STOPPING));
     }
 
+    void forget(int broker) {
+        links.forget(broker);
+    }
+
     void close() {
         links.close();
     }

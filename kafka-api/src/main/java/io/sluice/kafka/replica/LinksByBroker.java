@@ -11,7 +11,7 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 
 /**
- * One link for each other broker, made on first use, and again when the broker's address changes. Thread-safe.
+ * One link for each other broker, made on first use, and again when the broker has died or has another address. Thread-safe.
  *
  * @param <L> a link
  */
@@ -44,14 +44,19 @@ final class LinksByBroker<L> {
         InetSocketAddress address = context.peers().address(broker);
         Known<L> known = brokers.get(broker);
         if (known == null || !Objects.equals(known.address(), address)) {
-            // A machine that dies closes no connection, so the old one would stay open and silent.
-            if (known != null) {
-                close.accept(known.link());
-            }
+            forget(broker);
             known = new Known<>(address, open.apply(broker));
             brokers.put(broker, known);
         }
         return Optional.of(action.apply(known.link()));
+    }
+
+    /** A machine that dies closes no connection, so its link would stay open and silent, even if it returns under the same name. */
+    synchronized void forget(int broker) {
+        Known<L> known = brokers.remove(broker);
+        if (known != null) {
+            close.accept(known.link());
+        }
     }
 
     synchronized void close() {

@@ -94,6 +94,12 @@ public final class ReplicaFetcher implements ReplicaFetches, RemoteAppends, Remo
         }
     }
 
+    @Override
+    public void gone(int broker) {
+        appends.forget(broker);
+        calls.forget(broker);
+    }
+
     private LeaderFetches leader(int broker) {
         LeaderFetches known = brokers.get(broker);
         return known != null ? known : brokers.computeIfAbsent(broker, newLeader);

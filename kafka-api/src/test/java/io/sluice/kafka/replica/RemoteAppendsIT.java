@@ -167,6 +167,16 @@ class RemoteAppendsIT {
     }
 
     @Test
+    void aBrokerThatWasDeclaredDeadGetsANewConnection() {
+        CompletableFuture<AppendResult> sent = stalled(1);
+
+        link.gone(FakeNode.ID);
+
+        assertRejected(sent, ErrorCode.REQUEST_TIMED_OUT, "may have been written");
+        assertThat(Nodes.await(append(1, 1))).isInstanceOf(AppendResult.Appended.class);
+    }
+
+    @Test
     void closingAnswersEveryAppend() {
         CompletableFuture<AppendResult> sent = stalled(1);
 

@@ -144,6 +144,19 @@ class RemoteCallsIT {
     }
 
     @Test
+    void aBrokerThatWasDeclaredDeadGetsANewConnection() {
+        CompletableFuture<Result> sent = call(numbered(1));
+        arrived();
+
+        link.gone(FakeNode.ID);
+
+        assertThat(Nodes.await(sent).error()).isEqualTo(ErrorCode.NOT_COORDINATOR);
+        CompletableFuture<Result> next = call(numbered(2));
+        echo(arrived());
+        assertThat(Nodes.await(next).response()).isEqualTo(numbered(2));
+    }
+
+    @Test
     void closingAnswersEveryCall() {
         CompletableFuture<Result> sent = call(numbered(1));
         arrived();
