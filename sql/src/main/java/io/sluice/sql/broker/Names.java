@@ -22,6 +22,11 @@ public final class Names {
         return PREFIX + job + "_query";
     }
 
+    /** An empty topic with one partition. Kafka Streams gives the query's task to the process that is assigned it. */
+    public static String task(String job) {
+        return PREFIX + job + "_task";
+    }
+
     public static String errors(String job) {
         return PREFIX + job + "_errors";
     }

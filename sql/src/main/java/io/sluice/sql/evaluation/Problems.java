@@ -8,4 +8,10 @@ public interface Problems {
 
     /** An integer wrapped around. The row continues with the wrapped value. */
     void overflow();
+
+    /** The row continues, but its result may not be what was meant. */
+    default void warning(String place, String reason) { error(place, reason); }
+
+    /** Rows are left out of the result. */
+    default void dropped(Drop cause, long rows, String place, String reason) { error(place, reason); }
 }

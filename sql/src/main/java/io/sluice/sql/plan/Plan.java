@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.sql.plan;
 
+import java.util.function.Predicate;
 import io.sluice.sql.Name;
 import io.sluice.sql.Settings;
 import io.sluice.sql.source.Source;
@@ -16,8 +17,23 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What a query computes, with the settings under which it was planned. */
-public record Plan(Step root, List<Output> outputs, Settings settings) {
+import com.fasterxml.jackson.annotation.JsonInclude;
+
+/**
+ * What a query computes, with the settings under which it was planned.
+ *
+ * @param merged false in the plans of earlier releases. It is then not stored, so that these can still read them
+ */
+public record Plan(Step root, List<Output> outputs, Settings settings, @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean merged) {
+    /** Whether it has state in a task for each partition. Every other plan runs as one task, which merges its sources. */
+    public boolean isPartitioned() {
+        return !merged && has(step -> step.inputs().size() > 1 || step instanceof Step.Over || (step instanceof Step.Unary && step.shape().isTable()));
+    }
+
+    public boolean has(Predicate<Step> test) {
+        return root.all().stream().anyMatch(test);
+    }
+
     public List<Field> columns() {
         return outputs.stream().map(Output::field).toList();
     }
@@ -25,7 +41,7 @@ public record Plan(Step root, List<Output> outputs, Settings settings) {
     /** Casts each value column that widens to the one of its name, and each number that is meant as a decimal. */
     public Plan widenedTo(List<Field> targets) {
         return new Plan(
-                root, outputs.stream().map(output -> widened(output, targets)).toList(), settings);
+                root, outputs.stream().map(output -> widened(output, targets)).toList(), settings, merged);
     }
 
     private static Output widened(Output output, List<Field> targets) {

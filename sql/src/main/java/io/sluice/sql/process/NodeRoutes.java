@@ -237,7 +237,7 @@ final class NodeRoutes {
                 .put("lookups", services.lookups().running())
                 .put("copies", services.lookups().copies())
                 .put("stateBytes", StateFolder.bytes(state.queries()) + StateFolder.bytes(state.temporary()))
-                .put("rowErrors", services.resources().rowErrors().sum());
+                .put("rowErrors", services.resources().rowErrors().counts().errors());
     }
 
     private static byte[] list(String name, List<?> items) {

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.sql.process;
 
+import io.sluice.sql.run.Counters;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import ch.qos.logback.classic.Level;
@@ -57,7 +58,7 @@ public final class SqlMain {
         long fifth = limits.getLong(Limit.CACHE_BYTES) / 5;
         StateFolder state = new StateFolder(Path.of(child.settings().get("sluice.state.folder")), fifth);
         CacheShares caches = new CacheShares(4 * fifth, limits.get(Limit.QUERIES));
-        Resources resources = new Resources(new Clients(connection), state, caches, limits, new LongAdder());
+        Resources resources = new Resources(new Clients(connection), state, caches, limits, new Counters());
         CatalogTopic catalog = new CatalogTopic(connection, limits);
         PersistentQueries queries = new PersistentQueries(resources, catalog);
         LiveRuns live = new LiveRuns(resources);

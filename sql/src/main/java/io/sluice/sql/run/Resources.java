@@ -9,7 +9,7 @@ import io.sluice.sql.state.StateFolder;
 import java.util.concurrent.atomic.LongAdder;
 
 /** What all queries and lookups of a process share. */
-public record Resources(Clients clients, StateFolder state, CacheShares caches, Limits limits, LongAdder rowErrors) {
+public record Resources(Clients clients, StateFolder state, CacheShares caches, Limits limits, Counters rowErrors) {
     /** With the schemas that a user may see. */
     public Formats formats(String login) {
         return new Formats(clients.connection().registry(login), limits);

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.sql.run;
 
+import io.sluice.sql.evaluation.Counts;
+import io.sluice.sql.evaluation.Drop;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -42,47 +44,64 @@ public final class RowErrors implements Problems {
     private static final int NEWEST = 100;
     private static final int TEXT_MAX = 2_000;
 
-    private final LongAdder total;
-    private final LongAdder errors = new LongAdder();
-    private final LongAdder overflows = new LongAdder();
+    private final Counters total;
+    private final Counters own = new Counters();
     private final BlockingQueue<ObjectNode> pending = new ArrayBlockingQueue<>(PENDING_MAX);
     private boolean hasTopic;
 
     /** @param total of the process */
-    public RowErrors(LongAdder total) {
+    public RowErrors(Counters total) {
         this.total = total;
     }
 
     @Override
     public void error(String place, String reason) {
-        total.increment();
-        errors.increment();
+        total.error(place, reason);
+        own.error(place, reason);
+        add("error", place, reason);
+    }
+
+    @Override
+    public void warning(String place, String reason) {
+        total.warning(place, reason);
+        own.warning(place, reason);
+        add("warning", place, reason);
+    }
+
+    @Override
+    public void dropped(Drop cause, long rows, String place, String reason) {
+        total.dropped(cause, rows, place, reason);
+        own.dropped(cause, rows, place, reason);
+        add(cause.label(), place, reason);
+    }
+
+    private void add(String kind, String place, String reason) {
         if (pending.remainingCapacity() > 0) {
             boolean unused = pending.offer(Json.MAPPER
                     .createObjectNode()
                     .put("time", Instant.now().toString())
-                    .put("place", place)
+                    .put("kind", kind).put("place", place)
                     .put("reason", reason.length() > TEXT_MAX ? reason.substring(0, TEXT_MAX) + "..." : reason));
         }
     }
 
     @Override
     public void overflow() {
-        overflows.increment();
+        own.overflow();
     }
 
-    public long errors() {
-        return errors.sum();
+    public Counts counts() {
+        return own.counts();
     }
 
-    public long overflows() {
-        return overflows.sum();
+    void reset(Counts committed) {
+        own.reset(committed);
     }
 
     /** For a query without an error topic: a sentence about all errors so far. */
     public Optional<String> summary() {
         return Optional.ofNullable(pending.peek())
-                .map(first -> errors() + (errors() == 1 ? " error has" : " errors have")
+                .map(first -> counts().errors() + (counts().errors() == 1 ? " error has" : " errors have")
                         + " cost a value or a row. The first, in "
                         + first.get("place").asText() + ": "
                         + first.get("reason").asText());
