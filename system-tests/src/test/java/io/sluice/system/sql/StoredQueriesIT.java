@@ -5,64 +5,143 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.sluice.system.connect.ConnectNode;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * The catalog, the login, the offsets and the state of the first release with SQL still work. Its node was given this:
- *
- * <pre>
- *   CREATE STREAM orders (id INT KEY, item STRING, amount DECIMAL(10, 2))
- *     WITH (kafka_topic = 'orders', partitions = 2, value_format = 'JSON');
- *   CREATE TABLE sales AS SELECT item, COUNT(*) AS n, SUM(amount) AS total, AVG(id) AS mean FROM orders GROUP BY item;
- *   INSERT INTO orders VALUES (1, 'pen', 1.50), (2, 'ink', 4.00), (3, 'pen', 2.25);
- * </pre>
+ * A stored query of each kind of plan keeps its state and offsets. The script beside the zip has the queries and the
+ * stored rows. Only partition 0 has local state, so partition 1 is restored from the changelogs.
  */
-@Tag("soak")
+@Tag("slow")
 @Tag("sql")
 class StoredQueriesIT {
-    private static final Path STORED = Path.of("../deploy/src/test/resources/stored/version-1-level-9.zip");
+    private static StoredNode node;
+
+    @BeforeAll
+    static void writeFurtherRows(@TempDir Path data) throws IOException {
+        node = StoredNode.start("version-1-level-10-queries.zip", data);
+        node.run("""
+                INSERT INTO orders (ROWTIME, id, shop, amount) VALUES (11000, 'ann', 'south', 10), (12000, 'ben', 'north', 20);
+                INSERT INTO accounts (ROWTIME, id, bank, balance) VALUES (11000, 'ann', 'south', 10), (11000, 'ben', 'south', 20);
+                INSERT INTO banks (ROWTIME, id, rate) VALUES (11000, 'north', 9);
+                INSERT INTO parcels (ROWTIME, id, sent) VALUES (11000, 'bob', 40);
+                INSERT INTO receipts (ROWTIME, id, received) VALUES (11000, 'cat', 30);
+                """);
+    }
+
+    @AfterAll
+    static void stop() {
+        node.close();
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+                    filtered           | [ben,2] [ann,10] [ben,20]
+                    exploded           | [ann,1] [ann,-1] [ben,2] [ben,-2] [ann,10] [ann,-10] [ben,20] [ben,-20]
+                    rekeyed            | [south,1] [north,2] [south,10] [north,20]
+                    ledger             | [ann,1] [ben,2] [ann,10] [ben,20]
+                    by_key             | [ann,11,5.5,[1,10]] [ben,22,11.0,[2,20]]
+                    by_value           | [south,11,2,1] [north,22,2,2]
+                    with_having        | [ben,22]
+                    tumbled            | [south,0,60000,11] [north,0,60000,22]
+                    hopped             | [ann,0,20000,11] [ann,10000,30000,10] [ben,0,20000,22] [ben,10000,30000,20]
+                    sessions           | [ann,1000,11000,11] [ben,2000,12000,22]
+                    finals             | [ann,0,10000,1] [ben,0,10000,2]
+                    over_rows          | [ann,1] [ben,2] [ann,11] [ben,22]
+                    over_range         | [ann,1] [ben,2] [ann,11] [ben,22]
+                    join_in_place      | [ann,1,Bern] [ben,2,Oslo] [ann,10,Bern] [ben,20,Oslo]
+                    join_repartitioned | [south,1,6] [north,2,5] [south,10,6] [north,20,5]
+                    inner_join         | [eve,5,6] [cat,3,30] [bob,40,4]
+                    join_groups        | [Bern,11] [Oslo,22]
+                    """)
+    void aQueryOfAStreamContinues(String sink, String rows) {
+        node.awaitRows("SELECT * FROM " + sink, rows);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+                    table_filter | cat  | [cat,7] [dan,4]
+                    table_groups | west | [north,4,4] [south,30,10] [west,7,7]
+                    table_join   | cat  | [ann,10,Bern] [ben,20,Oslo] [cat,7,Lima]
+                    foreign_join | cat  | [ann,10,2] [ben,20,2] [cat,7,3] [dan,4,9]
+                    """)
+    void aQueryOfATableContinues(String sink, String unchangedKey, String rows) {
+        node.awaitRows("SELECT * FROM " + sink, rows);
+
+        assertThat(node.rows("SELECT * FROM %s_changes WHERE id = '%s'".formatted(sink, unchangedKey)))
+                .as("the records of a row that has not changed")
+                .hasSize(1);
+    }
 
     @Test
-    void aStoredAggregateContinues(@TempDir Path data) throws Exception {
+    void anOuterJoinWritesTheStoredRowsThatFindNoMatch() {
         // Given
-        unpack(data);
+        String lookup = "SELECT * FROM outer_join WHERE sent > 0 OR received > 0";
+        node.awaitRows(lookup, "[eve,5,6] [cat,3,30] [bob,40,4]");
+        AtomicLong time = new AtomicLong(600_000);
 
-        try (ConnectNode node = ConnectNode.start(data, Map.of("sluice.sql.java.options", ConnectNode.QUICK_JVM))) {
-            await("the query starts without a request").until(() -> node.metric("sluice_engine_starts_total") == 1);
-
+        // Streams looks for unmatched rows only when a record arrives, and at most once a second.
+        await().untilAsserted(() -> {
             // When
-            run(node, "INSERT INTO orders VALUES (5, 'pen', 10.00);");
+            node.run("""
+                    INSERT INTO parcels (ROWTIME, id, sent) VALUES (%1$d, 'ann', 0), (%1$d, 'cat', 0);
+                    INSERT INTO receipts (ROWTIME, id, received) VALUES (%1$d, 'bob', 0), (%1$d, 'ben', 0);
+                    """.formatted(time.incrementAndGet()));
 
             // Then
-            await().untilAsserted(() -> assertThat(
-                            run(node, "SELECT * FROM sales;").at("/results/0/rows"))
-                    .map(JsonNode::toString)
-                    .containsExactlyInAnyOrder("[\"pen\",3,\"13.75\",3.0]", "[\"ink\",1,\"4.00\",2.0]"));
-        }
+            assertThat(node.rows(lookup))
+                    .containsExactlyInAnyOrder("[eve,5,6]", "[cat,3,30]", "[bob,40,4]", "[ann,1,null]", "[ben,null,2]");
+        });
     }
 
-    private static JsonNode run(ConnectNode node, String sql) {
-        return node.send("POST", "/v1/sql", Map.of("sql", sql)).ok();
+    @Test
+    void aPausedQueryReadsWhatItHasMissed() {
+        // Given
+        JsonNode queries = node.node().get("/v1/sql/queries").ok().get("queries");
+        assertThat(queries)
+                .filteredOn(query -> query.get("state").asText().equals("paused"))
+                .map(query -> query.get("id").asText())
+                .containsExactly("CTAS_PAUSED_SUMS_23");
+        node.run("INSERT INTO clicks (ROWTIME, id, n) VALUES (11000, 'ann', 10), (11000, 'ben', 20)");
+        assertThat(node.rows("SELECT * FROM paused_sums")).containsExactlyInAnyOrder("[ann,1]", "[ben,2]");
+
+        // When
+        node.run("RESUME CTAS_PAUSED_SUMS_23");
+
+        // Then
+        node.awaitRows("SELECT * FROM paused_sums", "[ann,111] [ben,222]");
     }
 
-    private static void unpack(Path data) throws IOException {
-        try (ZipInputStream zip = new ZipInputStream(Files.newInputStream(STORED))) {
-            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
-                if (entry.isDirectory()) {
-                    Files.createDirectories(data.resolve(entry.getName()));
-                } else {
-                    Files.copy(zip, data.resolve(entry.getName()));
-                }
-            }
-        }
+    @Test
+    void aReplacedAggregateKeepsItsState() {
+        // When
+        node.run("""
+                CREATE OR REPLACE TABLE replaced_sums AS SELECT id, SUM(n) AS total FROM visits WHERE n > 0 GROUP BY id;
+                INSERT INTO visits (ROWTIME, id, n) VALUES (11000, 'ann', -5), (11000, 'ann', 10), (11000, 'ben', 20);
+                """);
+
+        // Then
+        node.awaitRows("SELECT * FROM replaced_sums", "[ann,11] [ben,22]");
+    }
+
+    @Test
+    void aReplacedJoinKeepsItsState() {
+        // When
+        node.run("""
+                CREATE OR REPLACE STREAM replaced_join AS SELECT b.id AS id, bid, ask, ask - bid AS spread
+                  FROM bids b JOIN asks a WITHIN 1 MINUTE ON b.id = a.id;
+                INSERT INTO asks (ROWTIME, id, ask) VALUES (11000, 'ann', 10), (11000, 'ben', 20);
+                """);
+
+        // Then
+        node.awaitRows("SELECT * FROM replaced_join", "[ann,1,10,9] [ben,2,20,18]");
     }
 }

@@ -1,0 +1,60 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.system.sql;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.sluice.system.connect.ConnectNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+
+/** A node on a copy of the data that an earlier version has written. */
+record StoredNode(ConnectNode node) implements AutoCloseable {
+    private static final Path STORED = Path.of("../deploy/src/test/resources/stored");
+
+    static StoredNode start(String zip, Path data) throws IOException {
+        unpack(STORED.resolve(zip), data);
+        return new StoredNode(ConnectNode.start(data, Map.of("sluice.sql.java.options", ConnectNode.QUICK_JVM)));
+    }
+
+    JsonNode run(String sql) {
+        return node.send("POST", "/v1/sql", Map.of("sql", sql)).ok();
+    }
+
+    /** Each row is JSON without its quotes. */
+    List<String> rows(String lookup) {
+        return run(lookup)
+                .at("/results/0/rows")
+                .valueStream()
+                .map(row -> row.toString().replace("\"", ""))
+                .toList();
+    }
+
+    /** Spaces separate the expected rows. */
+    void awaitRows(String lookup, String expected) {
+        await().untilAsserted(() -> assertThat(rows(lookup)).as(lookup).containsExactlyInAnyOrder(expected.split(" ")));
+    }
+
+    @Override
+    public void close() {
+        node.close();
+    }
+
+    private static void unpack(Path file, Path data) throws IOException {
+        try (ZipInputStream zip = new ZipInputStream(Files.newInputStream(file))) {
+            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+                if (entry.isDirectory()) {
+                    Files.createDirectories(data.resolve(entry.getName()));
+                } else {
+                    Files.copy(zip, data.resolve(entry.getName()));
+                }
+            }
+        }
+    }
+}
