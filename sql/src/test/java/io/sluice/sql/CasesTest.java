@@ -9,13 +9,17 @@ import io.sluice.sql.cases.CaseFile;
 import io.sluice.sql.cases.CaseRun;
 import io.sluice.sql.function.Documentation;
 import io.sluice.sql.function.Functions;
+import io.sluice.sql.syntax.Bindings;
+import io.sluice.sql.syntax.Node;
+import io.sluice.sql.syntax.Query;
+import io.sluice.sql.syntax.Script;
+import io.sluice.sql.syntax.Statement;
+import io.sluice.sql.syntax.Syntax;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
@@ -43,14 +47,39 @@ class CasesTest {
 
     @Test
     void everyAggregateAndTableFunctionHasACase() throws IOException {
-        String statements =
-                all().stream().flatMap(given -> given.statements().stream()).collect(Collectors.joining("\n"));
+        List<String> called =
+                all().stream().flatMap(CasesTest::comparedCalls).distinct().toList();
 
         assertThat(Stream.concat(Aggregates.all().stream(), Functions.all().stream())
                         .map(Documentation::name))
                 .filteredOn(name -> !Functions.isScalar(name))
-                .allMatch(name -> Pattern.compile("\\b" + name + "\\(")
-                        .matcher(statements)
-                        .find());
+                .isNotEmpty()
+                .isSubsetOf(called);
+    }
+
+    /** Finds the functions in the select lists of those queries whose records the case compares. */
+    private static Stream<String> comparedCalls(Case given) {
+        List<String> compared =
+                given.outputs().stream().map(Case.Message::topic).toList();
+        return given.statements().stream()
+                .flatMap(script -> Script.split(script, Limits.DEFAULT).stream())
+                .flatMap(CasesTest::persistentQuery)
+                .filter(create -> compared.contains(create.target().name().text()))
+                .flatMap(create -> create.query().items().stream())
+                .flatMap(item -> item instanceof Query.Selected selected
+                        ? selected.expression().parts().stream()
+                        : Stream.empty())
+                .flatMap(part -> part.as(Node.Call.class).stream())
+                .map(Node.Call::function);
+    }
+
+    private static Stream<Statement.CreateAs> persistentQuery(Script.Piece piece) {
+        try {
+            return Syntax.statement(piece, Bindings.NONE, Limits.DEFAULT) instanceof Statement.CreateAs create
+                    ? Stream.of(create)
+                    : Stream.empty();
+        } catch (SqlException needsVariableOrType) {
+            return Stream.empty();
+        }
     }
 }
