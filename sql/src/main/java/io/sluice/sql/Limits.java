@@ -17,6 +17,7 @@ public final class Limits {
         COLUMNS("sluice.sql.columns.max", 2_000),
         DECIMAL_DIGITS("sluice.sql.decimal.digits.max", 1_000),
         WINDOWS_PER_ROW("sluice.sql.windows.per.row.max", 1_000),
+        FUTURE_MS("sluice.sql.future.ms.max", 15 * 3_600_000),
         ROW_STEPS("sluice.sql.row.steps.max", 1_000_000),
         ROW_BYTES("sluice.sql.row.bytes.max", 1024 * 1024),
         REQUEST_BYTES("sluice.sql.request.bytes.max", 4 << 20),

@@ -25,6 +25,7 @@ public record Settings(Map<Setting, String> values) {
                 "exactly_once_v2 or at_least_once"),
         COMMIT_INTERVAL_MS("commit.interval.ms", "\\d{1,5}", "a number below 100000"),
         CACHE_BYTES("cache.max.bytes.buffering", "\\d{1,12}", "a number"),
+        IDLE_MS("max.task.idle.ms", "-1|\\d{1,7}", "a number below 10000000, or -1"),
         NAMES("sluice.sql.names", "upper|as_written", "upper or as_written"),
         KEY_FORMAT("ksql.persistence.default.format.key", FORMATS, "the name of a format"),
         VALUE_FORMAT("ksql.persistence.default.format.value", FORMATS, "the name of a format"),
@@ -94,6 +95,10 @@ public record Settings(Map<Setting, String> values) {
     /** In lower case, except the prefix of topics. */
     public Optional<String> get(Setting setting) {
         return Optional.ofNullable(values.get(setting));
+    }
+
+    public Optional<Long> number(Setting setting) {
+        return get(setting).map(Long::parseLong);
     }
 
     private static Setting known(String name) {

@@ -1,23 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.sql;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.sql.format.all.Formats;
-import io.sluice.sql.plan.Plan;
-import io.sluice.sql.topology.Environment;
-import io.sluice.sql.topology.Topologies;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Properties;
-import org.apache.kafka.common.serialization.StringDeserializer;
-import org.apache.kafka.common.serialization.StringSerializer;
-import org.apache.kafka.streams.StreamsConfig;
-import org.apache.kafka.streams.TestInputTopic;
-import org.apache.kafka.streams.TopologyTestDriver;
-import org.apache.kafka.streams.state.BuiltInDslStoreSuppliers;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -60,34 +48,15 @@ class CommitCacheTest {
 
     /** The starts and counts of the windows, after two commits with a row at each of these times. */
     private List<String> rows(int cacheBytes, String window, long... times) {
-        Plan plan = new Planning(Limits.DEFAULT).run("""
-                CREATE STREAM l (k STRING KEY, a INT) WITH (kafka_topic = 'l1', value_format = 'JSON');
-                CREATE STREAM r (k STRING KEY, b INT) WITH (kafka_topic = 'r1', value_format = 'JSON');
-                SELECT WINDOWSTART, COUNT(*) FROM l JOIN r WITHIN 1 DAY ON l.k = r.k WINDOW %s EMIT CHANGES
-                """.formatted(window)).orElseThrow();
-        Environment environment = new Environment(new Formats(null, Limits.DEFAULT), Limits.DEFAULT, null, false, true);
-        Properties settings = new Properties();
-        settings.put(StreamsConfig.STATE_DIR_CONFIG, folder.toString());
-        settings.put(StreamsConfig.STATESTORE_CACHE_MAX_BYTES_CONFIG, cacheBytes);
-        settings.put(
-                StreamsConfig.DSL_STORE_SUPPLIERS_CLASS_CONFIG,
-                BuiltInDslStoreSuppliers.InMemoryDslStoreSuppliers.class);
-        try (TopologyTestDriver driver = new TopologyTestDriver(
-                Topologies.live(
-                        plan,
-                        "o",
-                        row -> (row.deleted() ? "deleted" : Arrays.toString(row.values())).getBytes(UTF_8),
-                        environment),
-                settings)) {
-            TestInputTopic<String, String> left =
-                    driver.createInputTopic("l1", new StringSerializer(), new StringSerializer());
-            TestInputTopic<String, String> right =
-                    driver.createInputTopic("r1", new StringSerializer(), new StringSerializer());
-            Arrays.stream(times).forEach(time -> right.pipeInput("x", "{}", time));
-            left.pipeInput("x", "{}", 0L);
-            left.pipeInput("x", "{}", 0L);
-            return driver.createOutputTopic("o", new StringDeserializer(), new StringDeserializer())
-                    .readValuesToList();
+        try (DrivenQuery query = new DrivenQuery(
+                "SELECT WINDOWSTART, COUNT(*) FROM l JOIN r WITHIN 1 DAY ON l.k = r.k WINDOW " + window
+                        + " EMIT CHANGES",
+                cacheBytes,
+                folder)) {
+            Arrays.stream(times).forEach(time -> query.write("r", "x", "{}", time));
+            query.write("l", "x", "{}", 0);
+            query.write("l", "x", "{}", 0);
+            return query.rows();
         }
     }
 }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A case has one partition and cannot show which rows must move, so this looks at plans. */
+/** The replacement of a partitioned plan must move its rows as the stored one does. */
 class PartitionsTest {
     private final Planning planning = new Planning(Limits.DEFAULT);
 
@@ -31,8 +31,7 @@ class PartitionsTest {
         planning.run("CREATE TABLE r (k INT PRIMARY KEY, w INT) WITH (value_format = 'JSON', kafka_topic = '" + right
                 + "', key_format = '" + rightFormat + "')");
 
-        Plan plan = planning.run("SELECT * FROM l JOIN r ON l." + column + " = r.k EMIT CHANGES")
-                .orElseThrow();
+        Plan plan = planning.partitioned("SELECT * FROM l JOIN r ON l." + column + " = r.k");
 
         assertThat(plan.root().all().stream()
                         .flatMap(step -> step instanceof Step.Repartition repartition
@@ -41,6 +40,26 @@ class PartitionsTest {
                                 : Stream.empty())
                         .collect(Collectors.joining(" ")))
                 .isEqualTo(moved);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "SELECT v, COUNT(*) FROM l GROUP BY v|true",
+                "SELECT k, COUNT(*) FROM l GROUP BY k|false",
+                "SELECT w, COUNT(*) FROM r GROUP BY w|false",
+                "SELECT * FROM l JOIN r ON l.v = r.k|false",
+                "SELECT * FROM l JOIN a ON l.v = a.k|true",
+            })
+    void stateSurvivesMorePartitionsOnlyBehindARepartition(String query, boolean survives) {
+        planning.run("""
+                CREATE STREAM l (k INT KEY, v INT) WITH (format = 'JSON', kafka_topic = 'l3');
+                CREATE TABLE r (k INT PRIMARY KEY, w INT) WITH (format = 'JSON', kafka_topic = 'r3');
+                CREATE TABLE a (k INT PRIMARY KEY, w INT) WITH (format = 'AVRO', kafka_topic = 'a3');
+                """);
+
+        assertThat(planning.partitioned(query).survivesMorePartitions()).isEqualTo(survives);
     }
 
     @Test

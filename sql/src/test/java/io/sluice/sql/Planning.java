@@ -4,6 +4,7 @@ package io.sluice.sql;
 import io.sluice.schemas.lookup.RegisteredSchema;
 import io.sluice.schemas.lookup.SchemaId;
 import io.sluice.schemas.lookup.SchemaSource;
+import io.sluice.sql.cases.MemoryInput;
 import io.sluice.sql.definition.Catalog;
 import io.sluice.sql.definition.Change;
 import io.sluice.sql.definition.Context;
@@ -14,6 +15,8 @@ import io.sluice.sql.definition.PersistentQuery;
 import io.sluice.sql.format.Registry;
 import io.sluice.sql.format.all.Formats;
 import io.sluice.sql.plan.Plan;
+import io.sluice.sql.plan.Purpose;
+import io.sluice.sql.plan.QueryPlanner;
 import io.sluice.sql.syntax.Bindings;
 import io.sluice.sql.syntax.Script;
 import io.sluice.sql.syntax.Statement;
@@ -24,6 +27,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 
 /** A catalog without a broker and without running queries. A topic's name ends with its number of partitions. */
 final class Planning {
@@ -75,6 +79,21 @@ final class Planning {
         return plan;
     }
 
+    /** As earlier releases planned a persistent query. */
+    Plan partitioned(String select) {
+        Statement statement = Syntax.statement(
+                Script.split(select, limits).get(0), new Bindings(Map.of(), Map.of(), Map.of()), limits);
+        return new QueryPlanner(
+                        ((Statement.Select) statement).query(),
+                        Purpose.PARTITIONED,
+                        catalog.sourcesByName(),
+                        this::partitions,
+                        Settings.DEFAULT,
+                        limits,
+                        warning -> {})
+                .plan(OptionalLong.empty());
+    }
+
     private Optional<Plan> run(Statement statement) {
         Context context = new Context(
                 catalog, Settings.DEFAULT, this::partitions, new Formats(EMPTY, limits), limits, warning -> {});
@@ -83,7 +102,10 @@ final class Planning {
             change.createTopic().ifPresent(topic -> created.put(topic.name(), topic.numPartitions()));
             change.started()
                     .ifPresent(query -> Topologies.persistent(
-                            query.plan(), query.sink(), new Environment(context.formats(), limits, null, true, true)));
+                            query.plan(),
+                            query.sink(),
+                            new MemoryInput(),
+                            new Environment(context.formats(), limits, null, true, true)));
             catalog = change.catalog();
             return change.started().map(PersistentQuery::plan);
         } else if (statement instanceof Statement.InsertValues insert) {

@@ -88,7 +88,7 @@ final class MemoryBroker implements Broker, Problems {
                 .ifPresent(query -> topics.start(
                         query.id(),
                         query.plan(),
-                        Topologies.persistent(query.plan(), query.sink(), environment),
+                        input -> Topologies.persistent(query.plan(), query.sink(), input, environment),
                         query.sink().topic()));
         change.catalog().queries().forEach((id, query) -> topics.pause(id, query.paused()));
         topics.catchUp();
@@ -152,7 +152,7 @@ final class MemoryBroker implements Broker, Problems {
             rows.add(row);
             return null;
         };
-        topics.start(LIVE, plan, Topologies.live(plan, LIVE, collect, environment), LIVE);
+        topics.start(LIVE, plan, input -> Topologies.live(plan, LIVE, collect, input, environment), LIVE);
         topics.catchUp();
         topics.stop(LIVE);
         return rows;

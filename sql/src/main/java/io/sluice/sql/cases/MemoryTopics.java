@@ -19,19 +19,18 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Properties;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
-import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.streams.StreamsConfig;
 import org.apache.kafka.streams.Topology;
 import org.apache.kafka.streams.TopologyTestDriver;
 import org.apache.kafka.streams.state.BuiltInDslStoreSuppliers;
-import org.apache.kafka.streams.test.TestRecord;
 
 /** The topics of one case, and the queries between them. All records are in one log, so queries see them in one order. */
 final class MemoryTopics implements Topics, AutoCloseable {
@@ -52,6 +51,7 @@ final class MemoryTopics implements Topics, AutoCloseable {
 
     /** One running query. */
     private static final class Run {
+        final MemoryInput input = new MemoryInput();
         TopologyTestDriver driver;
         Set<String> sources;
         String sink;
@@ -101,7 +101,7 @@ final class MemoryTopics implements Topics, AutoCloseable {
     }
 
     /** The query begins at the earliest offset when {@link #catchUp} is next called. */
-    void start(String id, Plan plan, Topology topology, String sink) {
+    void start(String id, Plan plan, Function<MemoryInput, Topology> topology, String sink) {
         if (runs.containsKey(id) && runs.get(id).hasRead) {
             throw new CaseFailure("A case cannot replace the query " + id + " after it has read records");
         }
@@ -115,10 +115,8 @@ final class MemoryTopics implements Topics, AutoCloseable {
         settings.put(
                 StreamsConfig.DSL_STORE_SUPPLIERS_CLASS_CONFIG,
                 BuiltInDslStoreSuppliers.InMemoryDslStoreSuppliers.class);
-        // an outer join otherwise looks for unmatched rows by the clock, which stands still here
-        settings.put(StreamsConfig.InternalConfig.EMIT_INTERVAL_MS_KSTREAMS_OUTER_JOIN_SPURIOUS_RESULTS_FIX, 0);
         Run run = new Run();
-        run.driver = new TopologyTestDriver(topology, settings, Instant.EPOCH);
+        run.driver = new TopologyTestDriver(topology.apply(run.input), settings, Instant.EPOCH);
         run.sources = plan.sources().stream().map(Source::topic).collect(Collectors.toSet());
         run.sink = sink;
         runs.put(id, run);
@@ -152,9 +150,7 @@ final class MemoryTopics implements Topics, AutoCloseable {
 
     private void pass(ConsumerRecord<byte[], byte[]> record, Run run) {
         run.hasRead = true;
-        run.driver
-                .createInputTopic(record.topic(), new ByteArraySerializer(), new ByteArraySerializer())
-                .pipeInput(new TestRecord<>(record));
+        run.input.pass(record, run.driver);
         run.driver
                 .createOutputTopic(run.sink, new ByteArrayDeserializer(), new ByteArrayDeserializer())
                 .readRecordsToList()

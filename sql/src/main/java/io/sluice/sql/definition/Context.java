@@ -22,8 +22,14 @@ public record Context(
     }
 
     Plan plan(Query query, Purpose purpose, OptionalLong idleTimeout) {
-        return new QueryPlanner(query, purpose, catalog.sourcesByName(), topics, settings, limits, warnings)
+        Plan plan = new QueryPlanner(query, purpose, catalog.sourcesByName(), topics, settings, limits, warnings)
                 .plan(idleTimeout);
+        if (!new Lineage(catalog).hidingVersions(plan).isEmpty()) {
+            warnings.accept("A joined table comes from a query with a cache, which leaves out versions of its rows. "
+                    + (purpose == Purpose.LIVE ? "" : "It writes all from now on. ")
+                    + "To join with every version, create the table after SET 'cache.max.bytes.buffering' = '0'");
+        }
+        return plan;
     }
 
     boolean asWritten() {

@@ -82,11 +82,17 @@ public final class Definitions {
     private Change create(Statement.CreateAs statement) {
         Statement.Target target = statement.target();
         With with = With.ofSink(target.properties());
-        Plan plan = context.plan(statement.query(), Purpose.PERSISTENT, with.duration("IDLE_TIMEOUT"));
+        Optional<PersistentQuery> replaced = definingQuery(target.name());
+        boolean partitioned =
+                replaced.filter(query -> query.plan().isPartitioned()).isPresent();
+        Plan plan = context.plan(
+                statement.query(),
+                partitioned ? Purpose.PARTITIONED : Purpose.PERSISTENT,
+                with.duration("IDLE_TIMEOUT"));
         Optional<Source> old = existing(target.name());
         Source sink = new SourceBuilder(context, target, with).sink(plan, old);
         old.ifPresent(source -> Replacement.check(writable(source), sink));
-        Optional<PersistentQuery> replaced = definingQuery(target.name());
+
         replaced.ifPresent(query -> Replacement.check(query.plan(), plan));
         long number = replaced.map(PersistentQuery::number).orElse(catalog.nextNumber());
         String id = replaced.map(PersistentQuery::id)

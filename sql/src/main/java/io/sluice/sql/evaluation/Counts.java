@@ -2,6 +2,7 @@
 package io.sluice.sql.evaluation;
 
 import java.util.Map;
+
 /**
  * How often each kind of problem has occurred. The names of the components are stored data.
  *

@@ -2,6 +2,7 @@
 package io.sluice.sql.evaluation;
 
 import java.util.Locale;
+
 /** Why a query has left a row out. The labels are stored data, and appear in answers and metrics. */
 public enum Drop {
     UNREADABLE,

@@ -3,6 +3,19 @@ package io.sluice.sql.evaluation;
 
 /** Where a query reports what cost it a value or a row. Several threads may call it. */
 public interface Problems {
+    /** For an expression that is evaluated a second time. */
+    Problems IGNORED = new Problems() {
+        @Override
+        public void error(String place, String reason) {
+            // The first evaluation has reported it.
+        }
+
+        @Override
+        public void overflow() {
+            // The first evaluation has counted it.
+        }
+    };
+
     /** @param place the expression, or the topic, partition and offset of the record */
     void error(String place, String reason);
 
@@ -10,8 +23,12 @@ public interface Problems {
     void overflow();
 
     /** The row continues, but its result may not be what was meant. */
-    default void warning(String place, String reason) { error(place, reason); }
+    default void warning(String place, String reason) {
+        error(place, reason);
+    }
 
     /** Rows are left out of the result. */
-    default void dropped(Drop cause, long rows, String place, String reason) { error(place, reason); }
+    default void dropped(Drop cause, long rows, String place, String reason) {
+        error(place, reason);
+    }
 }

@@ -1,23 +1,25 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.sql.input;
 
-import io.sluice.sql.evaluation.Counts;
-import io.sluice.schemas.Json;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import io.sluice.schemas.Json;
+import io.sluice.sql.evaluation.Counts;
 import java.io.UncheckedIOException;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+
 /**
  * What a query commits beside its offsets, as the metadata of the offset of its task topic. This JSON is stored data.
  *
  * @param closed the watermark by which results are final
  * @param expired the watermark by which state is deleted
+ * @param emitted the results up to this watermark have been written
  */
-public record Checkpoint(long closed, long expired, Counts counts) {
+public record Checkpoint(long closed, long expired, long emitted, Counts counts) {
     /** @param committed null before the first commit */
     public static Checkpoint of(OffsetAndMetadata committed) {
         try {
             return committed == null || committed.metadata().isEmpty()
-                    ? new Checkpoint(-1, -1, Counts.NONE)
+                    ? new Checkpoint(-1, -1, -1, Counts.NONE)
                     : Json.MAPPER.readValue(committed.metadata(), Checkpoint.class);
         } catch (JsonProcessingException e) {
             throw new UncheckedIOException(e);

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /** Finds the types of expressions while a query is planned, and collects their warnings. */
-record Checker(Scope scope, Settings settings, Limits limits, Consumer<String> warnings) {
+record Checker(boolean merged, Scope scope, Settings settings, Limits limits, Consumer<String> warnings) {
     ExpressionCompiler over(Shape shape) {
         return new ExpressionCompiler(shape.columns(), limits, warnings);
     }

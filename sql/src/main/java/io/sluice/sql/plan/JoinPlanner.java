@@ -132,13 +132,17 @@ final class JoinPlanner {
         }
         Step step = new Step.Join(
                 name,
-                left.partitionedAs(common, name + "-left").step(),
-                right.partitionedAs(common, name + "-right").step(),
+                moved(left, common, name + "-left").step(),
+                moved(right, common, name + "-right").step(),
                 join.type(),
                 join.within(),
                 added,
                 shape);
         return new Flow(step, keys, common.count(), Optional.of(common));
+    }
+
+    private Flow moved(Flow side, Partitioning wanted, String topic) {
+        return checker.merged() ? side : side.partitionedAs(wanted, topic);
     }
 
     private KeyColumn keyColumn(KeyColumn before, int index) {
@@ -167,11 +171,11 @@ final class JoinPlanner {
         }
         Partitioning leftSide = left.partitioning().orElse(new Partitioning(left.partitions(), Optional.empty()));
         Partitioning rightSide = right.partitioning().orElse(new Partitioning(right.partitions(), Optional.empty()));
-        Flow moved = left.partitionedAs(leftSide, name + "-left");
+        Flow moved = moved(left, leftSide, name + "-left");
         return moved.then(new Step.ForeignKeyJoin(
                 name,
                 moved.step(),
-                right.partitionedAs(rightSide, name + "-right").step(),
+                moved(right, rightSide, name + "-right").step(),
                 join.type(),
                 leftKeys,
                 leftSide,

@@ -54,7 +54,7 @@ record Outputs(Checker checker, Purpose purpose, Flow flow) {
             checkPersistent(outputs, selections);
             outputs.sort(Comparator.comparingInt(output -> output.keyPart().orElse(Integer.MAX_VALUE)));
         }
-        return new Plan(flow.step(), outputs, checker.settings(), false);
+        return new Plan(flow.step(), outputs, checker.settings(), checker.merged());
     }
 
     private Map<Expression, Integer> keyParts(List<Selection> selections) {

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.sql.plan;
 
-import java.util.function.Predicate;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.sluice.sql.Name;
 import io.sluice.sql.Settings;
 import io.sluice.sql.source.Source;
@@ -14,20 +14,52 @@ import io.sluice.sql.type.Kind;
 import io.sluice.sql.type.SqlType;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-
-import com.fasterxml.jackson.annotation.JsonInclude;
 
 /**
  * What a query computes, with the settings under which it was planned.
  *
  * @param merged false in the plans of earlier releases. It is then not stored, so that these can still read them
  */
-public record Plan(Step root, List<Output> outputs, Settings settings, @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean merged) {
+public record Plan(
+        Step root,
+        List<Output> outputs,
+        Settings settings,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean merged) {
     /** Whether it has state in a task for each partition. Every other plan runs as one task, which merges its sources. */
     public boolean isPartitioned() {
-        return !merged && has(step -> step.inputs().size() > 1 || step instanceof Step.Over || (step instanceof Step.Unary && step.shape().isTable()));
+        return !merged && hasStore();
+    }
+
+    public boolean hasStore() {
+        return has(Plan::hasStore);
+    }
+
+    private static boolean hasStore(Step step) {
+        return step.inputs().size() > 1
+                || step instanceof Step.Over
+                || (step instanceof Step.Unary && step.shape().isTable());
+    }
+
+    /** Whether no state is divided by the partitions of a source. */
+    public boolean survivesMorePartitions() {
+        return merged || movesBeforeStoring(root);
+    }
+
+    private static boolean movesBeforeStoring(Step step) {
+        boolean moves = step instanceof Step.Repartition
+                || (step instanceof Step.Over over && over.repartition())
+                || (step instanceof Step.Aggregate aggregate
+                        && aggregate.repartition()
+                        && !aggregate.input().shape().isTable());
+        return step.inputs().stream()
+                .allMatch(input -> movesBeforeStoring(input)
+                        && (moves
+                                || !hasStore(step)
+                                || input.all().stream()
+                                        .anyMatch(before -> hasStore(before) || before instanceof Step.Repartition)));
     }
 
     public boolean has(Predicate<Step> test) {

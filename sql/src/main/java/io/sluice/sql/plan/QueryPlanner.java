@@ -46,9 +46,9 @@ public final class QueryPlanner {
         this.sources = sources;
         this.topics = topics;
         this.query = query;
-        this.purpose = purpose;
+        this.purpose = purpose == Purpose.PARTITIONED ? Purpose.PERSISTENT : purpose;
         this.scope = new Scope(!query.joins().isEmpty());
-        this.checker = new Checker(scope, settings, limits, warnings);
+        this.checker = new Checker(purpose != Purpose.PARTITIONED, scope, settings, limits, warnings);
         this.standard = StandardWindows.of(query);
     }
 
@@ -185,8 +185,8 @@ public final class QueryPlanner {
                         .map(field -> KeyColumn.of(Expression.column(
                                 columns.get(Field.indexOf(row, field.name())).name())))
                         .toList(),
-                partitions,
-                key.isEmpty() ? Optional.empty() : Partitioning.of(source.keyLayout(), partitions));
+                checker.merged() ? 1 : partitions,
+                checker.merged() || key.isEmpty() ? Optional.empty() : Partitioning.of(source.keyLayout(), partitions));
     }
 
     private Flow partitioned(Flow flow, List<Expression> keys) {

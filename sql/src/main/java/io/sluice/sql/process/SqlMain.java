@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.sql.process;
 
-import io.sluice.sql.run.Counters;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import ch.qos.logback.classic.Level;
@@ -18,6 +17,7 @@ import io.sluice.sql.broker.RequestException;
 import io.sluice.sql.catalog.CatalogTopic;
 import io.sluice.sql.lookup.Lookups;
 import io.sluice.sql.run.Cleaner;
+import io.sluice.sql.run.Counters;
 import io.sluice.sql.run.LiveRuns;
 import io.sluice.sql.run.PersistentQueries;
 import io.sluice.sql.run.Resources;
@@ -28,9 +28,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -58,8 +58,16 @@ public final class SqlMain {
         long fifth = limits.getLong(Limit.CACHE_BYTES) / 5;
         StateFolder state = new StateFolder(Path.of(child.settings().get("sluice.state.folder")), fifth);
         CacheShares caches = new CacheShares(4 * fifth, limits.get(Limit.QUERIES));
-        Resources resources = new Resources(new Clients(connection), state, caches, limits, new Counters());
         CatalogTopic catalog = new CatalogTopic(connection, limits);
+        Resources resources = new Resources(
+                new Clients(connection),
+                state,
+                caches,
+                limits,
+                new Counters(),
+                () -> catalog.upTo(0).catalog(),
+                Executors.newCachedThreadPool());
+
         PersistentQueries queries = new PersistentQueries(resources, catalog);
         LiveRuns live = new LiveRuns(resources);
         Lookups lookups = new Lookups(resources);

@@ -8,20 +8,23 @@ import io.sluice.sql.Settings.Setting;
 import io.sluice.sql.broker.Names;
 import io.sluice.sql.broker.RequestException;
 import io.sluice.sql.definition.PersistentQuery;
-import io.sluice.sql.evaluation.Problems;
+import io.sluice.sql.evaluation.CountedProblems;
+import io.sluice.sql.input.Job;
+import io.sluice.sql.input.MergedInput;
 import io.sluice.sql.plan.Plan;
 import io.sluice.sql.plan.Step;
+import io.sluice.sql.plan.Topics;
+import io.sluice.sql.source.Windowing;
 import io.sluice.sql.state.CacheShares;
 import io.sluice.sql.state.StateFolder;
 import io.sluice.sql.state.StoreOptions;
-import io.sluice.sql.topology.EarlyFilter;
 import io.sluice.sql.topology.Environment;
 import io.sluice.sql.topology.Topologies;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.Metric;
 import org.apache.kafka.streams.CloseOptions;
 import org.apache.kafka.streams.CloseOptions.GroupMembershipOperation;
@@ -35,15 +38,23 @@ import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler.StreamThr
 final class Application {
     private static final int SESSION_TIMEOUT_MS = 10_000;
 
+    /** As in ksqlDB, whose tutorials expect the totals after this time. */
+    private static final long LIVE_CACHE_MS = 2_000;
+
     /** A row in a changelog has all its columns, and one of an aggregate its state too. */
     private static final int ROWS_PER_RECORD = 4;
 
     private final KafkaStreams streams;
     private final Path folder;
+    private final Optional<MergedInput> input;
+    private final QueryClients clients;
     private volatile RequestException failure;
     private volatile CacheShares.Share cache;
 
-    private Application(Topology topology, Map<String, Object> settings, Resources resources) {
+    private Application(
+            Topology topology, Optional<MergedInput> input, Map<String, Object> settings, Resources resources) {
+        this.input = input;
+        clients = new QueryClients(input);
         if (topology.describe().subtopologies().stream()
                 .flatMap(part -> part.nodes().stream())
                 .anyMatch(node -> node instanceof TopologyDescription.Processor processor
@@ -52,7 +63,7 @@ final class Application {
         }
         folder = Path.of((String) settings.get(StreamsConfig.STATE_DIR_CONFIG), (String)
                 settings.get(StreamsConfig.APPLICATION_ID_CONFIG));
-        streams = new KafkaStreams(topology, new StreamsConfig(settings), new QueryClients());
+        streams = new KafkaStreams(topology, new StreamsConfig(settings), clients);
         streams.setUncaughtExceptionHandler(cause -> {
             failure = RequestException.of(cause);
             return StreamThreadExceptionResponse.SHUTDOWN_CLIENT;
@@ -66,8 +77,12 @@ final class Application {
         }
     }
 
-    /** @param replicas of its internal topics */
-    static Application persistent(PersistentQuery query, short replicas, Problems problems, Resources resources) {
+    /**
+     * @param replicas of its internal topics
+     * @param cached false if it must write every change
+     */
+    static Application persistent(
+            PersistentQuery query, short replicas, boolean cached, CountedProblems problems, Resources resources) {
         Settings chosen = query.plan().settings();
         String login = query.origin().login();
         Map<String, Object> settings =
@@ -81,8 +96,8 @@ final class Application {
             settings.put(StreamsConfig.PROCESSING_GUARANTEE_CONFIG, StreamsConfig.EXACTLY_ONCE_V2);
             settings.put("producer.transaction.timeout.ms", commitMs + SESSION_TIMEOUT_MS);
         }
-        if (query.plan().sources().size() == 1) {
-            // There is no other input to wait for, and the check costs a tenth of a filter's CPU.
+        if (query.plan().sources().size() == 1 || !query.plan().isPartitioned()) {
+            // There is no other input to wait for.
             settings.put(StreamsConfig.MAX_TASK_IDLE_MS_CONFIG, StreamsConfig.MAX_TASK_IDLE_MS_DISABLED);
         }
         // A process that comes back within the session takes its old place, with its state.
@@ -90,15 +105,44 @@ final class Application {
                 "main.consumer.group.instance.id",
                 "node-" + resources.clients().connection().nodeId());
         Environment environment = new Environment(resources.formats(login), resources.limits(), problems, true, false);
-        if (!hasState(query.plan())) {
-            settings.putAll(EarlyFilter.settings(query.plan(), environment));
+        long cacheBytes = cached ? chosen.number(Setting.CACHE_BYTES).orElse(Long.MAX_VALUE) : 0;
+        if (query.plan().isPartitioned()) {
+            Topics internal = name -> resources
+                    .clients()
+                    .as(login, query.job(), client -> client.topic(Names.application(query.job()) + "-" + name))
+                    .stream()
+                    .mapToInt(topic -> topic.partitions().size())
+                    .findFirst();
+            Topology topology = Topologies.partitioned(query.plan(), query.sink(), internal, environment);
+            return withCache(query.plan(), cacheBytes, topology, Optional.empty(), settings, resources);
         }
-        Topology topology = Topologies.persistent(query.plan(), query.sink(), environment);
-        long wanted = chosen.get(Setting.CACHE_BYTES).map(Long::parseLong).orElse(Long.MAX_VALUE);
-        CacheShares.Share cache = resources.caches().take(hasState(query.plan()) ? wanted : 0);
-        settings.put(StreamsConfig.STATESTORE_CACHE_MAX_BYTES_CONFIG, cache.bytes() / caches(query.plan()));
+        MergedInput input =
+                input(resources.job(query.job(), login, query.plan(), false), Optional.of(replicas), problems);
+        Topology topology = Topologies.persistent(query.plan(), query.sink(), input, environment);
+        return withCache(query.plan(), cacheBytes, topology, Optional.of(input), settings, resources);
+    }
+
+    private static MergedInput input(Job job, Optional<Short> replicas, CountedProblems problems) {
+        String topic = Names.task(job.name());
+        return job.clients().as(job.login(), job.name(), client -> {
+            if (client.topic(topic).isEmpty()) {
+                client.create(new NewTopic(topic, Optional.of(1), replicas));
+            }
+            return new MergedInput(job, problems);
+        });
+    }
+
+    private static Application withCache(
+            Plan plan,
+            long wanted,
+            Topology topology,
+            Optional<MergedInput> input,
+            Map<String, Object> settings,
+            Resources resources) {
+        CacheShares.Share cache = resources.caches().take(plan.hasStore() ? wanted : 0);
+        settings.put(StreamsConfig.STATESTORE_CACHE_MAX_BYTES_CONFIG, cache.bytes() / caches(plan));
         try {
-            Application application = new Application(topology, settings, resources);
+            Application application = new Application(topology, input, settings, resources);
             application.cache = cache;
             return application;
         } catch (RuntimeException | LinkageError e) {
@@ -107,23 +151,49 @@ final class Application {
         }
     }
 
-    /** Streams has one for the tables of joins. An aggregate has its own, of the same size. */
+    /** Streams has one for the tables of joins and for sessions. An aggregate has its own, of the same size. */
     private static int caches(Plan plan) {
-        List<Step> steps = plan.root().all();
-        return steps.stream().anyMatch(Step.Join.class::isInstance)
-                        && steps.stream().anyMatch(Step.Aggregate.class::isInstance)
+        boolean hasSessions =
+                plan.root().shape().window().filter(Windowing::isSession).isPresent();
+        return plan.has(Step.Aggregate.class::isInstance) && (hasSessions || plan.has(Step.Join.class::isInstance))
                 ? 2
                 : 1;
     }
 
-    /** It has no cache, changelog or transaction. */
-    static Application live(Topology topology, String login, String job, Resources resources) {
+    /**
+     * It has no changelog or transaction, and a cache only if its settings ask for one.
+     *
+     * @param counted is run for each row
+     */
+    static Application live(
+            LiveQuery query,
+            String login,
+            String job,
+            Runnable counted,
+            CountedProblems problems,
+            Resources resources) {
         Map<String, Object> settings = settings(login, job, resources.state().temporary(), resources);
-        settings.put(StreamsConfig.STATESTORE_CACHE_MAX_BYTES_CONFIG, 0);
         settings.put("producer.linger.ms", 2);
         // It is alone in its group, and ends if it is expelled.
         settings.put("consumer.session.timeout.ms", 6 * SESSION_TIMEOUT_MS);
-        return new Application(topology, settings, resources);
+        settings.put(StreamsConfig.MAX_TASK_IDLE_MS_CONFIG, StreamsConfig.MAX_TASK_IDLE_MS_DISABLED);
+        Environment environment = new Environment(resources.formats(login), resources.limits(), problems, false, false);
+        Optional<MergedInput> input =
+                query.plan().map(plan -> input(resources.job(job, login, plan, true), Optional.empty(), problems));
+        Topology topology = query.topology().build(Names.rows(job), input, environment, counted);
+        if (query.plan().isEmpty()) {
+            // PRINT learns of new partitions only from the consumer's metadata.
+            settings.put("main.consumer.metadata.max.age.ms", SESSION_TIMEOUT_MS);
+            return new Application(topology, input, settings, resources);
+        }
+        Settings chosen = query.plan().get().settings();
+        long cacheBytes = chosen.number(Setting.CACHE_BYTES).orElse(0L);
+        if (cacheBytes > 0) {
+            settings.put(
+                    StreamsConfig.COMMIT_INTERVAL_MS_CONFIG,
+                    chosen.number(Setting.COMMIT_INTERVAL_MS).orElse(LIVE_CACHE_MS));
+        }
+        return withCache(query.plan().get(), cacheBytes, topology, input, settings, resources);
     }
 
     private static Map<String, Object> settings(String login, String job, Path folder, Resources resources) {
@@ -160,19 +230,25 @@ final class Application {
         return Optional.ofNullable(failure);
     }
 
+    /** Why it does not advance, although it has not failed. */
+    Optional<String> stall() {
+        return clients.aborts().or(() -> input.flatMap(MergedInput::stall));
+    }
+
     boolean isRunning() {
         return streams.state() == KafkaStreams.State.RUNNING;
     }
 
-    /** Records a second, over the last minute at most. Streams' own rate lacks those that an {@link EarlyFilter} drops. */
+    /** Records a second, over the last minute at most. */
     double rate() {
-        return streams.metrics().values().stream()
-                .filter(metric -> metric.metricName().name().equals("records-consumed-rate")
-                        && !metric.metricName().tags().containsKey("topic")
-                        && !metric.metricName().tags().get("client-id").endsWith("restore-consumer"))
-                .map(Metric::metricValue)
-                .mapToDouble(value -> (double) value)
-                .sum();
+        return (input.isPresent() ? input.get().metrics() : streams.metrics().values())
+                .stream()
+                        .filter(metric -> metric.metricName().name().equals("records-consumed-rate")
+                                && !metric.metricName().tags().containsKey("topic")
+                                && !metric.metricName().tags().get("client-id").endsWith("restore-consumer"))
+                        .map(Metric::metricValue)
+                        .mapToDouble(value -> (double) value)
+                        .sum();
     }
 
     long stateBytes() {

@@ -1,13 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.sql.run;
 
+import io.sluice.sql.evaluation.CountedProblems;
 import io.sluice.sql.evaluation.Counts;
 import io.sluice.sql.evaluation.Drop;
 import java.util.HashMap;
 import java.util.Map;
-import io.sluice.sql.evaluation.Problems;
+
 /** Counts the problems of a query, or of all queries of the process. Thread-safe. */
-public final class Counters implements Problems {
+public final class Counters implements CountedProblems {
     private final Map<String, Long> dropped = new HashMap<>();
     private long errors;
     private long overflows;
@@ -34,12 +35,13 @@ public final class Counters implements Problems {
         errors += cause.isError() ? rows : 0;
     }
 
+    @Override
     public synchronized Counts counts() {
         return new Counts(errors, overflows, warnings, Map.copyOf(dropped));
     }
 
-    /** A query that goes back to its last commit must not count a row twice. */
-    synchronized void reset(Counts committed) {
+    @Override
+    public synchronized void reset(Counts committed) {
         errors = committed.errors();
         overflows = committed.overflows();
         warnings = committed.warnings();

@@ -10,7 +10,6 @@ import io.sluice.sql.broker.Names;
 import io.sluice.sql.broker.RequestException;
 import io.sluice.sql.broker.RequestException.Reason;
 import io.sluice.sql.state.StateFolder;
-import io.sluice.sql.topology.Environment;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -29,7 +28,6 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.TopicConfig;
-import org.apache.kafka.streams.Topology;
 
 /**
  * The live queries of this process. A run writes its rows to a topic with one partition, from which the node delivers
@@ -207,11 +205,14 @@ public final class LiveRuns {
                 client.create(topic);
                 return null;
             });
-            Environment environment = new Environment(
-                    resources.formats(login), resources.limits(), new RowErrors(resources.rowErrors()), false, false);
-            Topology topology = run.query.topology().build(topic.name(), environment, run.rows::incrementAndGet);
             run.lease = Deadline.after(LEASE);
-            run.started.complete(Application.live(topology, login, run.job, resources));
+            run.started.complete(Application.live(
+                    run.query,
+                    login,
+                    run.job,
+                    run.rows::incrementAndGet,
+                    new RowErrors(resources.rowErrors()),
+                    resources));
         } catch (RuntimeException | LinkageError e) {
             run.failure = RequestException.of(e);
             run.started.completeExceptionally(run.failure);

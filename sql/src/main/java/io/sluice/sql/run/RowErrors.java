@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.sql.run;
 
-import io.sluice.sql.evaluation.Counts;
-import io.sluice.sql.evaluation.Drop;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -13,7 +11,9 @@ import io.sluice.sql.broker.Connection;
 import io.sluice.sql.broker.Deadline;
 import io.sluice.sql.broker.Names;
 import io.sluice.sql.definition.PersistentQuery;
-import io.sluice.sql.evaluation.Problems;
+import io.sluice.sql.evaluation.CountedProblems;
+import io.sluice.sql.evaluation.Counts;
+import io.sluice.sql.evaluation.Drop;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -24,7 +24,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.atomic.LongAdder;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -33,7 +32,7 @@ import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.errors.TimeoutException;
 
 /** Counts what has cost a query a value or a row, and keeps some of it for its error topic. Thread-safe. */
-public final class RowErrors implements Problems {
+public final class RowErrors implements CountedProblems {
     /** {@link #write} is called once a second. */
     private static final int PENDING_MAX = 100;
 
@@ -80,7 +79,8 @@ public final class RowErrors implements Problems {
             boolean unused = pending.offer(Json.MAPPER
                     .createObjectNode()
                     .put("time", Instant.now().toString())
-                    .put("kind", kind).put("place", place)
+                    .put("kind", kind)
+                    .put("place", place)
                     .put("reason", reason.length() > TEXT_MAX ? reason.substring(0, TEXT_MAX) + "..." : reason));
         }
     }
@@ -90,11 +90,13 @@ public final class RowErrors implements Problems {
         own.overflow();
     }
 
+    @Override
     public Counts counts() {
         return own.counts();
     }
 
-    void reset(Counts committed) {
+    @Override
+    public void reset(Counts committed) {
         own.reset(committed);
     }
 

@@ -71,7 +71,7 @@ public final class Run {
             topics.forEach(client::existing);
             return Client.replicas(client.existing(query.sink().topic()));
         });
-        application = Application.persistent(query, replicas, errors, resources);
+        application = Application.persistent(query, replicas, true, errors, resources);
         healthy = Deadline.after(DELAY_MAX);
     }
 

@@ -98,7 +98,9 @@ public final class Descriptions {
                 .put("sinkTopic", query.sink().topic())
                 .put("rate", Math.round(run.map(Run::rate).orElse(0.0) * 10) / 10.0)
                 .put("errors", run.map(here -> here.errors().counts().errors()).orElse(0L))
-                .put("overflows", run.map(here -> here.errors().counts().overflows()).orElse(0L))
+                .put(
+                        "overflows",
+                        run.map(here -> here.errors().counts().overflows()).orElse(0L))
                 .put("stateBytes", run.map(Run::stateBytes).orElse(0L))
                 .put("group", Names.application(query.job()))
                 .put("errorTopic", Names.errors(query.job()));

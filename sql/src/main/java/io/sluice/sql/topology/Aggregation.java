@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.sql.topology;
 
-import io.sluice.sql.Settings;
 import io.sluice.sql.aggregate.Accumulator;
 import io.sluice.sql.evaluation.Evaluation;
 import io.sluice.sql.expression.ExpressionCompiler;
 import io.sluice.sql.expression.Projection;
+import io.sluice.sql.plan.Plan;
 import io.sluice.sql.plan.Shape;
 import io.sluice.sql.plan.Step;
 import io.sluice.sql.source.Key;
@@ -24,23 +24,15 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.serialization.Serde;
-import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.streams.KeyValue;
 import org.apache.kafka.streams.kstream.Grouped;
 import org.apache.kafka.streams.kstream.KStream;
 import org.apache.kafka.streams.kstream.KTable;
 import org.apache.kafka.streams.kstream.Materialized;
-import org.apache.kafka.streams.kstream.Repartitioned;
-import org.apache.kafka.streams.kstream.SessionWindows;
-import org.apache.kafka.streams.kstream.Windowed;
 import org.apache.kafka.streams.processor.StateStore;
-import org.apache.kafka.streams.state.SessionStore;
 
 /** {@code GROUP BY}. The store has a row for each group, with the state of each accumulator. */
 final class Aggregation {
-    /** Stands for null while a deletion passes the filter. */
-    private static final Object[] DELETED = {};
-
     private final Step.Aggregate step;
     private final Environment environment;
     private final Evaluation evaluation;
@@ -50,83 +42,73 @@ final class Aggregation {
     private final List<SqlType> stateTypes;
     private final boolean keepsOldState;
 
-    /** @param having whether a filter follows, which Streams also gives the state before each change */
-    Aggregation(Step.Aggregate step, boolean having, Settings settings, Environment environment) {
+    private final Optional<Predicate<Object[]>> having;
+    private final boolean isFinal;
+    private final boolean isCached;
+
+    Aggregation(Step.Aggregate step, Optional<Predicate<Object[]>> having, Plan plan, Environment environment) {
         this.step = step;
         this.environment = environment;
-        this.keepsOldState = having && (step.input().shape().isTable() || hasSessions(step));
+        this.having = having;
+        // Streams gives a filter the state before each change too.
+        keepsOldState =
+                having.isPresent() && (step.input().shape().isTable() || (hasSessions(step) && plan.isPartitioned()));
+        isFinal = plan.has(Step.FinalWindows.class::isInstance);
+        // Only a watermark empties the cache before it closes windows.
+        isCached = !plan.has(next -> next instanceof Step.FinalWindows closing
+                && (plan.isPartitioned() || closing.idleTimeout().isPresent()));
         Shape input = step.input().shape();
         ExpressionCompiler compiler = environment.compiler(input);
         evaluation = environment.evaluation();
         accumulators = step.calls().stream()
-                .map(call -> compiler.aggregate(call, input.isTable(), settings))
+                .map(call -> compiler.aggregate(call, input.isTable(), plan.settings()))
                 .toArray(Accumulator[]::new);
         groups = compiler.projection(step.groups());
         keys = InternalSerdes.keys(step.shape().key(), Optional.empty());
         stateTypes = Arrays.stream(accumulators).map(Accumulator::stateType).toList();
     }
 
-    /** @param cached false if every change must pass at once */
-    KStream<Key, Object[]> applyTo(Rows input, boolean cached, Optional<Predicate<Object[]>> having) {
-        if (step.input().shape().isTable()) {
-            KTable<Key, Object[]> rows = input.table()
-                    .groupBy((key, row) -> KeyValue.pair(group(row), row), grouped())
-                    .aggregate(this::initial, this::add, this::remove, store())
-                    .mapValues(this::result);
-            return having.map(test -> rows.filter((key, row) -> test.test(row)))
-                    .orElse(rows)
-                    .toStream();
-        } else if (hasSessions(step)) {
-            return sessions(input.stream(), cached, having);
-        }
-        KStream<Key, Object[]> rows = step.repartition()
-                ? keyed(input.stream())
-                        .repartition(Repartitioned.with(keys, inputRows()).withName(step.name()))
-                : input.stream();
-        return rows.process(new StreamGroups(step, this, having, cached, environment));
+    KStream<Key, Object[]> ofTable(KTable<Key, Object[]> input) {
+        KTable<Key, Object[]> rows = input.groupBy((key, row) -> KeyValue.pair(group(row), row), grouped())
+                .aggregate(this::initial, this::add, this::remove, store())
+                .mapValues(this::result);
+        return having.map(test -> rows.filter((key, row) -> test.test(row)))
+                .orElse(rows)
+                .toStream();
     }
 
-    private static boolean hasSessions(Step.Aggregate step) {
+    static boolean hasSessions(Step.Aggregate step) {
         return step.window()
                 .filter(window -> window.type() == Window.Type.SESSION)
                 .isPresent();
     }
 
-    private KStream<Key, Object[]> sessions(
-            KStream<Key, Object[]> input, boolean cached, Optional<Predicate<Object[]>> having) {
-        Window window = step.window().orElseThrow();
-        Materialized<Key, Object[], SessionStore<Bytes, byte[]>> store = store();
-        KTable<Windowed<Key>, Object[]> states = keyed(input)
-                .groupByKey(grouped())
-                .windowedBy(SessionWindows.ofInactivityGapAndGrace(
-                        Duration.ofMillis(window.size()),
-                        Duration.ofMillis(window.grace().orElseThrow())))
-                .aggregate(
-                        this::initial,
-                        this::add,
-                        this::merge,
-                        (cached ? store : store.withCachingDisabled()).withRetention(retention(window)));
-        KTable<Windowed<Key>, Object[]> rows = having.isEmpty()
-                ? states.mapValues((key, state) -> result(plain(key), state))
-                : states.mapValues((key, state) -> matching(plain(key), state, having.get()))
-                        .filter((key, row) -> row != null);
-        return rows.toStream((key, row) -> plain(key)).mapValues(row -> row == DELETED ? null : row);
+    boolean isFinal() {
+        return isFinal;
     }
 
-    /**
-     * Streams passes a deletion on only if it knows that the row has matched before. Without a cache, it does not know that of a
-     * session whose records all have one time. The state before then comes from {@link #merge}.
-     */
-    private Object[] matching(Key key, Object[] state, Predicate<Object[]> having) {
+    /** False if every change must pass at once. */
+    boolean isCached() {
+        return isCached;
+    }
+
+    /** A window that may still change takes rows for as long as its state is kept. */
+    long closedAt(Clock clock) {
+        return isFinal ? clock.watermark().closed() : clock.watermark().expired();
+    }
+
+    boolean hasHaving() {
+        return having.isPresent();
+    }
+
+    boolean matches(Key key, Object[] state) {
+        return having.isEmpty() || matching(key, state) != null;
+    }
+
+    /** The result, or null if it fails {@code HAVING}. */
+    Object[] matching(Key key, Object[] state) {
         Object[] row = result(key, state);
-        if (having.test(row)) {
-            return row;
-        }
-        return key.start() == key.end()
-                        && state[state.length - 1] instanceof Object[] before
-                        && having.test(result(key, before))
-                ? DELETED
-                : null;
+        return having.isEmpty() || having.get().test(row) ? row : null;
     }
 
     static Duration retention(Window window) {
@@ -142,31 +124,25 @@ final class Aggregation {
         return InternalSerdes.rows(stateTypes);
     }
 
-    private Serde<Object[]> inputRows() {
+    Serde<Object[]> inputRows() {
         return InternalSerdes.rows(step.input().shape().types());
     }
 
-    private static Key plain(Windowed<Key> key) {
-        return new Key(key.key().values(), key.window().start(), key.window().end());
-    }
-
-    private <S extends StateStore> Materialized<Key, Object[], S> store() {
+    <S extends StateStore> Materialized<Key, Object[], S> store() {
         return InternalSerdes.store(step.name(), keys, stateTypes, environment);
     }
 
-    private Grouped<Key, Object[]> grouped() {
+    Grouped<Key, Object[]> grouped() {
         return Grouped.with(step.name(), keys, inputRows());
     }
 
-    private KStream<Key, Object[]> keyed(KStream<Key, Object[]> stream) {
-        KStream<Key, Object[]> rows = stream.filter((key, row) -> row != null);
-        KStream<Key, Object[]> keyed = step.repartition() ? rows.selectKey((key, row) -> group(row)) : rows;
-        return keyed.filter((key, row) -> key != null && !key.hasNull());
+    /** Streams drops a row whose key is null. */
+    Key group(Object[] row) {
+        return group(row, evaluation);
     }
 
-    /** Streams drops a row whose key is null. */
-    private Key group(Object[] row) {
-        Key key = Key.of(groups.apply(evaluation.start(row)));
+    Key group(Object[] row, Evaluation own) {
+        Key key = Key.of(groups.apply(own.start(row)));
         return key.hasNull() ? null : key;
     }
 
@@ -184,13 +160,9 @@ final class Aggregation {
         return update(state, (i, own) -> accumulators[i].remove(own, evaluation));
     }
 
-    private Object[] merge(Key key, Object[] earlier, Object[] later) {
+    Object[] merge(Object[] earlier, Object[] later) {
         evaluation.start(later);
-        Object[] merged = Arrays.copyOf(
-                update(earlier, (i, own) -> accumulators[i].merge(own, copy(state(later, i)), evaluation)),
-                accumulators.length + 1);
-        merged[accumulators.length] = later; // beyond the columns that are stored
-        return merged;
+        return update(earlier, (i, own) -> accumulators[i].merge(own, copy(state(later, i)), evaluation));
     }
 
     @FunctionalInterface
@@ -230,7 +202,7 @@ final class Aggregation {
                 : state;
     }
 
-    Object[] result(Key key, Object[] state) {
+    private Object[] result(Key key, Object[] state) {
         Object[] row = new Object[step.shape().columns().size()];
         int first = row.length - accumulators.length;
         for (int i = 0; i < first; i++) {

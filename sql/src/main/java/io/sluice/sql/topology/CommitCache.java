@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.sql.topology;
 
+import io.sluice.sql.source.Key;
+import io.sluice.sql.type.HeapSize;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -24,6 +27,9 @@ import org.apache.kafka.streams.state.internals.CachedStateStore;
  * fails if they change.
  */
 final class CommitCache<K, V extends CommitCache.Change> implements StateStore, CachedStateStore<K, V> {
+    /** The objects around the values of a change. */
+    private static final int CHANGE_BYTES = 256;
+
     private final Builder<K, V> builder;
     private final Map<K, V> changes = new LinkedHashMap<>();
     private InternalProcessorContext<?, ?> context;
@@ -64,6 +70,11 @@ final class CommitCache<K, V extends CommitCache.Change> implements StateStore, 
                 Long.parseLong(String.valueOf(of.appConfigs().get(StreamsConfig.STATESTORE_CACHE_MAX_BYTES_CONFIG)));
         builder.open += this.writer == null ? 1 : 0;
         this.writer = writer;
+    }
+
+    /** About what a change with this key and these values takes on the heap. */
+    static long bytes(Key key, Object[] values) {
+        return CHANGE_BYTES + 2 * HeapSize.of(key.values()) + (values == null ? 0 : HeapSize.of(Arrays.asList(values)));
     }
 
     V get(K key) {

@@ -5,6 +5,7 @@ import io.sluice.sql.evaluation.Evaluation;
 import io.sluice.sql.expression.Projection;
 import io.sluice.sql.plan.Step;
 import io.sluice.sql.source.Key;
+import io.sluice.sql.source.Source;
 import io.sluice.sql.syntax.Query;
 import io.sluice.sql.syntax.Query.JoinType;
 import java.time.Duration;
@@ -24,24 +25,31 @@ import org.apache.kafka.streams.kstream.TableJoined;
 import org.apache.kafka.streams.kstream.ValueJoiner;
 import org.apache.kafka.streams.state.KeyValueStore;
 
-/** The joins, as the operators of Streams. */
+/** The joins, as the operators of Streams. Those of a stream serve only partitioned plans. */
 final class Joins {
     private Joins() {}
 
-    static Rows of(Step.Join join, Rows left, Rows right, Environment environment) {
-        if (join.shape().isTable()) {
-            KTable<Key, Object[]> joined = tables(join, left.table(), right.table());
-            return Rows.of(
-                    join.addedKeyParts().isEmpty() ? joined : joined.mapValues((key, row) -> withKey(join, key, row)));
-        }
-        KStream<Key, Object[]> joined = join.within().isPresent()
-                ? streams(join, left.stream(), right.stream(), environment)
-                : streamAndTable(join, left.stream(), right.table());
+    static Rows ofTables(Step.Join join, Rows left, Rows right) {
+        KTable<Key, Object[]> joined = tables(join, left.table(), right.table());
         return Rows.of(
                 join.addedKeyParts().isEmpty() ? joined : joined.mapValues((key, row) -> withKey(join, key, row)));
     }
 
-    private static ValueJoiner<Object[], Object[], Object[]> joiner(Step join) {
+    static KStream<Key, Object[]> withKey(Step.Join join, KStream<Key, Object[]> joined) {
+        return join.addedKeyParts().isEmpty() ? joined : joined.mapValues((key, row) -> withKey(join, key, row));
+    }
+
+    /** The right side has one source, and a query reads each topic only once. */
+    static Source rightSource(Step.Join join) {
+        return ((Step.Scan) join.right().all().get(0)).source();
+    }
+
+    /** Whether a row of this side is a result even without a match. */
+    static boolean isOuter(Step.Join join, JoinType side) {
+        return join.type() == side || join.type() == JoinType.FULL;
+    }
+
+    static ValueJoiner<Object[], Object[], Object[]> joiner(Step join) {
         int width = join.shape().columns().size();
         int leftWidth = join.inputs().get(0).shape().columns().size();
         return (left, right) -> {
@@ -75,7 +83,7 @@ final class Joins {
         };
     }
 
-    private static KStream<Key, Object[]> streamAndTable(
+    static KStream<Key, Object[]> streamAndTable(
             Step.Join join, KStream<Key, Object[]> left, KTable<Key, Object[]> right) {
         Joined<Key, Object[], Object[]> named =
                 Joined.with(InternalSerdes.keys(join.shape()), rows(join.left()), rows(join.right()), join.name());
@@ -84,11 +92,10 @@ final class Joins {
                 : left.leftJoin(right, joiner(join), named);
     }
 
-    private static KStream<Key, Object[]> streams(
+    static KStream<Key, Object[]> streams(
             Step.Join join, KStream<Key, Object[]> left, KStream<Key, Object[]> right, Environment environment) {
         boolean swaps = join.type() == JoinType.RIGHT;
-        Query.Within within = join.within().orElseThrow();
-        JoinWindows windows = windows(within.before(), within.after(), within.grace());
+        JoinWindows windows = windows(join.within().orElseThrow());
         StreamJoined<Key, Object[], Object[]> stores = StreamJoined.with(
                         InternalSerdes.keys(join.shape()),
                         rows(swaps ? join.right() : join.left()),
@@ -106,11 +113,13 @@ final class Joins {
 
     @SuppressWarnings(
             "deprecation") // only the old windows emit an unmatched row at once, as scripts without GRACE PERIOD expect
-    private static JoinWindows windows(long before, long after, OptionalLong grace) {
+    static JoinWindows windows(Query.Within within) {
+        OptionalLong grace = within.grace();
         JoinWindows windows = grace.isPresent()
-                ? JoinWindows.ofTimeDifferenceAndGrace(Duration.ofMillis(before), Duration.ofMillis(grace.getAsLong()))
-                : JoinWindows.of(Duration.ofMillis(before));
-        return windows.after(Duration.ofMillis(after));
+                ? JoinWindows.ofTimeDifferenceAndGrace(
+                        Duration.ofMillis(within.before()), Duration.ofMillis(grace.getAsLong()))
+                : JoinWindows.of(Duration.ofMillis(within.before()));
+        return windows.after(Duration.ofMillis(within.after()));
     }
 
     static Rows of(Step.ForeignKeyJoin join, Rows left, Rows right, Environment environment) {

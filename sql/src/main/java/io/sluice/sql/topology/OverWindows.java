@@ -16,6 +16,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -57,9 +58,12 @@ final class OverWindows implements ProcessorSupplier<Key, Object[], Key, Object[
         width = step.input().shape().columns().size();
     }
 
-    KStream<Key, Object[]> applyTo(KStream<Key, Object[]> input) {
+    /** @param move gets the rows under the keys of their groups */
+    KStream<Key, Object[]> applyTo(
+            KStream<Key, Object[]> input,
+            BiFunction<KStream<Key, Object[]>, Repartitioned<Key, Object[]>, KStream<Key, Object[]>> move) {
         Projection group = environment.compiler(step.input().shape()).projection(step.keys());
-        KStream<Key, Object[]> grouped = input.filter((key, row) -> row != null).map((key, row) -> {
+        KStream<Key, Object[]> grouped = input.map((key, row) -> {
             Object[] carried = Arrays.copyOf(row, width + 1);
             carried[width] =
                     key == null ? null : ByteBuffer.wrap(ownKeys.serializer().serialize("", key));
@@ -68,10 +72,7 @@ final class OverWindows implements ProcessorSupplier<Key, Object[], Key, Object[
         Serde<Object[]> rows =
                 InternalSerdes.rows(Stream.concat(step.input().shape().types().stream(), Stream.of(SqlType.BYTES))
                         .toList());
-        return (step.repartition()
-                        ? grouped.repartition(Repartitioned.with(groups, rows).withName(step.name()))
-                        : grouped)
-                .process(this);
+        return (step.repartition() ? move.apply(grouped, Repartitioned.with(groups, rows)) : grouped).process(this);
     }
 
     @Override

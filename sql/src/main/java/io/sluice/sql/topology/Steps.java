@@ -2,15 +2,19 @@
 package io.sluice.sql.topology;
 
 import io.sluice.sql.Name;
+import io.sluice.sql.evaluation.Drop;
 import io.sluice.sql.evaluation.Evaluation;
 import io.sluice.sql.evaluation.Evaluator;
+import io.sluice.sql.evaluation.Problems;
 import io.sluice.sql.expression.ExpressionCompiler;
 import io.sluice.sql.expression.Projection;
 import io.sluice.sql.plan.Plan;
 import io.sluice.sql.plan.Shape;
 import io.sluice.sql.plan.Step;
 import io.sluice.sql.source.Key;
+import io.sluice.sql.source.SourceReader;
 import io.sluice.sql.syntax.Expression;
+import io.sluice.sql.syntax.Query.JoinType;
 import io.sluice.sql.type.Field;
 import io.sluice.sql.type.SqlType;
 import io.sluice.sql.type.Values;
@@ -24,43 +28,108 @@ import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.kstream.KStream;
 import org.apache.kafka.streams.kstream.Repartitioned;
 
-/** Adds the steps of a plan to a topology. */
-final class Steps {
-    private final StreamsBuilder builder;
-    private final Plan plan;
-    private final Environment environment;
+/** Adds the steps of a plan to a topology. The subclasses decide how rows come in, and how time passes. */
+abstract sealed class Steps permits MergedSteps, PartitionedSteps {
+    final StreamsBuilder builder = new StreamsBuilder();
+    final Plan plan;
+    final Environment environment;
 
-    Steps(StreamsBuilder builder, Plan plan, Environment environment) {
-        this.builder = builder;
+    Steps(Plan plan, Environment environment) {
         this.plan = plan;
         this.environment = environment;
     }
 
+    abstract KStream<Key, Object[]> scan(Step.Scan scan, SourceReader reader, Admission admission);
+
+    /** Brings rows with equal keys to the task that has the store of this name. */
+    abstract KStream<Key, Object[]> move(
+            KStream<Key, Object[]> rows, String store, Repartitioned<Key, Object[]> serdes);
+
+    abstract KStream<Key, Object[]> joinStreams(
+            Step.Join join, KStream<Key, Object[]> left, KStream<Key, Object[]> right);
+
+    abstract KStream<Key, Object[]> joinTable(Step.Join join, KStream<Key, Object[]> left, Rows right);
+
+    abstract KStream<Key, Object[]> windows(Step.Aggregate step, Aggregation aggregation, KStream<Key, Object[]> rows);
+
+    abstract KStream<Key, Object[]> finalWindows(Step.FinalWindows step, KStream<Key, Object[]> windows);
+
+    /** Of the current record, for messages. */
+    abstract String place();
+
     Rows build(Step step) {
         if (step instanceof Step.Scan scan) {
-            return Rows.of(Scans.of(builder, scan, needed(scan), environment), scan.name(), scan.shape(), environment);
+            Predicate<Name> needed = needed(scan);
+            SourceReader reader = new SourceReader(
+                    scan.source(),
+                    environment.formats(),
+                    i -> needed.test(scan.shape().columns().get(i).name()));
+            return Rows.of(
+                    scan(scan, reader, new Admission(scan, plan, environment)), scan.name(), scan.shape(), environment);
         } else if (step instanceof Step.Filter filter) {
             return filter(filter);
         } else if (step instanceof Step.Explode explode) {
             return Rows.of(explode(explode));
         } else if (step instanceof Step.Over over) {
-            return Rows.of(new OverWindows(over, plan.settings(), environment).applyTo(build(over.input()).stream()));
+            return Rows.of(new OverWindows(over, plan.settings(), environment)
+                    .applyTo(withValues(over.input()), (rows, serdes) -> move(rows, over.name(), serdes)));
         } else if (step instanceof Step.Rekey rekey) {
             return Rows.of(rekey(rekey));
         } else if (step instanceof Step.Repartition repartition) {
             return repartition(repartition);
         } else if (step instanceof Step.Join join) {
-            return Joins.of(join, build(join.left()), build(join.right()), environment);
+            return join(join);
         } else if (step instanceof Step.ForeignKeyJoin join) {
             return Joins.of(join, build(join.left()), build(join.right()), environment);
         } else if (step instanceof Step.Aggregate aggregate) {
             return aggregate(aggregate, Optional.empty());
         }
         Step.FinalWindows closing = (Step.FinalWindows) step;
-        Step.Aggregate aggregate = (Step.Aggregate) closing.input();
-        KStream<Key, Object[]> windows = new Aggregation(aggregate, false, plan.settings(), environment)
-                .applyTo(build(aggregate.input()), false, Optional.empty());
-        return Rows.of(windows.process(new FinalWindows(closing, environment)));
+        return Rows.of(finalWindows(closing, build(closing.input()).stream()));
+    }
+
+    /** For a filter: reports the row unless it is kept. */
+    private boolean keeps(boolean kept, Drop cause, String reason) {
+        if (!kept) {
+            environment.problems().dropped(cause, 1, place(), reason);
+        }
+        return kept;
+    }
+
+    private boolean hasValue(Object[] row) {
+        return keeps(row != null, Drop.NO_VALUE, "The record has a null value");
+    }
+
+    private boolean hasGroup(Key key) {
+        return keeps(
+                key != null && !key.hasNull(),
+                Drop.NO_KEY,
+                "An expression of GROUP BY is null. IFNULL can give such rows a group");
+    }
+
+    private KStream<Key, Object[]> withValues(Step step) {
+        return build(step).stream().filter((key, row) -> hasValue(row));
+    }
+
+    private Rows join(Step.Join join) {
+        if (join.shape().isTable()) {
+            return Joins.ofTables(join, build(join.left()), build(join.right()));
+        }
+        KStream<Key, Object[]> left = side(join.left(), Joins.isOuter(join, JoinType.LEFT));
+        return Rows.of(Joins.withKey(
+                join,
+                join.within().isPresent()
+                        ? joinStreams(join, left, side(join.right(), Joins.isOuter(join, JoinType.RIGHT)))
+                        : joinTable(join, left, build(join.right()))));
+    }
+
+    private KStream<Key, Object[]> side(Step step, boolean isOuter) {
+        return build(step).stream()
+                .filter((key, row) -> hasValue(row)
+                        && keeps(
+                                isOuter || key != null,
+                                Drop.NO_KEY,
+                                "The key of the join is null, and matches nothing"));
     }
 
     /** Rows that are stored keep all columns, because a replacement of the query may read more. */
@@ -83,12 +152,33 @@ final class Steps {
         if (filter.shape().isTable() && !(filter.input() instanceof Step.FinalWindows)) {
             return Rows.of(input.table().filter((key, row) -> test.test(row)));
         }
-        return Rows.of(input.stream().filter((key, row) -> test.test(row)));
+        return Rows.of(input.stream().filter((key, row) -> hasValue(row) && test.test(row)));
     }
 
     private Rows aggregate(Step.Aggregate step, Optional<Predicate<Object[]>> having) {
-        Aggregation aggregation = new Aggregation(step, having.isPresent(), plan.settings(), environment);
-        return Rows.of(aggregation.applyTo(build(step.input()), true, having));
+        Aggregation aggregation = new Aggregation(step, having, plan, environment);
+        if (step.input().shape().isTable()) {
+            Rows input = build(step.input());
+            // Streams also computes the group of each row that it takes back, so it can't do the counting.
+            Evaluation again = new Evaluation(environment.limits(), Problems.IGNORED);
+            input.stream().filter((key, row) -> row != null && hasGroup(aggregation.group(row, again)));
+            return Rows.of(aggregation.ofTable(input.table()));
+        }
+        KStream<Key, Object[]> rows = withValues(step.input());
+        rows = (step.repartition() ? rows.selectKey((key, row) -> aggregation.group(row)) : rows)
+                .filter((key, row) -> hasGroup(key));
+        rows = step.repartition()
+                ? move(rows, step.name(), Repartitioned.with(aggregation.keys(), aggregation.inputRows()))
+                : rows;
+        return Rows.of(
+                step.window().isPresent()
+                        ? windows(step, aggregation, rows)
+                        : rows.process(new StreamGroups(
+                                step,
+                                aggregation,
+                                GroupStore.withoutWindows(step.name(), aggregation, environment),
+                                task -> null,
+                                environment.problems())));
     }
 
     private KStream<Key, Object[]> explode(Step.Explode step) {
@@ -97,11 +187,10 @@ final class Steps {
                 .map(call -> compiler.rows(call).evaluator())
                 .toList();
         Evaluation evaluation = environment.evaluation();
-        return build(step.input()).stream().flatMapValues(row -> {
+        return withValues(step.input()).flatMapValues(row -> {
             evaluation.start(row);
             List<List<Object>> arrays = functions.stream()
-                    .map(function -> Objects.requireNonNullElse(
-                            row == null ? null : Values.list(function.evaluate(evaluation)), List.of()))
+                    .map(function -> Objects.requireNonNullElse(Values.list(function.evaluate(evaluation)), List.of()))
                     .toList();
             int count = arrays.stream().mapToInt(List::size).max().orElse(0);
             // one at a time, because each is a copy of the whole row
@@ -133,9 +222,8 @@ final class Steps {
                                 ? part
                                 : Expression.literal(SqlType.NULL, null))
                         .toList());
-        boolean isJoined = plan.root().all().stream()
-                .anyMatch(other ->
-                        other instanceof Step.Repartition moved && moved.input().equals(step));
+        boolean isJoined = plan.has(other -> (other instanceof Step.Repartition || other instanceof Step.Join)
+                && other.inputs().contains(step));
         Evaluation evaluation = environment.evaluation();
         return build(step.input()).stream().selectKey((key, value) -> {
             if (step.expressions().isEmpty()) {

@@ -1,12 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.sql.topology;
 
+import io.sluice.sql.evaluation.Drop;
 import io.sluice.sql.evaluation.Evaluation;
 import io.sluice.sql.expression.Projection;
 import io.sluice.sql.format.RowFormat;
+import io.sluice.sql.input.Input;
 import io.sluice.sql.plan.Output;
 import io.sluice.sql.plan.Plan;
 import io.sluice.sql.plan.Shape;
+import io.sluice.sql.plan.Topics;
 import io.sluice.sql.source.Key;
 import io.sluice.sql.source.Source;
 import io.sluice.sql.source.SourceWriter;
@@ -17,7 +20,6 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.serialization.Serializer;
-import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.Topology;
 import org.apache.kafka.streams.kstream.Produced;
 import org.apache.kafka.streams.processor.api.ContextualProcessor;
@@ -27,11 +29,22 @@ import org.apache.kafka.streams.processor.api.Record;
 public final class Topologies {
     private Topologies() {}
 
-    public static Topology persistent(Plan plan, Source sink, Environment environment) {
+    public static Topology persistent(Plan plan, Source sink, Input input, Environment environment) {
+        return persistent(new MergedSteps(plan, input, environment), sink);
+    }
+
+    /** @param internal the topics that the query has, by their names without its prefix */
+    public static Topology partitioned(Plan plan, Source sink, Topics internal, Environment environment) {
+        return persistent(new PartitionedSteps(plan, internal, environment), sink);
+    }
+
+    private static Topology persistent(Steps steps, Source sink) {
+        Plan plan = steps.plan;
+        Environment environment = steps.environment;
         SourceWriter writer = new SourceWriter(sink, environment.formats(), RowFormat::writer, environment.limits());
         Projection values = projection(plan, output -> output.keyPart().isEmpty(), environment);
         Evaluation evaluation = environment.evaluation();
-        return build(plan, environment, sink.topic(), sink.window(), record -> {
+        return build(steps, sink.topic(), sink.window(), record -> {
             Object[] row = record.value() == null ? null : values.apply(evaluation.start(record.value()));
             return new Record<>(
                     writer.key(record.key()),
@@ -42,12 +55,13 @@ public final class Topologies {
     }
 
     /** @param encoder gives the value of a record in the topic; it may throw {@link RowException} */
-    public static Topology live(Plan plan, String topic, Function<LiveRow, byte[]> encoder, Environment environment) {
+    public static Topology live(
+            Plan plan, String topic, Function<LiveRow, byte[]> encoder, Input input, Environment environment) {
         Shape shape = plan.root().shape();
         Serializer<Key> keys = InternalSerdes.keys(shape).serializer();
         Projection values = projection(plan, output -> true, environment);
         Evaluation evaluation = environment.evaluation();
-        return build(plan, environment, topic, Optional.empty(), record -> {
+        return build(new MergedSteps(plan, input, environment), topic, Optional.empty(), record -> {
             boolean deleted = record.value() == null;
             if (deleted && !shape.isTable()) {
                 return null;
@@ -76,36 +90,34 @@ public final class Topologies {
 
     /** @param encode returns null to write nothing */
     private static Topology build(
-            Plan plan,
-            Environment environment,
+            Steps steps,
             String topic,
             Optional<Windowing> window,
             Function<Record<Key, Object[]>, Record<byte[], byte[]>> encode) {
-        StreamsBuilder builder = new StreamsBuilder();
-        new Steps(builder, plan, environment)
-                .build(plan.root()).stream()
-                        .process(() -> new ContextualProcessor<Key, Object[], byte[], byte[]>() {
-                            @Override
-                            public void process(Record<Key, Object[]> record) {
-                                Record<byte[], byte[]> encoded;
-                                try {
-                                    encoded = encode.apply(record);
-                                } catch (RowException unfit) {
-                                    environment.problems().error("a row for " + topic, unfit.getMessage());
-                                    return;
-                                }
-                                if (encoded != null) {
-                                    context().forward(encoded);
-                                }
-                            }
-                        })
-                        .to(
-                                topic,
-                                Produced.with(
-                                        Serdes.ByteArray(),
-                                        Serdes.ByteArray(),
-                                        (name, key, value, partitions) ->
-                                                Partitioners.partition(key, window, partitions)));
-        return builder.build();
+        steps.build(steps.plan.root()).stream()
+                .process(() -> new ContextualProcessor<Key, Object[], byte[], byte[]>() {
+                    @Override
+                    public void process(Record<Key, Object[]> record) {
+                        Record<byte[], byte[]> encoded;
+                        try {
+                            encoded = encode.apply(record);
+                        } catch (RowException unfit) {
+                            steps.environment
+                                    .problems()
+                                    .dropped(Drop.UNWRITABLE, 1, "a row for " + topic, unfit.getMessage());
+                            return;
+                        }
+                        if (encoded != null) {
+                            context().forward(encoded);
+                        }
+                    }
+                })
+                .to(
+                        topic,
+                        Produced.with(
+                                Serdes.ByteArray(),
+                                Serdes.ByteArray(),
+                                (name, key, value, partitions) -> Partitioners.partition(key, window, partitions)));
+        return steps.builder.build();
     }
 }

@@ -1,0 +1,55 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.sql.definition;
+
+import io.sluice.sql.plan.Plan;
+import io.sluice.sql.plan.Timing;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Which queries write the topics that others read. No query reads its own result, so there are no circles. */
+public record Lineage(Catalog catalog) {
+    public List<PersistentQuery> writers(String topic) {
+        return catalog.queries(query -> query.sink().topic().equals(topic));
+    }
+
+    /** All queries whose rows reach the topic, each after those that it reads from. */
+    public List<PersistentQuery> ancestors(String topic) {
+        Map<Long, PersistentQuery> found = new LinkedHashMap<>();
+        addAncestors(topic, found);
+        return List.copyOf(found.values());
+    }
+
+    private void addAncestors(String topic, Map<Long, PersistentQuery> found) {
+        for (PersistentQuery writer : writers(topic)) {
+            if (!found.containsKey(writer.number())) {
+                writer.plan().sources().forEach(source -> addAncestors(source.topic(), found));
+                found.put(writer.number(), writer);
+            }
+        }
+    }
+
+    /** Whether its writers keep the time order of their sources. A table that is only looked up does not matter for that. */
+    public boolean isOrdered(String topic) {
+        List<PersistentQuery> writers = writers(topic);
+        return writers.size() <= 1
+                && writers.stream()
+                        .allMatch(writer -> Timing.keepsOrder(writer.plan())
+                                && writer.plan().sources().stream()
+                                        .filter(source -> source.isTable()
+                                                == writer.plan()
+                                                        .sources()
+                                                        .get(0)
+                                                        .isTable())
+                                        .allMatch(source -> isOrdered(source.topic())));
+    }
+
+    /** The queries whose cache would hide versions of a table from the stream of this plan. */
+    public List<PersistentQuery> hidingVersions(Plan plan) {
+        return plan.sources().stream()
+                .filter(source -> source.isTable() && plan.has(Timing::joinsStream))
+                .flatMap(table -> ancestors(table.topic()).stream())
+                .filter(query -> Timing.mergesChanges(query.plan()))
+                .toList();
+    }
+}

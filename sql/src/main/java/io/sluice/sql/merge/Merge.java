@@ -1,0 +1,141 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.sql.merge;
+
+import io.sluice.sql.source.SourceRow;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.PriorityQueue;
+
+/**
+ * Gives the oldest among the first rows of all partitions. An empty queue may still get an older row, so the oldest
+ * waits until that partition is known to have had no more, a little after the row arrived.
+ *
+ * <p>Call {@link #refresh} after changing a queue.
+ */
+public final class Merge {
+    /** A fetch from a dead broker looks like one that waits for records, so it counts only while the broker answers. */
+    private static final long FETCH_TRUST_MS = 15_000;
+
+    private final Waits waits;
+    private final List<PartitionQueue> queues = new ArrayList<>();
+    private final PriorityQueue<PartitionQueue> heads = new PriorityQueue<>(this::compare);
+
+    /** These sum up the empty queues, so that a row's cost does not grow with their number. */
+    private PartitionQueue leastComplete;
+
+    private boolean fetchedAll;
+
+    /** No partition was added before this moment without being here. */
+    private long askedAt;
+
+    private long streamTime = -1;
+
+    public Merge(Waits waits) {
+        this.waits = waits;
+    }
+
+    public void add(PartitionQueue queue) {
+        queues.add(queue);
+    }
+
+    public void refresh() {
+        heads.clear();
+        leastComplete = null;
+        fetchedAll = true;
+        askedAt = Long.MAX_VALUE;
+        queues.forEach(this::place);
+    }
+
+    private void place(PartitionQueue queue) {
+        askedAt = Math.min(askedAt, queue.askedAt());
+        if (!queue.reader().isTable()) {
+            streamTime = Math.max(streamTime, queue.newest());
+        }
+        if (queue.head() != null) {
+            heads.add(queue);
+            return;
+        }
+        fetchedAll &= queue.hasFetchedAll();
+        if (leastComplete == null || completeAt(queue) < completeAt(leastComplete)) {
+            leastComplete = queue;
+        }
+    }
+
+    private long completeAt(PartitionQueue queue) {
+        return queue.completeAt(waits.forWriters());
+    }
+
+    private int compare(PartitionQueue one, PartitionQueue other) {
+        int order = Boolean.compare(isReadFirst(other), isReadFirst(one));
+        order = order != 0
+                ? order
+                : Long.compare(one.head().validTime(), other.head().validTime());
+        order = order != 0
+                ? order
+                : Integer.compare(one.reader().rank(), other.reader().rank());
+        return order != 0
+                ? order
+                : Integer.compare(one.partition().partition(), other.partition().partition());
+    }
+
+    /** Behind any row of such a table there may be an older one, so streams wait for all of them. */
+    private static boolean isReadFirst(PartitionQueue queue) {
+        return queue.reader().isTable() && queue.order() == Order.UNORDERED;
+    }
+
+    /** The next row, or null if there is none or it must wait. */
+    public SourceRow peek() {
+        PartitionQueue first = heads.peek();
+        if (first == null) {
+            return null;
+        }
+        boolean needsNoWait = waitOf(first) == Waits.NONE && fetchedAll && askedAt >= first.arrival() - FETCH_TRUST_MS;
+        long known = leastComplete == null ? askedAt : completeAt(leastComplete);
+        return needsNoWait || known >= awaitedMoment() ? first.head() : null;
+    }
+
+    private long waitOf(PartitionQueue queue) {
+        return waits.of(queue.head().time(), queue.arrival());
+    }
+
+    /** The next row needs ends that were asked for at this moment or later. */
+    public long awaitedMoment() {
+        PartitionQueue first = heads.element();
+        return first.arrival() + 1 + (leastComplete == null ? 0 : Math.max(0, waitOf(first)));
+    }
+
+    /** The next row is late by as much as it is older than this. */
+    public long partitionTime() {
+        return heads.element().bound();
+    }
+
+    public void remove() {
+        PartitionQueue first = heads.remove();
+        first.remove();
+        place(first);
+    }
+
+    public boolean isEmpty() {
+        return heads.isEmpty();
+    }
+
+    /** The empty queue about which the least is known. */
+    public Optional<PartitionQueue> awaited() {
+        return Optional.ofNullable(leastComplete);
+    }
+
+    /** The latest time among the rows of streams that have passed, or that pass next. */
+    public long streamTime() {
+        SourceRow next = peek();
+        return next == null || heads.element().reader().isTable() ? streamTime : Math.max(streamTime, next.validTime());
+    }
+
+    public List<PartitionQueue> queues() {
+        return queues;
+    }
+
+    Waits waits() {
+        return waits;
+    }
+}

@@ -1,0 +1,157 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.sql.merge;
+
+import io.sluice.sql.source.SourceRow;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.Function;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.TopicPartition;
+
+/** The fetched records of one partition, and what is known about those after them. Only the first is decoded. */
+public final class PartitionQueue {
+    static final long NEVER = -1;
+
+    /** The objects around the bytes of a record. */
+    private static final int RECORD_BYTES = 200;
+
+    private final TopicPartition partition;
+    private final Reader reader;
+    private final Deque<ConsumerRecord<byte[], byte[]>> records = new ArrayDeque<>();
+    private final Arrivals arrivals = new Arrivals();
+    private long bytes;
+    private long fetched;
+    private boolean fetchedAll;
+    private SourceRow head;
+    private long arrival;
+
+    private long newest;
+    private End end = new End(0, NEVER, End.Writers.UNKNOWN);
+
+    /** A busy partition never reaches its newest end, so an older one is kept until it is passed. */
+    private End awaited = end;
+
+    private long writersWatermark = -1;
+
+    /** @param rank among rows of equal times, that of the lowest comes first */
+    public record Reader(int rank, boolean isTable, Function<ConsumerRecord<byte[], byte[]>, SourceRow> decoder) {}
+
+    /** @param newest the latest time among the rows before the offset, or -1 */
+    public PartitionQueue(TopicPartition partition, Reader reader, long offset, long newest, long now) {
+        this.partition = partition;
+        this.reader = reader;
+        this.fetched = offset;
+        this.newest = newest;
+        this.arrival = now;
+    }
+
+    /** @param next the offset after them, and after the markers of transactions that follow */
+    public void add(List<ConsumerRecord<byte[], byte[]>> batch, long next, long now) {
+        for (ConsumerRecord<byte[], byte[]> record : batch) {
+            records.add(record);
+            bytes += bytes(record);
+        }
+        fetched = next;
+        arrivals.add(next, now);
+    }
+
+    public void endsAt(End told, long now) {
+        end = told;
+        arrivals.add(told.offset(), now);
+    }
+
+    /** @param all whether the last fetch has reached the end, and the next one is under way */
+    public void fetchedAll(boolean all) {
+        fetchedAll = all;
+    }
+
+    boolean hasFetchedAll() {
+        return fetchedAll;
+    }
+
+    /** Null if it is empty. */
+    SourceRow head() {
+        if (head == null && !records.isEmpty()) {
+            head = reader.decoder().apply(records.getFirst());
+            arrival = arrivals.of(head.record().offset());
+        }
+        return head;
+    }
+
+    void remove() {
+        newest = Math.max(newest, head.validTime());
+        bytes -= bytes(records.removeFirst());
+        head = null;
+    }
+
+    private static int bytes(ConsumerRecord<byte[], byte[]> record) {
+        return RECORD_BYTES + record.serializedKeySize() + record.serializedValueSize();
+    }
+
+    /** Of the head, or else of the last row, or else of the queue itself. */
+    long arrival() {
+        return arrival;
+    }
+
+    /** All that was written before this moment has been fetched. */
+    public long completeAt(boolean withWriters) {
+        return isBehind()
+                ? NEVER
+                : Math.min(end.askedAt(), withWriters ? end.writers().caughtUpAt() : Long.MAX_VALUE);
+    }
+
+    public long askedAt() {
+        return end.askedAt();
+    }
+
+    /** A row that is older than this is out of order. */
+    long bound() {
+        return order().bound(head() == null ? newest : Math.max(newest, head.validTime()));
+    }
+
+    /** It holds only once the rows before the end that came with it have passed. */
+    long writersWatermark() {
+        if (offset() >= awaited.offset()) {
+            End passed = offset() >= end.offset() ? end : awaited;
+            writersWatermark = Math.max(writersWatermark, passed.writers().watermark());
+            awaited = end;
+        }
+        return writersWatermark;
+    }
+
+    Order order() {
+        return end.writers().order();
+    }
+
+    Reader reader() {
+        return reader;
+    }
+
+    public TopicPartition partition() {
+        return partition;
+    }
+
+    /** Where reading goes on after a restart. */
+    public long offset() {
+        return records.isEmpty() ? fetched : records.getFirst().offset();
+    }
+
+    public long newest() {
+        return newest;
+    }
+
+    public long bytes() {
+        return bytes;
+    }
+
+    /** Of an empty queue: since when there has been something to fetch, or else since when nothing is known. */
+    public long behindSince() {
+        return isBehind() ? arrivals.of(fetched) : end.askedAt();
+    }
+
+    /** Whether the broker is known to have more. */
+    public boolean isBehind() {
+        return fetched < end.offset();
+    }
+}

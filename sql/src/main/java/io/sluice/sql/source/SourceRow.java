@@ -1,0 +1,46 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.sql.source;
+
+import io.sluice.sql.type.RowException;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+
+/**
+ * A record of a source, as a query has read it.
+ *
+ * @param values null for a null value
+ * @param failure why it can't be read, or null
+ * @param warning what reading it has changed, or null
+ * @param isFuture whether its time is too far ahead of the clock to be believed
+ */
+public record SourceRow(
+        ConsumerRecord<byte[], byte[]> record,
+        Key key,
+        Object[] values,
+        long time,
+        String failure,
+        String warning,
+        boolean isFuture) {
+    /** @param latest the latest time that is believed */
+    public static SourceRow read(ConsumerRecord<byte[], byte[]> record, SourceReader reader, long latest) {
+        try {
+            Key key = reader.key(record.key());
+            Object[] values = reader.value(record.value());
+            long time = reader.time(key, values, record.timestamp());
+            if (values != null) {
+                reader.complete(values, key, time, record.partition(), record.offset(), record.headers());
+            }
+            return new SourceRow(record, key, values, time, null, null, time > latest);
+        } catch (RowException unreadable) {
+            return new SourceRow(record, null, null, -1, unreadable.getMessage(), null, false);
+        }
+    }
+
+    /** The time to which it moves its partition; -1 if it moves nothing. */
+    public long validTime() {
+        return isFuture ? -1 : time;
+    }
+
+    public String place() {
+        return SourceReader.place(record.topic(), record.partition(), record.offset());
+    }
+}
