@@ -65,8 +65,7 @@ final class LibraryCheck implements Check {
     private void matchNames(JsonNode value, Steps steps) {
         if (value.isObject()) {
             steps.take(value.size());
-            namePatterns.forEach(
-                    pattern -> value.fieldNames().forEachRemaining(name -> steps.take(pattern.stepsFor(name))));
+            namePatterns.forEach(pattern -> value.fieldNames().forEachRemaining(name -> pattern.charge(name, steps)));
         }
     }
 

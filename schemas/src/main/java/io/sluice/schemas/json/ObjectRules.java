@@ -2,13 +2,13 @@
 package io.sluice.schemas.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.google.re2j.PatternSyntaxException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.PatternSyntaxException;
 import java.util.stream.Collectors;
 
 /** The rules of compatibility for the properties of two objects. */
@@ -133,9 +133,9 @@ final class ObjectRules {
         int unknown = 0;
         for (Map.Entry<String, JsonNode> entry : object.get("patternProperties").properties()) {
             Optional<Regex> pattern = patterns.computeIfAbsent(entry.getKey(), this::compile);
-            comparison.steps.take(pattern.map(regex -> regex.stepsFor(name)).orElse(1L));
+            comparison.steps.take(pattern.isEmpty() ? 1 : 0);
             unknown += pattern.isEmpty() ? 1 : 0;
-            if (pattern.isEmpty() || pattern.get().isFoundIn(name)) {
+            if (pattern.isEmpty() || pattern.get().isFoundIn(name, comparison.steps)) {
                 schemas.add(object.child(entry.getValue()));
             }
         }
@@ -147,7 +147,7 @@ final class ObjectRules {
 
     private Optional<Regex> compile(String pattern) {
         try {
-            return Optional.of(new Regex(pattern, comparison.steps));
+            return Optional.of(Regex.compile(pattern, comparison.steps));
         } catch (PatternSyntaxException unsupported) {
             return Optional.empty();
         }

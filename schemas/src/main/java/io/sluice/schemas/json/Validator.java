@@ -4,7 +4,6 @@ package io.sluice.schemas.json;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.google.re2j.PatternSyntaxException;
 import com.networknt.schema.ExecutionContext;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaContext;
@@ -15,6 +14,7 @@ import com.networknt.schema.dialect.Dialects;
 import com.networknt.schema.keyword.AbstractKeywordValidator;
 import com.networknt.schema.keyword.KeywordValidator;
 import com.networknt.schema.path.NodePath;
+import com.networknt.schema.regex.RegularExpression;
 import io.sluice.schemas.SchemaException;
 import io.sluice.schemas.SchemaLimits;
 import java.util.HashMap;
@@ -22,6 +22,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.PatternSyntaxException;
 
 /**
  * Validates values with networknt. The library sees no id and resolves no reference, so it has nothing to open. Each
@@ -45,7 +46,7 @@ final class Validator {
         root.all()
                 .forEach(schema -> schema.get("patternProperties").fieldNames().forEachRemaining(this::regex));
         SchemaRegistryConfig config = SchemaRegistryConfig.builder()
-                .regularExpressionFactory(pattern -> regex(pattern)::isFoundIn)
+                .regularExpressionFactory(this::namePattern)
                 .build();
         Compilation compilation = new Compilation(SchemaRegistry.withDialect(
                 Dialects.getDraft202012(), registry -> registry.schemaRegistryConfig(config)));
@@ -56,12 +57,18 @@ final class Validator {
         new Evaluation(limits).run(compiled.get(root), value);
     }
 
+    /** The library passes no evaluation to a pattern, so {@link LibraryCheck} has taken these steps before. */
+    private RegularExpression namePattern(String pattern) {
+        Regex regex = regex(pattern);
+        return name -> regex.isFoundIn(name, new Steps(limits));
+    }
+
     private Regex regex(String pattern) {
         try {
-            return patterns.computeIfAbsent(pattern, source -> new Regex(source, compiling));
+            return patterns.computeIfAbsent(pattern, source -> Regex.compile(source, compiling));
         } catch (PatternSyntaxException e) {
-            throw new SchemaException("RE2/J cannot run the pattern " + Values.brief(pattern) + " ("
-                    + e.getDescription() + "). Register a version without it");
+            throw new SchemaException("The pattern " + Values.brief(pattern) + " cannot run (" + e.getDescription()
+                    + "). Register a version without it");
         }
     }
 

@@ -37,13 +37,9 @@ final class ValueChecks {
     }
 
     static Check pattern(Regex regex, JsonNode source) {
-        return require("must match the pattern " + Values.brief(source), (value, steps) -> {
-            if (!value.isTextual()) {
-                return true;
-            }
-            steps.take(regex.stepsFor(value.asText()));
-            return regex.isFoundIn(value.asText());
-        });
+        return require(
+                "must match the pattern " + Values.brief(source),
+                (value, steps) -> !value.isTextual() || regex.isFoundIn(value.asText(), steps));
     }
 
     static Check multipleOf(JsonNode argument) {

@@ -50,6 +50,7 @@ class JsonCodecTest {
             {properties:{a:{items:@int}}} | {a:[1]} | {a:[1,2,null]} | $.a[2]: null found, integer expected
             {required:['id']} | {id:1,more:2} | {} | $: required property 'id' not found
             {patternProperties:{'^x-':true},@closed} | {'x-a':1} | {y:1} | property 'y' is not defined
+            {patternProperties:{'^(?!x-)':@int},@closed} | {y:1} | {'x-a':1} | property 'x-a' is not defined
             {oneOf:[@null,{properties:{n:@int}}]} | {n:1} | {n:true} | $.n: boolean found
             {oneOf:[@int,@num]} | 1.5 | 1 | more than one branch of oneOf
             {anyOf:[@int,@null]} | null | true | no branch of anyOf
@@ -82,12 +83,12 @@ class JsonCodecTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"(?=a)", "[a", "((a{999}){999}){999}", "a{999}(?s){999}(?s){999}", "(?i)\\u1c80"})
+    @ValueSource(strings = {"(?=a", "a)(b", "[a", "(a)\\\\2", "a{999}(?s){999}(?s){999}", "\\\\p{Nothing}"})
     void aPatternThatCannotRunRulesOutOnlyValidation(String pattern) {
         Codec codec = codec("{items:{pattern:'" + pattern + "'}}");
 
         assertThat(decode(codec, bytes("[]"))).isEqualTo("[]");
         assertThatThrownBy(() -> codec.validate(bytes("[]")))
-                .hasMessageStartingWith("Its schema cannot validate records. RE2/J");
+                .hasMessageStartingWith("Its schema cannot validate records. The pattern");
     }
 }

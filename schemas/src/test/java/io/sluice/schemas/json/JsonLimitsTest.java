@@ -111,9 +111,48 @@ class JsonLimitsTest {
         Codec many = codec("{allOf:[" + join(100, i -> "{pattern:'a{1000}" + i + "'}") + "]}");
 
         codec.validate(bytes("1"));
-        assertThatThrownBy(() -> codec("{pattern:'b" + longest + "'}").validate(bytes("1")))
+        assertThatThrownBy(() -> codec("{pattern:'b" + "a".repeat(Regex.LENGTH_MAX) + "'}")
+                        .validate(bytes("1")))
                 .hasMessageContaining("more than 10000");
         assertExceeds(SchemaLimits.STEPS, () -> codec.validate(bytes("'" + "a".repeat(100_000) + "'")));
         assertExceeds(SchemaLimits.STEPS, () -> many.validate(bytes("1")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"^(?=a)(.*a){30}b", "(?=a)((a|a){1,50}){1,50}b", "(((){9999}){9999}){9999}(?!)(?=a)|(.*){20}b"})
+    void backtrackingEndsAtTheSteps(String pattern) {
+        String text = "'" + "a".repeat(60) + "'";
+        String names = "{patternProperties:{'" + pattern + "':@int}}";
+
+        assertExceeds(
+                SchemaLimits.STEPS, () -> codec("{pattern:'" + pattern + "'}").validate(bytes(text)));
+        assertExceeds(SchemaLimits.STEPS, () -> codec(names).validate(bytes("{" + text + ":1}")));
+    }
+
+    @Test
+    void backtrackingThatReadsNothingEndsAtTheSteps() {
+        Codec codec = codec("{pattern:'" + "(|)".repeat(60) + "(?!)'}");
+
+        assertExceeds(SchemaLimits.STEPS, () -> codec.validate(bytes("''")));
+    }
+
+    @Test
+    void allNamesOfAValueShareTheSteps() {
+        Codec codec =
+                parse("{patternProperties:{'(?=.*b)':true}}", steps(5_000)).codec(List.of());
+        String name = "a".repeat(100);
+
+        codec.validate(bytes("{" + name + ":1}"));
+        assertExceeds(SchemaLimits.STEPS, () -> codec.validate(bytes("{" + join(20, i -> name + i + ":1") + "}")));
+    }
+
+    @Test
+    void aLongTextPassesALookaheadUnlessItFillsTheStack() {
+        ByteBuffer text = bytes("'" + "a".repeat(200_000) + "'");
+
+        codec("{pattern:'^((?!tmp).)*$'}").validate(text);
+        assertThatThrownBy(() -> codec("{pattern:'^(?!tmp)(a|bc)*$'}").validate(text))
+                .hasMessageContaining("repeats a part too often");
     }
 }

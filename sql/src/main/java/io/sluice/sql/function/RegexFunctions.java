@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.sql.function;
 
+import io.sluice.schemas.regex.ProbedPattern;
 import io.sluice.sql.evaluation.Evaluation;
 import io.sluice.sql.type.RowException;
 import java.util.ArrayList;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.sql.function;
+package io.sluice.schemas.regex;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

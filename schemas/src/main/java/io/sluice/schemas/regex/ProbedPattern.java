@@ -1,17 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.sql.function;
+package io.sluice.schemas.regex;
 
-import io.sluice.sql.type.RowException;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
 
 /**
  * Makes all work of a regular expression visible. One such as {@code (|)(|)(|)(?!)} backtracks without reading a
  * character. So an empty lookahead goes wherever a pattern can proceed without reading. It always matches, and a matcher
  * with transparent bounds asks the text for its length each time.
  */
-final class ProbedPattern {
+public final class ProbedPattern {
     private static final String PROBE = "(?=)";
     private static final String ESCAPE = "\\\\(?:[pPxN]\\{[^}]*}|[cpP]?.)";
     private static final String CLASS_START = "\\[\\^?]?";
@@ -29,7 +29,7 @@ final class ProbedPattern {
     private ProbedPattern() {}
 
     /** @param valid a pattern that compiles */
-    static Pattern compile(String valid) {
+    public static Pattern compile(String valid) {
         String pattern = plain(valid);
         StringBuilder probed = new StringBuilder(pattern.startsWith("{") ? PROBE : "");
         Matcher token = OUTSIDE.matcher(pattern);
@@ -45,7 +45,7 @@ final class ProbedPattern {
 
     private static String withProbe(Matcher token) {
         if (token.group("flags") != null && token.group("flags").contains("x")) {
-            throw new RowException("The flag x must be at the start of a regular expression, as in (?x)");
+            throw new PatternSyntaxException("The flag x must be at the start, as in (?x)", token.group(), -1);
         } else if (token.group("repeated") != null) {
             return "(?:" + token.group() + PROBE + ")";
         } else if (token.group("empty") != null || token.group("choice") != null) {
