@@ -18,7 +18,7 @@ public final class ProtobufCodec implements Codec {
     private final Descriptor type;
     private final SchemaLimits limits;
 
-    ProtobufCodec(Descriptor type, SchemaLimits limits) {
+    public ProtobufCodec(Descriptor type, SchemaLimits limits) {
         this.type = type;
         this.limits = limits;
     }
@@ -48,6 +48,6 @@ public final class ProtobufCodec implements Codec {
 
     @Override
     public byte[] encode(JsonNode value) {
-        return new ProtobufEncoder(limits).message(type, value).toByteArray();
+        return new ProtobufEncoder(type.getFile(), limits).message(type, value).toByteArray();
     }
 }

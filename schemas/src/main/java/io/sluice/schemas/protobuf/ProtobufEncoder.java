@@ -3,6 +3,7 @@ package io.sluice.schemas.protobuf;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
@@ -10,27 +11,40 @@ import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
+import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.GenericDescriptor;
 import com.google.protobuf.DynamicMessage;
+import io.sluice.schemas.Json;
 import io.sluice.schemas.SchemaLimits;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Turns one JSON value into a message. */
 final class ProtobufEncoder {
     private static final Set<String> NOT_FINITE = Set.of("NaN", "Infinity", "-Infinity");
+    private static final String TYPE = "@type";
+    private static final Pattern MASK_PATH = Pattern.compile("[^,\\s]+");
+    private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?([eE][+-]?\\d+)?");
+    private static final Pattern CAPITAL = Pattern.compile("[A-Z]");
 
+    private final FileDescriptor file;
     private final SchemaLimits limits;
     private final ValuePath path;
     private final Map<Descriptor, Map<String, FieldDescriptor>> members = new HashMap<>();
+    private MessageTypes types;
     private long steps;
 
-    ProtobufEncoder(SchemaLimits limits) {
+    ProtobufEncoder(FileDescriptor file, SchemaLimits limits) {
+        this.file = file;
         this.limits = limits;
         this.path = new ValuePath(limits);
     }
@@ -43,6 +57,10 @@ final class ProtobufEncoder {
             field(type.getField(0), json, out);
         } else if (known == WellKnownType.VALUE) {
             field(type.findFieldByName(kind(json)), json, out);
+        } else if (known == WellKnownType.ANY && json.has(TYPE)) {
+            any(type, json, out);
+        } else if (known == WellKnownType.FIELD_MASK && json.isTextual()) {
+            mask(type.getField(0), json.textValue(), out);
         } else if (json.isObject()) {
             object(type, json, out);
         } else {
@@ -53,6 +71,45 @@ final class ProtobufEncoder {
             }
         }
         return out.buildPartial();
+    }
+
+    private void any(Descriptor type, JsonNode json, DynamicMessage.Builder out) {
+        String url = json.get(TYPE).asText();
+        types = types == null ? new MessageTypes(file) : types;
+        path.enter();
+        path.at(TYPE);
+        require(url.contains("/"), "a URL like type.googleapis.com/shop.Order");
+        Descriptor packed = types.find(url)
+                .orElseThrow(() -> path.problem(
+                        "must name a message of the schema or its imports. Give any other as type_url and value"));
+        path.leave();
+        ObjectNode content = Json.MAPPER.createObjectNode().setAll((ObjectNode) json);
+        content.remove(TYPE);
+        out.setField(type.getField(0), url);
+        out.setField(type.getField(1), packed(packed, content).toByteString());
+    }
+
+    /** A type with a standard form of its own stands in the member "value". */
+    private DynamicMessage packed(Descriptor type, JsonNode content) {
+        if (WellKnownType.of(type) == WellKnownType.NONE
+                || !type.getFile().getPackage().equals("google.protobuf")) {
+            return message(type, content);
+        }
+        require(content.size() == 1 && content.has("value"), "an object of @type and value");
+        path.enter();
+        path.at("value");
+        DynamicMessage message = message(type, content.get("value"));
+        path.leave();
+        return message;
+    }
+
+    /** The paths are in camel case in JSON, and in snake case in a message. */
+    private void mask(FieldDescriptor paths, String text, DynamicMessage.Builder out) {
+        for (Matcher each = MASK_PATH.matcher(text); each.find(); ) {
+            limits.requireSteps(++steps);
+            out.addRepeatedField(
+                    paths, CAPITAL.matcher(each.group()).replaceAll("_$0").toLowerCase(Locale.ROOT));
+        }
     }
 
     private static String kind(JsonNode json) {
@@ -144,8 +201,8 @@ final class ProtobufEncoder {
             case UINT32, FIXED32 -> integer(json, Integer.SIZE, false).intValue();
             case INT64, SINT64, SFIXED64 -> integer(json, Long.SIZE, true).longValue();
             case UINT64, FIXED64 -> integer(json, Long.SIZE, false).longValue();
-            case FLOAT -> Float.valueOf(floating(json, Float.isFinite(json.floatValue())));
-            case DOUBLE -> Double.valueOf(floating(json, Double.isFinite(json.doubleValue())));
+            case FLOAT -> Float.valueOf(floating(json, number -> Float.isFinite(number.floatValue())));
+            case DOUBLE -> Double.valueOf(floating(json, number -> Double.isFinite(number.doubleValue())));
             case BOOL -> {
                 require(json.isBoolean(), "true or false");
                 yield json.booleanValue();
@@ -178,10 +235,10 @@ final class ProtobufEncoder {
         return number;
     }
 
-    private String floating(JsonNode json, boolean inRange) {
-        require(
-                (json.isNumber() && inRange) || NOT_FINITE.contains(json.asText()),
-                "a number in the range of its type");
+    private String floating(JsonNode json, Predicate<Number> inRange) {
+        boolean isNumber = json.isNumber() || NUMBER.matcher(json.asText()).matches();
+        boolean fits = (isNumber && inRange.test(json.asDouble())) || NOT_FINITE.contains(json.asText());
+        require(fits, "a number in the range of its type");
         return json.asText();
     }
 
@@ -189,7 +246,10 @@ final class ProtobufEncoder {
         require(json.isTextual() || json.isBinary(), "bytes in base64");
         try {
             return ByteString.copyFrom(
-                    json.isBinary() ? json.binaryValue() : Base64.getDecoder().decode(json.textValue()));
+                    json.isBinary()
+                            ? json.binaryValue()
+                            : Base64.getDecoder()
+                                    .decode(json.textValue().replace('-', '+').replace('_', '/')));
         } catch (IOException | IllegalArgumentException e) {
             throw path.problem("must be bytes in base64");
         }

@@ -23,6 +23,9 @@ enum WellKnownType {
     /** Stands for its only field. */
     WRAPPER("a value"),
     VALUE("a value"),
+    /** This and the next have their simpler form only when they are written. */
+    ANY("an object"),
+    FIELD_MASK("a list of paths like \"name,unitPrice\""),
     TIMESTAMP("a time like 2030-01-31T12:00:00Z"),
     DURATION("a duration like PT1.5S"),
     DATE("a date like 2030-01-31"),
@@ -50,6 +53,8 @@ enum WellKnownType {
                     case "Value" -> VALUE;
                     default -> NONE;
                 };
+            case "google/protobuf/any.proto" -> ANY;
+            case "google/protobuf/field_mask.proto" -> FIELD_MASK;
             case "google/protobuf/timestamp.proto" -> TIMESTAMP;
             case "google/protobuf/duration.proto" -> DURATION;
             case "google/type/date.proto" -> DATE;
@@ -92,7 +97,7 @@ enum WellKnownType {
                         case TEXT_DECIMAL ->
                             field.apply(0).equals("") ? BigDecimal.ZERO : decimal((String) field.apply(0));
                         case BINARY_DECIMAL -> decimal((ByteString) field.apply(0), (int) field.apply(2));
-                        case NONE, WRAPPER, VALUE -> null;
+                        case NONE, WRAPPER, VALUE, ANY, FIELD_MASK -> null;
                     });
         } catch (DateTimeException | ArithmeticException | NumberFormatException none) {
             return Optional.empty();
@@ -124,7 +129,7 @@ enum WellKnownType {
                             number.precision(),
                             number.scale());
                 }
-                case NONE, WRAPPER, VALUE -> List.of();
+                case NONE, WRAPPER, VALUE, ANY, FIELD_MASK -> List.of();
             };
         } catch (DateTimeException | ArithmeticException | NumberFormatException invalid) {
             return List.of();

@@ -26,7 +26,8 @@ class ProtobufCodecTest {
                 import 'google/protobuf/struct.proto'; import 'google/protobuf/wrappers.proto';
                 import 'google/type/date.proto'; import 'google/type/timeofday.proto';
                 import 'google/type/decimal.proto'; import 'confluent/type/decimal.proto';
-                message M { %s v = 1; }
+                import 'google/protobuf/any.proto'; import 'google/protobuf/field_mask.proto';
+                message M { %s v = 1; message A { message B { int32 n = 1; } } }
                 message Pick { oneof o { int32 by_id = 1; M m = 2; } }
                 enum E { OFF = 0; ON = 1; }
                 """.formatted(type));
@@ -73,6 +74,15 @@ class ProtobufCodecTest {
     @CsvSource(delimiter = '|', textBlock = """
             int64 | "9007199254740993" | 9007199254740993
             int32 | 1e2 | 100
+            double | "1.5e1" | 15.0
+            bytes | "-_8" | "+/8="
+            FieldMask | "name,item.unitPrice" | {"paths":["name","item.unit_price"]}
+            FieldMask | "" | {"paths":[]}
+            FieldMask | {"paths":["a"]} | {"paths":["a"]}
+            Any | {"n":1,"@type":"t/google.protobuf.test.M.A.B"} | {"type_url":"t/google.protobuf.test.M.A.B","value":"CAE="}
+            Any | {"@type":"t/google.protobuf.Duration","value":"1s"} | {"type_url":"t/google.protobuf.Duration","value":"CAE="}
+            Any | {"@type":"t/google.type.Date","year":1} | {"type_url":"t/google.type.Date","value":"CAE="}
+            Any | {"type_url":"t/Other","value":"CAE="} | {"type_url":"t/Other","value":"CAE="}
             string | null | ""
             Pick | {"byId":1,"m":null} | {"by_id":1}
             Duration | "90s" | "PT1M30S"
@@ -94,6 +104,12 @@ class ProtobufCodecTest {
             repeated int32 | 1 | $.v must be an array
             float | 1e39 | $.v must be a number in
             string | 1 | $.v must be a string
+            float | "1e39" | $.v must be a number in
+            FieldMask | [] | $.v must be a list of paths
+            Any | {"@type":"t/Other"} | $.v.@type must name a message
+            Any | {"@type":1} | $.v.@type must be a URL
+            Any | {"@type":"t/google.protobuf.Duration"} | $.v must be an object of @type and value
+            Any | {"@type":"t/google.type.Date","week":1} | $.v.week is not a field
             bytes | "?" | $.v must be bytes
             E | "DIM" | $.v must be one of [OFF, ON]
             map<int32, E> | {"x":"ON"} | $.v.x must be an integer
