@@ -23,7 +23,9 @@ import io.sluice.sql.syntax.Statement;
 import io.sluice.sql.syntax.Syntax;
 import io.sluice.sql.topology.Environment;
 import io.sluice.sql.topology.Topologies;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -50,6 +52,7 @@ final class Planning {
 
     private final Limits limits;
     private final Map<String, Integer> created = new HashMap<>();
+    private final List<String> warnings = new ArrayList<>();
     private Catalog catalog = Catalog.EMPTY;
 
     Planning(Limits limits) {
@@ -64,6 +67,10 @@ final class Planning {
 
     Catalog catalog() {
         return catalog;
+    }
+
+    List<String> warnings() {
+        return warnings;
     }
 
     int partitionsOf(String topic) {
@@ -96,7 +103,7 @@ final class Planning {
 
     private Optional<Plan> run(Statement statement) {
         Context context = new Context(
-                catalog, Settings.DEFAULT, this::partitions, new Formats(EMPTY, limits), limits, warning -> {});
+                catalog, Settings.DEFAULT, this::partitions, new Formats(EMPTY, limits), limits, warnings::add);
         if (statement instanceof Statement.Definition definition) {
             Change change = Definitions.apply(definition, context, new Origin("", "", ""));
             change.createTopic().ifPresent(topic -> created.put(topic.name(), topic.numPartitions()));

@@ -91,8 +91,8 @@ public final class Definitions {
                 with.duration("IDLE_TIMEOUT"));
         Optional<Source> old = existing(target.name());
         Source sink = new SourceBuilder(context, target, with).sink(plan, old);
-        old.ifPresent(source -> Replacement.check(writable(source), sink));
-
+        old.ifPresent(source -> Replacement.checkSink(
+                writable(source), sink, ids(query -> query.reads(source.name()) && !query.paused())));
         replaced.ifPresent(query -> Replacement.check(query.plan(), plan));
         long number = replaced.map(PersistentQuery::number).orElse(catalog.nextNumber());
         String id = replaced.map(PersistentQuery::id)
@@ -104,7 +104,21 @@ public final class Definitions {
         return define(sink, with, Optional.of(checked(new PersistentQuery(id, number, origin, plan, sink, false))));
     }
 
+    private List<String> ids(Predicate<PersistentQuery> test) {
+        return catalog.queries(test).stream().map(PersistentQuery::id).toList();
+    }
+
+    private void warnOfOldColumns(Source old, Source next) {
+        List<String> readers = ids(query -> query.reads(old.name()));
+        if (!readers.isEmpty() && !next.fields().containsAll(old.fields())) {
+            context.warnings()
+                    .accept("The queries " + readers + " keep the old columns of " + old.name()
+                            + " until you replace them");
+        }
+    }
+
     private Change define(Source source, With with, Optional<PersistentQuery> query) {
+        existing(source.name()).ifPresent(old -> warnOfOldColumns(old, source));
         Catalog next = catalog.withSource(source.name(), new Entry<>(source, origin));
         return new Change(
                 query.map(started -> next.withQuery(started.id(), started)).orElse(next),
@@ -206,10 +220,7 @@ public final class Definitions {
             return Change.of(catalog, "There is no stream or table " + name);
         }
         Source source = ofKind(name, statement.isTable());
-        List<String> users =
-                catalog.queries(query -> query.reads(name) || (query.writes(name) && query.inserts())).stream()
-                        .map(PersistentQuery::id)
-                        .toList();
+        List<String> users = ids(query -> query.reads(name) || (query.writes(name) && query.inserts()));
         if (!users.isEmpty()) {
             throw new SqlException("The queries " + users + " use " + name + ". Terminate them first");
         }

@@ -2,6 +2,7 @@
 package io.sluice.sql.format.binary;
 
 import io.sluice.sql.format.ByteBuilder;
+import io.sluice.sql.format.schema.Conversions;
 import io.sluice.sql.type.Kind;
 import io.sluice.sql.type.RowException;
 import io.sluice.sql.type.SqlType;
@@ -50,7 +51,8 @@ import java.util.TreeMap;
  * bytes  = number (the length), then the bytes
  * </pre>
  *
- * A reader takes null for the columns and fields that a shorter row or struct lacks, and ignores further columns.
+ * A reader takes null for the columns and fields that a shorter row or struct lacks, and ignores further ones. It reads
+ * an INTEGER as a BIGINT, and the reverse if it fits, because a query and its replacement may run side by side for a moment.
  */
 public final class BinaryRows {
     private static final int VERSION = 1;
@@ -170,13 +172,13 @@ public final class BinaryRows {
 
     private static Object read(SqlType type, ByteBuffer in) {
         int tag = in.get();
-        if (tag != 0 && tag != tag(type.kind())) {
+        if (tag != 0 && tag != tag(type.kind()) && !(isWhole(tag) && isWhole(tag(type.kind())))) {
             throw new RowException("An internal row has a value that is no " + type);
         }
         return switch (tag == 0 ? Kind.NULL : type.kind()) {
             case NULL -> null;
             case BOOLEAN -> in.get() != 0;
-            case INTEGER -> (int) readNumber(in);
+            case INTEGER -> Conversions.toInt(readNumber(in));
             case BIGINT -> readNumber(in);
             case DECIMAL -> {
                 int scale = (int) readNumber(in);
@@ -207,13 +209,37 @@ public final class BinaryRows {
     private static List<Object> readStruct(SqlType type, ByteBuffer in) {
         Object[] fields = new Object[type.fields().size()];
         int count = readCount(in);
-        if (count > fields.length) {
-            throw new RowException("An internal row has a struct with more fields than " + type);
-        }
-        for (int i = 0; i < count; i++) {
+        for (int i = 0; i < Math.min(count, fields.length); i++) {
             fields[i] = read(type.fields().get(i).type(), in);
         }
+        skip(count - fields.length, in);
         return Arrays.asList(fields);
+    }
+
+    private static boolean isWhole(int tag) {
+        return tag == tag(Kind.INTEGER) || tag == tag(Kind.BIGINT);
+    }
+
+    private static void skip(int values, ByteBuffer in) {
+        for (long left = values; left > 0; left--) {
+            int tag = in.get();
+            Kind kind = Arrays.stream(Kind.values())
+                    .filter(each -> tag(each) == tag)
+                    .findFirst()
+                    .orElseThrow(BinaryRows::damaged);
+            switch (kind) {
+                case NULL -> {}
+                case BOOLEAN, INTEGER, BIGINT, DATE, TIME, TIMESTAMP -> readNumber(in);
+                case DECIMAL -> {
+                    readNumber(in);
+                    readBytes(in);
+                }
+                case DOUBLE -> in.getDouble();
+                case STRING, BYTES -> readBytes(in);
+                case ARRAY, STRUCT -> left += readCount(in);
+                case MAP -> left += 2L * readCount(in);
+            }
+        }
     }
 
     private static byte[] readBytes(ByteBuffer in) {

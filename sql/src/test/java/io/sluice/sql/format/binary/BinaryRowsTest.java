@@ -44,4 +44,21 @@ class BinaryRowsTest {
         assertThat(new BinaryRows(List.of(SqlType.INTEGER, SqlType.STRING)).read(older))
                 .containsExactly(1, null);
     }
+
+    @Test
+    void aQueryAndItsReplacementReadEachOthersRows() {
+        RandomRows random = new RandomRows(new Random(Seed.get()));
+        for (int i = 0; i < 200; i++) {
+            List<Field> fields = random.columns(2);
+            Object[] struct = random.row(fields, true);
+            Object[] first = Arrays.copyOf(struct, 1);
+            BinaryRows old = new BinaryRows(List.of(SqlType.struct(fields.subList(0, 1)), SqlType.INTEGER));
+            BinaryRows next = new BinaryRows(List.of(SqlType.struct(fields), SqlType.BIGINT));
+
+            assertThat(old.read(next.write(new Object[] {Arrays.asList(struct), -7L})))
+                    .containsExactly(Arrays.asList(first), -7);
+            assertThat(next.read(old.write(new Object[] {Arrays.asList(first), -7})))
+                    .containsExactly(Arrays.asList(Arrays.copyOf(first, struct.length)), -7L);
+        }
+    }
 }
