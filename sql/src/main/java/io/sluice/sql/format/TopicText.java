@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.util.Base64;
+import java.util.Locale;
 import java.util.regex.Pattern;
 
 /** A value that is not nested, as the text formats hold it: times are numbers, and bytes are base64. No value is null. */
@@ -45,10 +46,10 @@ public final class TopicText {
         try {
             return switch (type.kind()) {
                 case STRING -> text;
-                case BOOLEAN -> Boolean.valueOf(text.trim());
+                case BOOLEAN -> parseBoolean(text.trim());
                 case INTEGER -> Integer.valueOf(text.trim());
                 case BIGINT -> Long.valueOf(text.trim());
-                case DOUBLE -> Double.valueOf(text);
+                case DOUBLE -> parseDouble(text.trim());
                 case DECIMAL -> Decimals.parse(text, type, RoundingMode.UNNECESSARY);
                 case BYTES ->
                     ByteBuffer.wrap(
@@ -63,6 +64,24 @@ public final class TopicText {
             throw new RowException(
                     RowException.quote(text) + " is no " + type + (type.is(Kind.BYTES) ? " in base64" : ""));
         }
+    }
+
+    private static boolean parseBoolean(String text) {
+        return switch (text.toLowerCase(Locale.ROOT)) {
+            case "true", "t", "yes", "y", "on", "1" -> true;
+            case "false", "f", "no", "n", "off", "0" -> false;
+            default -> throw new IllegalArgumentException();
+        };
+    }
+
+    /** Java would read 7d and 70F as numbers, and 1e999 as infinity. */
+    private static double parseDouble(String text) {
+        double value = Double.parseDouble(text);
+        boolean endsWithLetter = text.charAt(text.length() - 1) > '9';
+        if (Double.isFinite(value) ? endsWithLetter : !(text.endsWith("Infinity") || text.endsWith("NaN"))) {
+            throw new IllegalArgumentException();
+        }
+        return value;
     }
 
     /** @param number days for a {@code DATE}, and milliseconds for the others */

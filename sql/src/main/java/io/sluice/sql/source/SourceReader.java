@@ -82,6 +82,16 @@ public final class SourceReader {
         return data != null && values.read(data, row, firstValue) ? row : null;
     }
 
+    /**
+     * What a key or value has lost since the last call, or null if none has lost anything. Call it after each record, also
+     * after one that could not be read.
+     */
+    public String takeWarning() {
+        String ofKey = keys == null ? null : keys.takeWarning();
+        String ofValue = values.takeWarning();
+        return ofKey == null ? ofValue : ofKey;
+    }
+
     /** The time of a record. A null value has no column, so it keeps the record's timestamp. */
     public long time(Key key, Object[] row, long timestamp) {
         long time = uncheckedTime(key, row, timestamp);

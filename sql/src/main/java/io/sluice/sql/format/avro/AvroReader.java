@@ -7,6 +7,7 @@ import io.sluice.sql.Limits;
 import io.sluice.sql.SqlException;
 import io.sluice.sql.format.Layout;
 import io.sluice.sql.format.RowReader;
+import io.sluice.sql.format.TopicText;
 import io.sluice.sql.format.schema.Conversions;
 import io.sluice.sql.format.schema.Matching;
 import io.sluice.sql.format.schema.Steps;
@@ -144,8 +145,8 @@ final class AvroReader implements RowReader {
         return switch (schema.getType()) {
             case NULL -> in -> null;
             case BOOLEAN -> convert(AvroInput::readBoolean, SqlType.BOOLEAN, type);
-            case INT -> convert(AvroInput::readInt, SqlType.INTEGER, type);
-            case LONG -> whole(type.kind().isTime() ? FromAvroSchema.perMillisecond(schema) : 1, type);
+            case INT -> type.kind().isTime() ? time(schema, type) : convert(AvroInput::readInt, SqlType.INTEGER, type);
+            case LONG -> type.kind().isTime() ? time(schema, type) : convert(AvroInput::readLong, SqlType.BIGINT, type);
             case FLOAT -> single(type);
             case DOUBLE -> convert(in -> Double.longBitsToDouble(in.readLittleEndian(8)), SqlType.DOUBLE, type);
             case STRING -> convert(AvroInput::readString, SqlType.STRING, type);
@@ -172,16 +173,15 @@ final class AvroReader implements RowReader {
         };
     }
 
-    private static Decoder whole(long divisor, SqlType type) {
+    private static Decoder time(Schema schema, SqlType type) {
+        AvroTime time = AvroTime.of(schema, type);
         return convert(
-                divisor == 1 ? AvroInput::readLong : in -> Math.floorDiv(in.readLong(), divisor), SqlType.BIGINT, type);
+                in -> TopicText.time(Math.floorDiv(in.readLong(), time.factor()), time.type()), time.type(), type);
     }
 
-    /** As a double, 0.1 would get more digits in its text. */
     private static Decoder single(SqlType type) {
-        return type.is(Kind.STRING)
-                ? in -> Float.toString(Float.intBitsToFloat((int) in.readLittleEndian(4)))
-                : convert(in -> (double) Float.intBitsToFloat((int) in.readLittleEndian(4)), SqlType.DOUBLE, type);
+        UnaryOperator<Object> conversion = Conversions.readingFloat(type);
+        return in -> conversion.apply((double) Float.intBitsToFloat((int) in.readLittleEndian(4)));
     }
 
     private Decoder binary(Schema schema, SqlType type, Function<AvroInput, byte[]> bytes) {

@@ -102,7 +102,7 @@ final class AvroWriter implements RowWriter {
                 convert(
                         type,
                         SqlType.DOUBLE,
-                        value -> out.addLittleEndian(Float.floatToIntBits(((Double) value).floatValue()), 4));
+                        value -> out.addLittleEndian(Float.floatToIntBits(Conversions.toFloat((Double) value)), 4));
             case DOUBLE ->
                 convert(type, SqlType.DOUBLE, value -> out.addLittleEndian(Double.doubleToLongBits((Double) value), 8));
             case STRING -> convert(type, SqlType.STRING, this::text);
@@ -118,7 +118,11 @@ final class AvroWriter implements RowWriter {
 
     private Encoder whole(SqlType type, Schema schema) {
         SqlType field = FromAvroSchema.of(schema, limits);
-        long factor = type.kind().isTime() ? FromAvroSchema.perMillisecond(schema) : 1;
+        AvroTime time = type.kind().isTime() ? AvroTime.of(schema, type) : new AvroTime(type, 1);
+        if (!time.type().equals(type)) {
+            throw Conversions.misfit(type, time.type());
+        }
+        long factor = time.factor();
         boolean isInt = schema.getType() == Schema.Type.INT;
         long greatest = (isInt ? Integer.MAX_VALUE : Long.MAX_VALUE) / factor;
         long least = (isInt ? Integer.MIN_VALUE : Long.MIN_VALUE) / factor;

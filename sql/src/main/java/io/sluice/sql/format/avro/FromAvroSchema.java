@@ -104,12 +104,6 @@ final class FromAvroSchema {
         return record.getFields().stream().map(Schema.Field::name).toList();
     }
 
-    /** How many units of a time or timestamp make a millisecond. */
-    static long perMillisecond(Schema schema) {
-        String name = logicalName(schema);
-        return name.endsWith("-nanos") ? 1_000_000 : name.endsWith("-micros") ? 1_000 : 1;
-    }
-
     private static String logicalName(Schema schema) {
         return schema.getLogicalType() == null ? "" : schema.getLogicalType().getName();
     }

@@ -27,9 +27,11 @@ public final class JsonFormat implements RowFormat {
     /** Also reads the records of {@code JSON_SR}. No JSON begins with their first byte. */
     @Override
     public RowReader reader(Layout layout, BitSet needed) {
-        JsonReader reader = new JsonReader(layout, needed, limits);
-        return (data, row, offset) -> reader.read(
-                data, data.length > WireFormat.WITH_ID && data[0] == 0 ? WireFormat.WITH_ID : 0, row, offset);
+        return new JsonReader(
+                data -> data.length > WireFormat.WITH_ID && data[0] == 0 ? WireFormat.WITH_ID : 0,
+                layout,
+                needed,
+                limits);
     }
 
     @Override

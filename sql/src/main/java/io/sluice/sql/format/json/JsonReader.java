@@ -5,6 +5,7 @@ import io.sluice.sql.Limits;
 import io.sluice.sql.format.Layout;
 import io.sluice.sql.format.RowReader;
 import io.sluice.sql.format.TopicText;
+import io.sluice.sql.format.schema.Conversions;
 import io.sluice.sql.type.Field;
 import io.sluice.sql.type.Kind;
 import io.sluice.sql.type.RowException;
@@ -21,10 +22,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.function.IntPredicate;
+import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 
 /** Reads JSON into columns. These are translated once into a tree of decoders. One thread uses it. */
-final class JsonReader {
+final class JsonReader implements RowReader {
     /** Longer than any number that a client writes for an integer. */
     private static final int NUMBER_LENGTH_MAX = 1_000;
 
@@ -37,16 +39,20 @@ final class JsonReader {
     private final JsonScanner in;
     private final Decoder bare;
     private final Members wrapped;
+    private final ToIntFunction<byte[]> start;
+    private String warning;
 
-    JsonReader(Layout layout, BitSet needed, Limits limits) {
+    /** @param start finds where the JSON begins in a record */
+    JsonReader(ToIntFunction<byte[]> start, Layout layout, BitSet needed, Limits limits) {
+        this.start = start;
         in = new JsonScanner(limits);
         bare = layout.encoding().bare() ? decoder(layout.fields().get(0).type()) : null;
         wrapped = bare == null ? new Members(layout.fields(), needed::get) : null;
     }
 
-    /** As {@link RowReader#read}, from a position in the data on. */
-    boolean read(byte[] data, int start, Object[] row, int offset) {
-        in.start(data, start);
+    @Override
+    public boolean read(byte[] data, Object[] row, int offset) {
+        in.start(data, start.applyAsInt(data));
         boolean present = !skipNull();
         if (present && bare != null) {
             row[offset] = bare.read();
@@ -55,6 +61,13 @@ final class JsonReader {
         }
         in.end();
         return present;
+    }
+
+    @Override
+    public String takeWarning() {
+        String taken = warning;
+        warning = null;
+        return taken;
     }
 
     private boolean skipNull() {
@@ -103,19 +116,28 @@ final class JsonReader {
         }
         long number = isWhole ? in.whole() : truncated(in.token(), type);
         return switch (type.kind()) {
-            case INTEGER -> (Object) (int) number;
+            case INTEGER -> (Object) Conversions.toInt(number);
             case BIGINT -> (Object) number;
             default -> TopicText.time(number, type);
         };
     }
 
-    /** Drops the fraction, and wraps as a cast does. An exponent could ask for more digits than the memory holds. */
-    private static long truncated(String number, SqlType type) {
+    /** Drops the fraction, as ksqlDB does. An exponent could ask for more digits than the memory holds. */
+    private long truncated(String number, SqlType type) {
         double size = Math.abs(Double.parseDouble(number));
         if (number.length() > NUMBER_LENGTH_MAX || Double.isInfinite(size)) {
             throw new RowException(RowException.quote(number) + " is no " + type);
         }
-        return size < 1 ? 0 : new BigDecimal(number).longValue();
+        try {
+            BigDecimal exact = new BigDecimal(number);
+            long whole = size < 1 ? 0 : exact.toBigInteger().longValueExact();
+            if (warning == null && exact.compareTo(BigDecimal.valueOf(whole)) != 0) {
+                warning = RowException.quote(number) + " has lost its fraction in a column of the type " + type;
+            }
+            return whole;
+        } catch (ArithmeticException | NumberFormatException outOfRange) {
+            throw new RowException(RowException.quote(number) + " does not fit into " + type);
+        }
     }
 
     /** Any value can be read as a string. */
@@ -129,6 +151,9 @@ final class JsonReader {
         }
         StringJoiner elements = new StringJoiner(", ", "[", "]");
         for (boolean more = in.open('['); more; more = in.more('[')) {
+            if (warning == null && in.peek() == '"') {
+                warning = "The strings of an array have lost their quotes in a STRING. Declare it as an ARRAY";
+            }
             elements.add(text());
         }
         return elements.toString();
@@ -163,7 +188,9 @@ final class JsonReader {
                     map.put(in.text(), nullable(value));
                 } else {
                     Object[] pair = new Object[2];
-                    entry.read(pair, 0);
+                    if (entry.read(pair, 0) > 0 && !entry.foundExactly[0] && !entry.foundExactly[1]) {
+                        throw new RowException("An array of objects without key and value is no " + type);
+                    }
                     map.put(pair[0], pair[1]);
                 }
             }
@@ -202,7 +229,8 @@ final class JsonReader {
             this.foundExactly = new boolean[decoders.length];
         }
 
-        void read(Object[] row, int offset) {
+        /** Returns how many members the object has. */
+        int read(Object[] row, int offset) {
             if (in.peek() != '{') {
                 throw mismatch("JSON object");
             }
@@ -218,6 +246,7 @@ final class JsonReader {
                     row[offset + place] = nullable(decoders[place]);
                 }
             }
+            return position;
         }
 
         private Member member(int position) {

@@ -48,8 +48,7 @@ public final class JsonSchemaMapping implements SchemaMapping {
     /** JSON has its names with it, so the schema adds nothing. */
     @Override
     public RowReader reader(Codec schema, int start, Layout layout, BitSet needed) {
-        JsonReader reader = new JsonReader(layout, needed, limits);
-        return (data, row, offset) -> reader.read(data, start, row, offset);
+        return new JsonReader(data -> start, layout, needed, limits);
     }
 
     /** Every row fits the schema that follows from its columns, so only another one costs a check. */

@@ -12,6 +12,7 @@ import io.sluice.sql.format.RowFormat;
 import io.sluice.sql.format.RowReader;
 import io.sluice.sql.format.RowWriter;
 import io.sluice.sql.format.TopicText;
+import io.sluice.sql.format.Utf8;
 import io.sluice.sql.type.Field;
 import io.sluice.sql.type.RowException;
 import java.util.Arrays;
@@ -54,12 +55,17 @@ public final class DelimitedFormat implements RowFormat {
         Csv csv = csv(layout);
         List<Field> columns = layout.fields();
         return (data, row, offset) -> {
-            List<String> fields = columns.isEmpty() ? List.of() : csv.split(new String(data, UTF_8));
+            String line = new String(data, UTF_8);
+            boolean isDamaged = Utf8.isDamaged(line, data);
+            List<String> fields = columns.isEmpty() ? List.of() : csv.split(line);
             if (fields.size() != columns.size()) {
                 throw new RowException("The " + layout.side() + " has " + fields.size() + " fields, but there are "
                         + columns.size() + " columns");
             }
             for (int i = needed.nextSetBit(0); i >= 0; i = needed.nextSetBit(i + 1)) {
+                if (isDamaged && fields.get(i) != null && Utf8.isDamaged(fields.get(i), data)) {
+                    throw new RowException(RowException.quote(fields.get(i)) + " is not UTF-8");
+                }
                 row[offset + i] = fields.get(i) == null
                         ? null
                         : TopicText.parse(fields.get(i), columns.get(i).type());

@@ -8,6 +8,7 @@ import io.sluice.sql.format.Layout;
 import io.sluice.sql.format.RowFormat;
 import io.sluice.sql.format.RowReader;
 import io.sluice.sql.format.RowWriter;
+import io.sluice.sql.format.Utf8;
 import io.sluice.sql.type.Field;
 import io.sluice.sql.type.Kind;
 import io.sluice.sql.type.RowException;
@@ -42,6 +43,9 @@ public final class KafkaFormat implements RowFormat {
             return new NoFormat().reader(layout, needed);
         }
         Kind kind = layout.fields().get(0).type().kind();
+        if (kind == Kind.STRING) {
+            return needed.get(0) ? new TextReader(layout.isKey()) : new NoFormat().reader(layout, needed);
+        }
         int size = kind == Kind.INTEGER ? Integer.BYTES : Long.BYTES;
         return (data, row, offset) -> {
             if (kind.isNumber() && data.length != size) {
@@ -52,7 +56,6 @@ public final class KafkaFormat implements RowFormat {
                 case INTEGER -> (Object) ByteBuffer.wrap(data).getInt();
                 case BIGINT -> (Object) ByteBuffer.wrap(data).getLong();
                 case DOUBLE -> (Object) ByteBuffer.wrap(data).getDouble();
-                case STRING -> new String(data, UTF_8);
                 default -> ByteBuffer.wrap(data);
             };
             return true;
@@ -82,5 +85,36 @@ public final class KafkaFormat implements RowFormat {
                     default -> Values::bytes;
                 };
         return (row, offset) -> row[offset] == null ? null : bytes.apply(row[offset]);
+    }
+
+    /** A key is read even if the query has no use for it, so a damaged one must not cost the row. */
+    private static final class TextReader implements RowReader {
+        private final boolean isKey;
+        private String warning;
+
+        TextReader(boolean isKey) {
+            this.isKey = isKey;
+        }
+
+        @Override
+        public boolean read(byte[] data, Object[] row, int offset) {
+            String text = new String(data, UTF_8);
+            if (Utf8.isDamaged(text, data)) {
+                String problem = RowException.quote(text) + " is not UTF-8. Check its format, or declare it as BYTES";
+                if (!isKey) {
+                    throw new RowException("The value " + problem);
+                }
+                warning = "The key " + problem;
+            }
+            row[offset] = text;
+            return true;
+        }
+
+        @Override
+        public String takeWarning() {
+            String taken = warning;
+            warning = null;
+            return taken;
+        }
     }
 }

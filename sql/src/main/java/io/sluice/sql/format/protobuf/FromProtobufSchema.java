@@ -74,7 +74,7 @@ final class FromProtobufSchema {
         }
         Descriptor message = field.getMessageType();
         return switch (WellKnown.of(message)) {
-            case NONE -> struct(message);
+            case NONE -> JsonMessage.is(message) ? SqlType.STRING : struct(message);
             case WRAPPER -> scalar(message.getFields().get(0));
             case TIMESTAMP -> SqlType.TIMESTAMP;
             case DATE -> SqlType.DATE;

@@ -52,12 +52,14 @@ final class ProtobufReader implements RowReader {
     private final Limits limits;
     private final Steps steps;
     private final int start;
+    private final boolean hasSchema;
     private final Message root;
 
     ProtobufReader(Descriptor message, int start, Layout layout, BitSet needed, Limits limits) {
         this.limits = limits;
         this.steps = new Steps(limits);
         this.start = start;
+        this.hasSchema = layout.encoding().format().hasSchemas();
         this.root = new Message(message, layout.fields(), needed::get);
     }
 
@@ -88,9 +90,19 @@ final class ProtobufReader implements RowReader {
                 SqlType column = columns.get(places[i]).type();
                 if (i < slots.length) {
                     slots[i] = new Slot(type.getField(i), places[i], -1, field(type.getField(i), column));
+                } else if (!column.is(Kind.STRUCT)) {
+                    refuseMembers(type.getRealOneofs().get(i - slots.length), places[i], column);
                 } else {
                     addMembers(type.getRealOneofs().get(i - slots.length), places[i], column.fields());
                 }
+            }
+        }
+
+        private void refuseMembers(OneofDescriptor oneof, int place, SqlType column) {
+            for (FieldDescriptor field : oneof.getFields()) {
+                slots[field.getIndex()] = new Slot(field, place, 0, found -> {
+                    throw Conversions.mismatch("oneof", column);
+                });
             }
         }
 
@@ -170,7 +182,7 @@ final class ProtobufReader implements RowReader {
         }
         steps.take(1);
         if (!field.isRepeated()) {
-            Object value = Scalars.read(field, in);
+            Object value = scalar(field, in);
             return before instanceof ByteString parts ? parts.concat((ByteString) value) : value;
         }
         List<Object> elements = before == null ? new ArrayList<>() : Values.list(before);
@@ -178,13 +190,27 @@ final class ProtobufReader implements RowReader {
             int outer = in.pushLimit(in.readRawVarint32());
             while (!in.isAtEnd()) {
                 steps.take(1);
-                elements.add(Scalars.read(field, in));
+                elements.add(scalar(field, in));
             }
             in.popLimit(outer);
         } else {
-            elements.add(Scalars.read(field, in));
+            elements.add(scalar(field, in));
         }
         return elements;
+    }
+
+    /** Without the writer's schema, a number may be wider than its column. Protobuf would cut it off. */
+    private Object scalar(FieldDescriptor field, CodedInputStream in) throws IOException {
+        if (!hasSchema && field.getType() == FieldDescriptor.Type.INT32) {
+            return Conversions.toInt(in.readInt64());
+        } else if (!hasSchema && field.getType() == FieldDescriptor.Type.BOOL) {
+            long number = in.readInt64();
+            if (number != 0 && number != 1) {
+                throw new RowException(number + " is no BOOLEAN");
+            }
+            return number == 1;
+        }
+        return Scalars.read(field, in);
     }
 
     private UnaryOperator<Object> field(FieldDescriptor field, SqlType column) {
@@ -224,17 +250,20 @@ final class ProtobufReader implements RowReader {
 
     private UnaryOperator<Object> value(FieldDescriptor field, SqlType column) {
         if (field.getJavaType() != FieldDescriptor.JavaType.MESSAGE) {
-            // as a double, 0.1 would get more digits in its text
-            return field.getType() == FieldDescriptor.Type.FLOAT && column.is(Kind.STRING)
-                    ? found -> Float.toString(((Double) found).floatValue())
-                    : Conversions.reading(FromProtobufSchema.scalar(field), column);
+            return Scalars.conversion(field, column);
         }
         Descriptor type = field.getMessageType();
         WellKnown known = WellKnown.of(type);
         if (column.is(Kind.STRUCT)) {
             return new Message(type, column.fields(), place -> true)::struct;
+        } else if (column.is(Kind.STRING) && JsonMessage.is(type)) {
+            JsonMessage json = new JsonMessage(type);
+            return found -> json.read((ByteString) found);
         } else if (known == WellKnown.NONE) {
             return throughOwnType(column, () -> FromProtobufSchema.of(type, limits), own -> value(field, own));
+        } else if (known == WellKnown.WRAPPER) {
+            Message wrapper = new Message(type, List.of(Field.of("value", column)), place -> true);
+            return found -> wrapper.struct(found).get(0);
         }
         Message parts = new Message(type, FromProtobufSchema.of(type, limits).fields(), place -> true);
         // each decimal has its own scale, whatever the field says

@@ -219,6 +219,9 @@ final class ProtobufWriter implements RowWriter {
             throw Conversions.misfit(column, "a group");
         } else if (column.is(Kind.STRUCT)) {
             return sized(message(column.fields(), type));
+        } else if (column.is(Kind.STRING) && JsonMessage.is(type)) {
+            JsonMessage json = new JsonMessage(type);
+            return (value, out) -> Scalars.sized(json.write((String) value), out);
         } else if (known == WellKnown.NONE) {
             throw Conversions.misfit(column, "the message " + type.getName());
         }

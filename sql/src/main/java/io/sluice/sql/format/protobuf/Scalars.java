@@ -7,11 +7,14 @@ import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.sluice.sql.format.ByteBuilder;
+import io.sluice.sql.format.schema.Conversions;
 import io.sluice.sql.type.RowException;
+import io.sluice.sql.type.SqlType;
 import io.sluice.sql.type.Values;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.function.UnaryOperator;
 
 /** The encodings of single values. Each has the type that {@link FromProtobufSchema#scalar} names. */
 final class Scalars {
@@ -31,7 +34,7 @@ final class Scalars {
             case FIXED64, SFIXED64 -> in.readFixed64();
             case FLOAT -> (double) in.readFloat();
             case DOUBLE -> in.readDouble();
-            case STRING -> field.needsUtf8Check() ? in.readStringRequireUtf8() : in.readString();
+            case STRING -> in.readStringRequireUtf8();
             case BYTES -> ByteBuffer.wrap(in.readByteArray());
             case MESSAGE -> in.readBytes();
             case ENUM -> {
@@ -40,6 +43,15 @@ final class Scalars {
                 yield constant == null ? Integer.toString(number) : constant.getName();
             }
             case GROUP -> throw new RowException("The field " + field.getName() + " is a group, which SQL cannot read");
+        };
+    }
+
+    /** Converts what {@link #read} gives into the value of a column. */
+    static UnaryOperator<Object> conversion(FieldDescriptor field, SqlType column) {
+        return switch (field.getType()) {
+            case FLOAT -> Conversions.readingFloat(column);
+            case UINT64, FIXED64 -> Conversions.readingUnsigned(column);
+            default -> Conversions.reading(FromProtobufSchema.scalar(field), column);
         };
     }
 
@@ -58,13 +70,14 @@ final class Scalars {
     static void write(FieldDescriptor field, Object value, ByteBuilder out) {
         switch (field.getType()) {
             case BOOL -> out.add((Boolean) value ? 1 : 0);
-            case INT32, INT64, UINT64 -> out.addVarint(((Number) value).longValue());
+            case INT32, INT64 -> out.addVarint(((Number) value).longValue());
             case SINT32, SINT64 -> out.addVarint(CodedOutputStream.encodeZigZag64(((Number) value).longValue()));
-            case UINT32 -> out.addVarint(unsigned(field, (Long) value));
+            case UINT32, UINT64 -> out.addVarint(unsigned(field, (Long) value));
             case FIXED32 -> out.addLittleEndian(unsigned(field, (Long) value), Integer.BYTES);
             case SFIXED32 -> out.addLittleEndian((Integer) value, Integer.BYTES);
-            case FIXED64, SFIXED64 -> out.addLittleEndian((Long) value, Long.BYTES);
-            case FLOAT -> out.addLittleEndian(Float.floatToIntBits(((Double) value).floatValue()), Float.BYTES);
+            case FIXED64 -> out.addLittleEndian(unsigned(field, (Long) value), Long.BYTES);
+            case SFIXED64 -> out.addLittleEndian((Long) value, Long.BYTES);
+            case FLOAT -> out.addLittleEndian(Float.floatToIntBits(Conversions.toFloat((Double) value)), Float.BYTES);
             case DOUBLE -> out.addLittleEndian(Double.doubleToLongBits((Double) value), Double.BYTES);
             case STRING -> sized(((String) value).getBytes(StandardCharsets.UTF_8), out);
             case BYTES, MESSAGE, GROUP -> sized(Values.bytes(value), out);
@@ -78,7 +91,7 @@ final class Scalars {
     }
 
     private static long unsigned(FieldDescriptor field, long value) {
-        if (value >>> Integer.SIZE != 0) {
+        if (value < 0 || (field.getJavaType() == FieldDescriptor.JavaType.INT && value >>> Integer.SIZE != 0)) {
             throw new RowException(value + " does not fit into the field " + field.getName());
         }
         return value;

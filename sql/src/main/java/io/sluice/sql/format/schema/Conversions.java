@@ -4,6 +4,7 @@ package io.sluice.sql.format.schema;
 import io.sluice.sql.Limits;
 import io.sluice.sql.Name;
 import io.sluice.sql.SqlException;
+import io.sluice.sql.type.Casts;
 import io.sluice.sql.type.Coercion;
 import io.sluice.sql.type.Decimals;
 import io.sluice.sql.type.Kind;
@@ -23,16 +24,54 @@ import java.util.function.UnaryOperator;
 
 /** Converts single values between the type of a schema's field and that of a column. No value is null. */
 public final class Conversions {
+    /** A computed double, such as 0.1 + 0.2, misses the decimal that it stands for by a few units in its last place. */
+    private static final int ROUNDING_ERROR_ULPS = 4;
+
     private Conversions() {}
 
     /** A pair of types that does not fit fails only when a value arrives, because a field may always be null. */
     public static UnaryOperator<Object> reading(SqlType field, SqlType column) {
         if (column.is(Kind.STRING) && !field.is(Kind.STRING)) {
             return value -> Values.text(value, field);
+        } else if (field.is(Kind.DOUBLE) && column.is(Kind.DECIMAL)) {
+            return value -> toDecimal((double) value, column);
+        } else if (field.is(Kind.DATE) && column.is(Kind.TIMESTAMP)) {
+            return Casts.between(field, column);
         }
         return between(field, column).orElse(value -> {
             throw mismatch(field, column);
         });
+    }
+
+    /** The float arrives as a double, in which 0.1 has more digits than its writer meant. */
+    public static UnaryOperator<Object> readingFloat(SqlType column) {
+        if (column.is(Kind.STRING)) {
+            return value -> Float.toString(((Double) value).floatValue());
+        } else if (column.is(Kind.DECIMAL)) {
+            return value -> toDecimal(Double.parseDouble(Float.toString(((Double) value).floatValue())), column);
+        }
+        return reading(SqlType.DOUBLE, column);
+    }
+
+    /** The number arrives as a long, which is negative if its highest bit is set. */
+    public static UnaryOperator<Object> readingUnsigned(SqlType column) {
+        UnaryOperator<Object> small = reading(SqlType.BIGINT, column);
+        UnaryOperator<Object> large = column.is(Kind.INTEGER) || column.is(Kind.BIGINT)
+                ? value -> {
+                    throw new RowException(value + " does not fit into " + column + ". Declare it as DECIMAL(20, 0)");
+                }
+                : reading(SqlType.decimal(20, 0), column);
+        return value -> (long) value >= 0
+                ? small.apply(value)
+                : large.apply(new BigDecimal(Long.toUnsignedString((long) value)));
+    }
+
+    private static BigDecimal toDecimal(double value, SqlType column) {
+        BigDecimal rounded = Decimals.fit(Decimals.of(value), column, RoundingMode.HALF_UP);
+        if (Math.abs(rounded.doubleValue() - value) > ROUNDING_ERROR_ULPS * Math.ulp(value)) {
+            throw new RowException(RowException.quote(value) + " has more digits after the point than " + column);
+        }
+        return rounded;
     }
 
     public static RowException mismatch(Object field, SqlType column) {
@@ -91,6 +130,13 @@ public final class Conversions {
             return timestamp.toEpochMilli();
         }
         return value instanceof LocalDate date ? date.toEpochDay() : Times.toMillis((LocalTime) value);
+    }
+
+    public static float toFloat(double number) {
+        if (Double.isFinite(number) && Float.isInfinite((float) number)) {
+            throw new RowException(number + " does not fit into a float");
+        }
+        return (float) number;
     }
 
     public static int toInt(long number) {

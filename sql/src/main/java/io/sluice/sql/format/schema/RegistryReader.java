@@ -31,6 +31,7 @@ final class RegistryReader implements RowReader {
     private final SchemaMapping mapping;
     private final Layout layout;
     private final BitSet needed;
+    private String warning;
 
     RegistryReader(Registry registry, SchemaMapping mapping, Layout layout, BitSet needed) {
         this.registry = registry;
@@ -47,11 +48,24 @@ final class RegistryReader implements RowReader {
             WireFormat.Payload payload = WireFormat.payload(buffer, null, known.schema());
             Message message =
                     new Message(payload.codec(), data.length - payload.bytes().remaining());
-            return known.readers().computeIfAbsent(message, this::compile).read(data, row, offset);
+            RowReader reader = known.readers().computeIfAbsent(message, this::compile);
+            try {
+                return reader.read(data, row, offset);
+            } finally {
+                String lost = reader.takeWarning();
+                warning = warning == null ? lost : warning;
+            }
         } catch (SchemaException damaged) {
             throw new RowException(
                     "The " + layout.side() + " is no " + layout.encoding().format() + ". " + damaged.getMessage());
         }
+    }
+
+    @Override
+    public String takeWarning() {
+        String taken = warning;
+        warning = null;
+        return taken;
     }
 
     private RowReader compile(Message message) {
