@@ -29,9 +29,9 @@ public record SourceRow(
             if (values != null) {
                 reader.complete(values, key, time, record.partition(), record.offset(), record.headers());
             }
-            return new SourceRow(record, key, values, time, null, null, time > latest);
+            return new SourceRow(record, key, values, time, null, reader.takeWarning(), time > latest);
         } catch (RowException unreadable) {
-            return new SourceRow(record, null, null, -1, unreadable.getMessage(), null, false);
+            return new SourceRow(record, null, null, -1, unreadable.getMessage(), reader.takeWarning(), false);
         }
     }
 
