@@ -365,7 +365,7 @@ class SchemaEncodingIT {
         Files.writeString(folder.resolve("test.mjs"), """
                 import { subscribe, produce } from './sluice.mjs';
                 const [base, topic] = process.argv.slice(2);
-                await produce(base, topic, [{ value: { item: 'ink', amount: 3 } }], { query: { value: 'schema' } });
+                await produce(base, topic, [{ value: { item: 'ink', amount: '9007199254740993' } }], { query: { value: 'schema' } });
                 const socket = new WebSocket(base.replace('http', 'ws') + '/v1/produce', 'sluice.v1.json');
                 await new Promise((open) => { socket.onopen = open; });
                 for (const [value, v] of [['schema', { item: 'pen', amount: 120 }], ['utf8', 'hi']]) {
@@ -373,7 +373,7 @@ class SchemaEncodingIT {
                 }
                 const from = { group: topic, otherwise: 'earliest' };
                 for await (const record of subscribe(base, { topic, from, value: 'schema', limit: 3 })) {
-                  console.log(`${record.value.item ?? record.value} ${record.valueSchema ?? record.valueError}`);
+                  console.log(`${record.value.amount ?? record.value} ${record.valueSchema ?? record.valueError}`);
                 }
                 process.exit();
                 """);
@@ -388,7 +388,8 @@ class SchemaEncodingIT {
             assertThat(result(script.onExit())
                             .inputReader(StandardCharsets.UTF_8)
                             .lines())
-                    .containsExactly("ink " + id, "pen " + id, "104,105 It does not begin with the id of a schema");
+                    .containsExactly(
+                            "9007199254740993 " + id, "120 " + id, "104,105 It does not begin with the id of a schema");
         } finally {
             script.destroyForcibly();
         }

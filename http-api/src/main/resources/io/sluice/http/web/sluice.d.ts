@@ -17,7 +17,7 @@ export type From =
 
 /**
  * A key or a value is a string with `utf8` (the default), a `Uint8Array` with `base64`, and any JSON with `json` and `schema`. Bytes that are not valid UTF-8, or not valid JSON, are
- * a `Uint8Array` whatever the type says: for topics that may have both use `subscribe<string | Uint8Array>`.
+ * a `Uint8Array` whatever the type says: for topics that may have both use `subscribe<string | Uint8Array>`. In JSON, a number that would lose digits is a string.
  */
 export interface SluiceRecord<V = string, K = string> {
   topic: string;

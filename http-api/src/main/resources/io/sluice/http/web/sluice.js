@@ -573,7 +573,7 @@ class Link {
       this.#expectLife();
       this.#owner.opened();
     });
-    socket.onmessage = mine((event) => this.#onFrame(JSON.parse(event.data)));
+    socket.onmessage = mine((event) => this.#onFrame(parse(event.data, [this.#options.key, this.#options.value])));
     // some implementations report only one of the two if there is no server
     socket.onclose = socket.onerror = mine(({ code, reason }) => (REFUSED.has(code) ? this.#owner.failed(new SluiceError('PROTOCOL_ERROR', reason)) : this.#retry()));
   }
@@ -715,9 +715,29 @@ function withTopics(options, usage) {
   return { ...options, topics };
 }
 
+/**
+ * A number that would lose digits becomes a string, as in the rows of a query.
+ *
+ * @param {string} frame
+ * @param {string[]} encodings
+ */
+function parse(frame, encodings) {
+  const typed = encodings.includes('schema');
+  if (!(typed || encodings.includes('json')) || !/[\d.]{16}/.test(frame)) return JSON.parse(frame);
+  const digits = (/** @type {string} */ text) => text.replace(/e.*|\D/gi, '').match(/[1-9](.*[1-9])?/)?.[0];
+  return JSON.parse(frame.replace(/"[^"\\]*(?:\\.[^"\\]*)*"|(-?[\d.]{16,})(e[-+]?\d+)?/gi, (text, number, exponent) => {
+    if (!number) return text;
+    const value = Number(text);
+    if (!exponent && !text.includes('.')) return Number.isSafeInteger(value) ? text : `"${text}"`;
+    // Some programs write a double with more digits than it needs.
+    const precisions = typed && !exponent ? [undefined] : [undefined, 16, 17, 18];
+    return precisions.some((count) => digits(value.toPrecision(count)) === digits(text)) ? text : `"${text}"`;
+  }));
+}
+
 function toRecord(topic, partition, { o, t, k, kx, ks, ke, v, vx, vs, ve, h }, { key, value }) {
   return {
-    topic, partition, offset: o, timestamp: t,
+    topic, partition, offset: o, timestamp: Number(t),
     key: kx !== undefined || key === 'base64' ? decode(kx ?? k) : k ?? null,
     value: vx !== undefined || value === 'base64' ? decode(vx ?? v) : v ?? null,
     headers: (h ?? []).map(([name, text, x]) => [name, x !== undefined || value === 'base64' ? decode(x ?? text) : text]),

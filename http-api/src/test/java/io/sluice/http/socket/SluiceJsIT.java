@@ -50,7 +50,7 @@ class SluiceJsIT {
         }
 
         // Then
-        assertThat(zipped.size()).isLessThanOrEqualTo(9_000);
+        assertThat(zipped.size()).isLessThanOrEqualTo(9_500);
     }
 
     private NodeScript node(String script) throws Exception {

@@ -80,6 +80,32 @@ class SluiceJsNodeIT {
     }
 
     @Test
+    void aNumberThatWouldLoseDigitsArrivesAsAString() throws Exception {
+        List<String> lines = run("""
+                import { produce } from './sluice.mjs';
+                const value = `[-9007199254740993, 9007199254740991, 1.0000000000000000000001, 1.50000000000000000000,
+                  0.30000000000000004, 0.10000000000000001, 2.82879384806159008E17, ${JSON.stringify('"9007199254740993')}]`;
+                await produce(base, topic, [{ key: '9007199254740993', value }]);
+                const from = { offsets: { [topic]: { 0: 20 } } };
+                for await (const record of subscribe(base, { topic, from, key: 'json', value: 'json', limit: 1 })) {
+                  for (const one of [record.key, ...record.value]) console.log(`${typeof one} ${one}`);
+                }
+                """);
+
+        assertThat(lines)
+                .containsExactly(
+                        "string 9007199254740993",
+                        "string -9007199254740993",
+                        "number 9007199254740991",
+                        "string 1.0000000000000000000001",
+                        "number 1.5",
+                        "number 0.30000000000000004",
+                        "number 0.1",
+                        "number 282879384806159000",
+                        "string \"9007199254740993");
+    }
+
+    @Test
     void commitIsForWhatWasTakenAndTheNextMemberGoesOnThere() throws Exception {
         // When: all 20 were received, 8 taken, 6 committed
         List<String> first = run("""
