@@ -50,11 +50,14 @@ class SqlPortIT {
             HttpResponse<String> anonymous = client.send(info.build(), BodyHandlers.ofString());
             info.header("Authorization", "Basic " + Base64.getEncoder().encodeToString("ann:pw".getBytes(UTF_8)));
             HttpResponse<String> known = client.send(info.build(), BodyHandlers.ofString());
+            info.version(HttpClient.Version.HTTP_1_1);
+            HttpResponse<String> older = client.send(info.build(), BodyHandlers.ofString());
 
             assertThat(anonymous.statusCode()).as(anonymous.body()).isEqualTo(401);
             assertThat(anonymous.headers().firstValue("WWW-Authenticate")).isPresent();
             assertThat(known.version()).isEqualTo(HttpClient.Version.HTTP_2);
             assertThat(known.body()).contains(broker.node().metadata().clusterId());
+            assertThat(older.body()).isEqualTo(known.body());
         }
     }
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.server;
 
+import akka.NotUsed;
 import akka.actor.typed.ActorSystem;
-import akka.http.javadsl.ConnectionContext;
 import akka.http.javadsl.Http;
 import akka.http.javadsl.ServerBinding;
 import akka.http.javadsl.ServerBuilder;
@@ -15,6 +15,12 @@ import akka.http.javadsl.model.headers.Host;
 import akka.http.javadsl.settings.ServerSettings;
 import akka.io.Inet;
 import akka.japi.function.Function;
+import akka.stream.IgnoreComplete$;
+import akka.stream.TLSProtocol;
+import akka.stream.javadsl.BidiFlow;
+import akka.stream.javadsl.Flow;
+import akka.stream.javadsl.TLS;
+import akka.util.ByteString;
 import com.typesafe.config.ConfigFactory;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.config.ClusterSettings.HostPort;
@@ -28,10 +34,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLEngine;
 
 /**
- * A port that speaks HTTP/2 as well as HTTP/1.1. Akka offers that only for a port that it binds itself, and shows none of
- * its connections. So there is no login by certificate here.
+ * A port that speaks HTTP/2 as well as HTTP/1.1. Akka offers that only for a port that it binds itself, and does not tell
+ * the connection of a request. So there is no login by certificate here.
  */
 final class Http2Listener {
     /** Further requests of a connection wait in the client. */
@@ -73,9 +82,9 @@ final class Http2Listener {
         ServerBuilder server = Http.get(system)
                 .newServerAt(address.host(), address.port())
                 .withSettings(settings.withSocketOptions(socketOptions));
-        if (node.settings().security().https()) {
-            server = server.enableHttps(ConnectionContext.httpsServer(node.tls(SecuritySettings.HTTP)::serverEngine));
-        }
+        var lines = BidiFlow.fromFlows(LineFrames.flow(), Flow.of(ByteString.class));
+        Http2Connections.install(
+                system.classicSystem(), (node.settings().security().https() ? lines.atop(tls(node)) : lines).asScala());
         RemoteAddress unknown = RemoteAddress.create(
                 Listener.isLoopback(address.host())
                         ? InetAddress.getLoopbackAddress()
@@ -83,6 +92,25 @@ final class Http2Listener {
         Function<HttpRequest, CompletionStage<HttpResponse>> serve =
                 request -> handler.apply(UNSEEN, withHost(withAddress(request, unknown)));
         return server.bind(serve);
+    }
+
+    /** Akka's own TLS would come before {@link LineFrames}. Akka tells the protocols apart by their first bytes. */
+    private static BidiFlow<ByteString, ByteString, ByteString, ByteString, NotUsed> tls(Node node) {
+        Supplier<SSLEngine> engines = () -> {
+            SSLEngine engine = node.tls(SecuritySettings.HTTP).serverEngine();
+            engine.setHandshakeApplicationProtocolSelector((same, offered) -> Stream.of("h2", "http/1.1")
+                    .filter(offered::contains)
+                    .findFirst()
+                    .orElse(null));
+            return engine;
+        };
+        return BidiFlow.fromFlows(
+                        Flow.of(ByteString.class).<TLSProtocol.SslTlsOutbound>map(TLSProtocol.SendBytes::new),
+                        Flow.of(TLSProtocol.SslTlsInbound.class)
+                                .collectType(TLSProtocol.SessionBytes.class)
+                                .map(TLSProtocol.SessionBytes::bytes)
+                                .filter(ByteString::nonEmpty))
+                .atop(TLS.create(engines, IgnoreComplete$.MODULE$));
     }
 
     /** Akka forgets the address when a connection changes from HTTP/1.1. ACLs treat the wildcard address as unknown. */

@@ -101,9 +101,7 @@ final class QueryRoutes {
         return rows.via(closed.<QueryEvent>flow())
                 .via(StreamGuard.<QueryEvent>requiring(caller, Operation.READ, List.of()))
                 .map(event -> ((QueryEvent.Rows) event).rows())
-                .mapConcat(batch -> isFramed
-                        ? batch.stream().map(row -> writer.rows(List.of(row))).toList()
-                        : List.of(writer.rows(batch)))
+                .map(writer::rows)
                 .concatLazy(Source.lazySingle(writer::end))
                 .recover(new PFBuilder<Throwable, ByteString>()
                         .match(ProblemException.class, e -> writer.error(e.problem()))
