@@ -102,7 +102,8 @@ public final class Lookups {
         boolean hasSchemas =
                 table.key().format().hasSchemas() || table.value().format().hasSchemas();
         resources.state().loadRocksDb();
-        copies.closeIdle(TableCopy::hasFailed);
+        copies.values().forEach(copy -> copy.retireIfChanged(topic));
+        copies.closeIdle(TableCopy::isObsolete);
         copies.use(
                 List.of(table, topic.topicId(), topic.partitions().size(), hasSchemas ? caller.principal() : ""),
                 () -> new TableCopy(
@@ -171,7 +172,7 @@ public final class Lookups {
     public void follow() {
         boolean behind;
         do {
-            copies.closeIdle(TableCopy::hasFailed);
+            copies.closeIdle(TableCopy::isObsolete);
             AtomicBoolean any = new AtomicBoolean();
             copies.forEach(copy -> {
                 try {

@@ -59,6 +59,7 @@ final class TableCopy {
     private volatile Map<TopicPartition, Long> starts = Map.of();
     private volatile Map<TopicPartition, Long> reached = Map.of();
     private volatile RuntimeException failure;
+    private volatile boolean retired;
     private long unmeasuredBytes;
 
     /** @param reader of the table's records */
@@ -138,8 +139,8 @@ final class TableCopy {
         try {
             return consumer.endOffsets(partitions, Collections.max(List.of(deadline.left(), ANSWER)));
         } catch (TimeoutException e) {
-            if (consumer.partitionsFor(table.topic(), ANSWER).isEmpty()) {
-                throw new SqlException("The topic " + table.topic() + " does not exist");
+            if (consumer.partitionsFor(table.topic(), ANSWER).size() < partitions.size()) {
+                throw new SqlException("The topic " + table.topic() + " was deleted");
             }
             throw e;
         }
@@ -153,11 +154,14 @@ final class TableCopy {
                     .map(window -> window.append(
                             columns, entry.key().start(), entry.key().end()))
                     .orElse(columns);
+            byte[] stored = KeyVersion.key(key, record.partition());
             try {
-                if (entry.row().isPresent()) {
-                    database.put(unlogged, key, rows.write(entry.row().get()));
+                // A deletion is kept if it may have to hide an older row of another partition.
+                if (entry.row().isPresent() || partitions.size() > 1) {
+                    byte[] row = entry.row().map(rows::write).orElse(new byte[0]);
+                    database.put(unlogged, stored, KeyVersion.value(record.timestamp(), record.offset(), row));
                 } else {
-                    database.delete(unlogged, key);
+                    database.delete(unlogged, stored);
                 }
             } catch (RocksDBException e) {
                 throw new IllegalStateException(e);
@@ -191,10 +195,10 @@ final class TableCopy {
                 .orElse(List.of(new byte[0]));
         try (RocksIterator cursor = database.newIterator()) {
             for (byte[] prefix : prefixes) {
-                for (cursor.seek(prefix); cursor.isValid() && startsWith(cursor.key(), prefix); cursor.next()) {
-                    Object[] row = rows.read(cursor.value());
-                    // the columns ROWPARTITION and ROWOFFSET
-                    if ((long) row[2] >= start[(int) row[1]] && !each.test(row)) {
+                cursor.seek(prefix);
+                while (cursor.isValid() && startsWith(cursor.key(), prefix)) {
+                    KeyVersion newest = newest(cursor, start);
+                    if (newest != null && !newest.isDeletion() && !each.test(rows.read(newest.row()))) {
                         return;
                     }
                 }
@@ -205,12 +209,39 @@ final class TableCopy {
         }
     }
 
+    /**
+     * Moves past the versions of one key. The later timestamp wins, and then the higher partition.
+     *
+     * @return null if retention has deleted them all
+     */
+    private static KeyVersion newest(RocksIterator cursor, long[] starts) {
+        KeyVersion newest = null;
+        KeyVersion version;
+        do {
+            version = new KeyVersion(cursor.key(), cursor.value());
+            if (version.offset() >= starts[version.partition()]
+                    && (newest == null || version.timestamp() >= newest.timestamp())) {
+                newest = version;
+            }
+            cursor.next();
+        } while (cursor.isValid() && version.isOfSameRow(cursor.key()));
+        return newest;
+    }
+
     private static boolean startsWith(byte[] key, byte[] prefix) {
         return key.length >= prefix.length && Arrays.equals(key, 0, prefix.length, prefix, 0, prefix.length);
     }
 
-    boolean hasFailed() {
-        return failure != null;
+    /** A topic that has more partitions or was created again gets a new copy, and nobody will read this one. */
+    void retireIfChanged(TopicDescription topic) {
+        if (topic.name().equals(table.topic())
+                && (!Client.id(topic).equals(topicId) || topic.partitions().size() > partitions.size())) {
+            retired = true;
+        }
+    }
+
+    boolean isObsolete() {
+        return retired || failure != null;
     }
 
     private void requireRoom() {
