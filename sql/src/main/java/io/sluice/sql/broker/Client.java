@@ -22,7 +22,6 @@ import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
-import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
@@ -31,7 +30,6 @@ import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
-import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /** The cluster under one login. Calls block, and the broker decides the rights. Thread-safe. */
 public final class Client {
@@ -40,13 +38,12 @@ public final class Client {
 
     private record Described(long metadata, Deadline expiry, Map<String, TopicDescription> topics) {}
 
-    private final Map<String, Object> settings;
     private final Admin admin;
-    private KafkaProducer<byte[], byte[]> producer;
+    private final TopicWriter writer;
     private volatile Described described;
 
     public Client(Map<String, Object> settings) {
-        this.settings = settings;
+        this.writer = new TopicWriter(settings);
         this.admin = Admin.create(settings);
     }
 
@@ -141,32 +138,12 @@ public final class Client {
     }
 
     /** Returns when all are written. */
-    public void write(List<ProducerRecord<byte[], byte[]>> records) {
-        KafkaProducer<byte[], byte[]> writer = producer();
-        records.stream().map(writer::send).toList().forEach(Client::await);
+    public void write(TopicDescription topic, List<ProducerRecord<byte[], byte[]>> records) {
+        writer.write(topic, records);
     }
 
-    private synchronized KafkaProducer<byte[], byte[]> producer() {
-        if (producer == null) {
-            Map<String, Object> all = new HashMap<>(settings);
-            all.putAll(Map.of(
-                    "linger.ms",
-                    0,
-                    "max.block.ms",
-                    10_000,
-                    "delivery.timeout.ms",
-                    30_000,
-                    "max.request.size",
-                    16 << 20));
-            producer = new KafkaProducer<>(all, new ByteArraySerializer(), new ByteArraySerializer());
-        }
-        return producer;
-    }
-
-    public synchronized void close() {
+    public void close() {
         admin.close(Duration.ZERO);
-        if (producer != null) {
-            producer.close(Duration.ZERO);
-        }
+        writer.close();
     }
 }

@@ -120,7 +120,7 @@ public final class RowErrors implements CountedProblems {
             if (!hasTopic) {
                 client.create(new NewTopic(topic, Optional.of(1), Optional.empty()).configs(TOPIC_SETTINGS));
             }
-            client.write(batch.stream()
+            client.write(client.existing(topic), batch.stream()
                     .map(error -> new ProducerRecord<byte[], byte[]>(
                             topic, error.toString().getBytes(UTF_8)))
                     .toList());

@@ -29,6 +29,7 @@ import io.sluice.sql.type.Field;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.acl.AclOperation;
 
@@ -194,10 +195,10 @@ public final class ScriptRun implements AutoCloseable {
         Catalog.Entry<Source> known = session.catalog().sources().get(insert.target());
         Source target =
                 (known == null ? new Visible(session.catalog(), caller).source(insert.target()) : known).value();
-        caller.require(AclOperation.WRITE, target.topic());
+        TopicDescription topic = caller.require(AclOperation.WRITE, target.topic());
         List<ProducerRecord<byte[], byte[]>> records =
                 new Inserts(insert.target(), session.context(session.catalog())).records(insert);
-        caller.client().write(records);
+        caller.client().write(topic, records);
         return result(
                 "insert",
                 "Inserted " + records.size() + (records.size() == 1 ? " row into " : " rows into ") + target.name());
