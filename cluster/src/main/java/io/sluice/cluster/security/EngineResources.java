@@ -1,12 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.security;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.sluice.actors.group.GroupSettings;
 import io.sluice.cluster.metadata.InternalTopic;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.security.acl.Resource;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -70,6 +73,12 @@ public record EngineResources(
     /** Whether a resource belongs to some query, which need not exist. */
     public static boolean isOfQuery(Resource resource, MetadataImage image) {
         return resource.name().startsWith(QUERY_PREFIX) && SQL.isClaimed(image);
+    }
+
+    /** The topic with the errors of a user's queries. It has a hash, because a user's name may have any length and character. */
+    public static Resource processingLog(Principal user) {
+        byte[] hash = ScramMechanism.SHA_256.hash(user.toString().getBytes(UTF_8));
+        return Resource.topic(QUERY_PREFIX + "log-" + HexFormat.of().formatHex(hash) + "_errors");
     }
 
     /** Whether the cluster has reached the engine's metadata level. */

@@ -133,6 +133,22 @@ class QueryLoginsTest {
     }
 
     @Test
+    void onlyTheQueriesOfItsUserReadAProcessingLog() {
+        claim(SQL);
+        Resource own = EngineResources.processingLog(ANN);
+        Resource other = EngineResources.processingLog(Principal.user("bob"));
+
+        for (String who : List.of("query", "session")) {
+            assertThat(Stream.of(Operation.READ, Operation.WRITE, Operation.DELETE)
+                            .filter(operation -> access(who).allows(operation, own)))
+                    .containsExactly(Operation.READ);
+            assertThat(access(who).operations(other)).isZero();
+        }
+        assertThat(List.of("ann", "connector", "wildcard", "engine"))
+                .noneMatch(who -> access(who).allows(Operation.READ, own));
+    }
+
+    @Test
     void theClaimEndsEarlierDecisionsAndRightsOnTheCluster() {
         Access client = access("wildcard");
         Object version = client.version();

@@ -1,6 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.sql.broker;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
 import java.util.Optional;
 
 /** The names that the broker reserves for SQL. A job is a persistent query or a run of a live one. They are stored data. */
@@ -29,6 +34,21 @@ public final class Names {
 
     public static String errors(String job) {
         return PREFIX + job + "_errors";
+    }
+
+    /** The job that writes a user's processing log. The broker derives the same name, and lets this user's jobs read it. */
+    public static String logJob(String principal) {
+        try {
+            return "log-"
+                    + HexFormat.of()
+                            .formatHex(MessageDigest.getInstance("SHA-256").digest(principal.getBytes(UTF_8)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("Every JDK has SHA-256", e);
+        }
+    }
+
+    public static boolean isLog(String topic, String principal) {
+        return topic.startsWith(PREFIX) && topic.equals(errors(logJob(principal)));
     }
 
     public static String rows(String job) {

@@ -66,7 +66,7 @@ public record Catalog(
     }
 
     /** @param entry null removes it */
-    Catalog withSource(Name name, Entry<Source> entry) {
+    public Catalog withSource(Name name, Entry<Source> entry) {
         return new Catalog(changed(sources, name, entry), types, queries, nextNumber);
     }
 

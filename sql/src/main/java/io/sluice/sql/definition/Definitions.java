@@ -92,7 +92,7 @@ public final class Definitions {
         Optional<Source> old = existing(target.name());
         Source sink = new SourceBuilder(context, target, with).sink(plan, old);
         old.ifPresent(source -> Replacement.checkSink(
-                writable(source), sink, ids(query -> query.reads(source.name()) && !query.paused())));
+                writable(source), sink, ids(query -> query.reads(source) && !query.paused())));
         replaced.ifPresent(query -> Replacement.check(query.plan(), plan));
         long number = replaced.map(PersistentQuery::number).orElse(catalog.nextNumber());
         String id = replaced.map(PersistentQuery::id)
@@ -220,7 +220,7 @@ public final class Definitions {
             return Change.of(catalog, "There is no stream or table " + name);
         }
         Source source = ofKind(name, statement.isTable());
-        List<String> users = ids(query -> query.reads(name) || (query.writes(name) && query.inserts()));
+        List<String> users = ids(query -> query.reads(source) || (query.writes(name) && query.inserts()));
         if (!users.isEmpty()) {
             throw new SqlException("The queries " + users + " use " + name + ". Terminate them first");
         }

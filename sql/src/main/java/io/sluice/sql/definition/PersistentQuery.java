@@ -40,8 +40,11 @@ public record PersistentQuery(
         return Long.toString(number);
     }
 
-    public boolean reads(Name name) {
-        return plan.sources().stream().anyMatch(source -> source.name().equals(name));
+    /** The name is not enough, because a stream may have that of the processing log. */
+    public boolean reads(Source other) {
+        return plan.sources().stream()
+                .anyMatch(source ->
+                        source.name().equals(other.name()) && source.topic().equals(other.topic()));
     }
 
     public boolean writes(Name name) {

@@ -27,6 +27,11 @@ public interface Problems {
         error(place, reason);
     }
 
+    /** @param data the key or value that could not be read */
+    default void unreadable(String place, String reason, String topic, boolean isKey, byte[] data) {
+        dropped(Drop.UNREADABLE, 1, place, reason);
+    }
+
     /** Rows are left out of the result. */
     default void dropped(Drop cause, long rows, String place, String reason) {
         error(place, reason);

@@ -60,6 +60,7 @@ public final class LiveRuns {
         private final AtomicLong rows = new AtomicLong();
         private volatile Deadline lease = Deadline.after(LEASE);
         private volatile RequestException failure;
+        private volatile RowErrors errors;
         private volatile boolean stopped;
 
         private LiveRun(String job, Caller caller, LiveQuery query) {
@@ -205,13 +206,13 @@ public final class LiveRuns {
                 client.create(topic);
                 return null;
             });
-            run.lease = Deadline.after(LEASE);
-            run.started.complete(Application.live(
+            run.errors = new RowErrors(resources.rowErrors());
+run.lease = Deadline.after(LEASE); run.started.complete(Application.live(
                     run.query,
                     login,
                     run.job,
                     run.rows::incrementAndGet,
-                    new RowErrors(resources.rowErrors()),
+                    run.errors,
                     resources));
         } catch (RuntimeException | LinkageError e) {
             run.failure = RequestException.of(e);
@@ -247,6 +248,9 @@ public final class LiveRuns {
                     application.close(CLOSE_TIMEOUT);
                     StateFolder.delete(application.folder());
                 }
+                run.errors
+                        .log()
+                        .writeLive(run.job, run.caller, run.query.earliest().keySet(), resources.clients());
             });
         }
     }

@@ -115,14 +115,7 @@ public final class Run {
     }
 
     void writeErrors() {
-        try {
-            errors.write(query, resources.clients());
-        } catch (RuntimeException e) {
-            LOG.warn(
-                    "The errors of the query {} can't be written: {}",
-                    query.id(),
-                    RequestException.of(e).getMessage());
-        }
+        errors.log().write(query, resources.clients());
     }
 
     void close(Duration timeout) {

@@ -17,13 +17,17 @@ public record SourceRow(
         Key key,
         Object[] values,
         long time,
-        String failure,
+        Failure failure,
         String warning,
         boolean isFuture) {
-    /** @param latest the latest time that is believed */
+    /** @param inKey false for the value or the time */
+ public record Failure(String reason, boolean inKey) {}
+
+ /** @param latest the latest time that is believed */
     public static SourceRow read(ConsumerRecord<byte[], byte[]> record, SourceReader reader, long latest) {
-        try {
-            Key key = reader.key(record.key());
+        boolean inKey = true;
+ try { Key key = reader.key(record.key());
+ inKey = false;
             Object[] values = reader.value(record.value());
             long time = reader.time(key, values, record.timestamp());
             if (values != null) {
@@ -31,7 +35,7 @@ public record SourceRow(
             }
             return new SourceRow(record, key, values, time, null, reader.takeWarning(), time > latest);
         } catch (RowException unreadable) {
-            return new SourceRow(record, null, null, -1, unreadable.getMessage(), reader.takeWarning(), false);
+            return new SourceRow(record, null, null, -1, new Failure(unreadable.getMessage(), inKey), reader.takeWarning(), false);
         }
     }
 

@@ -72,6 +72,11 @@ final class Changes {
 
     /** Plans it and checks the rights, but changes nothing. */
     Change plan(Statement.Definition statement, String text, Catalog catalog) {
+        return new LogStream(caller, services.resources().clients())
+                .define(catalog, statement, seen -> check(statement, text, seen));
+    }
+
+    private Change check(Statement.Definition statement, String text, Catalog catalog) {
         Visible visible = new Visible(catalog, caller);
         if (statement instanceof Statement.CreateAs create) {
             visible.requireReadable(create.query());

@@ -10,8 +10,8 @@ import io.sluice.sql.broker.Names;
 import io.sluice.sql.catalog.Entries.Snapshot;
 import io.sluice.sql.definition.Catalog;
 import io.sluice.sql.definition.PersistentQuery;
+import io.sluice.sql.errors.ErrorTopics;
 import io.sluice.sql.run.PersistentQueries;
-import io.sluice.sql.run.RowErrors;
 import io.sluice.sql.run.Run;
 import io.sluice.sql.source.Source;
 import io.sluice.sql.syntax.ColumnDefinition;
@@ -121,6 +121,6 @@ public final class Descriptions {
     public List<RawValue> errors(String id) {
         PersistentQuery query = visible.query(id);
         caller.requireOwner(query.origin().owner(), "the query " + id);
-        return RowErrors.newest(query, services.resources().clients());
+        return ErrorTopics.newest(query, services.resources().clients());
     }
 }

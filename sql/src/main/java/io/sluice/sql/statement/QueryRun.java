@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sluice.schemas.Json;
 import io.sluice.sql.SqlException;
+import io.sluice.sql.broker.Names;
 import io.sluice.sql.plan.Plan;
 import io.sluice.sql.run.LiveQuery;
 import io.sluice.sql.run.LiveRuns;
@@ -36,7 +37,8 @@ public record QueryRun(Session session, Consumer<byte[]> lines) {
             Statement statement = session.parse(pieces.get(0));
             if (statement instanceof Statement.Select select) {
                 select(select.query());
-            } else if (statement instanceof Statement.Print print) {
+            } else if (statement instanceof Statement.Print written) {
+                Statement.Print print = session.log().resolve(written);
                 session.caller().require(AclOperation.READ, print.topic());
                 Dialect dialect = session.dialect();
                 follow(
@@ -87,7 +89,10 @@ public record QueryRun(Session session, Consumer<byte[]> lines) {
     private ObjectNode header(ArrayNode columns, boolean isTable, Stream<String> topics) {
         ObjectNode header = Json.MAPPER.createObjectNode().put("table", isTable);
         header.set("columns", columns);
-        topics.distinct().forEach(header.putArray("topics")::add);
+        // The node watches the user's ACLs on these topics, and the user's own log needs none.
+        topics.distinct()
+                .filter(topic -> !Names.isLog(topic, session.caller().principal()))
+                .forEach(header.putArray("topics")::add);
         return header.set("warnings", session.takeWarnings());
     }
 

@@ -157,7 +157,7 @@ public final class ScriptRun implements AutoCloseable {
         if (statement instanceof Statement.Show show) {
             return session.listings().show(show);
         } else if (statement instanceof Statement.Describe describe) {
-            return session.listings().source(describe.name());
+            return session.describe(describe);
         } else if (statement instanceof Statement.DescribeFunction describe) {
             return Listings.function(describe.name());
         } else if (statement instanceof Statement.ExplainQuery explain) {

@@ -90,8 +90,18 @@ public final class Session {
     }
 
     Plan plan(Query query) {
-        new Visible(catalog(), caller).requireReadable(query);
-        return context(catalog()).plan(query);
+        Catalog seen = log().addTo(catalog(), new Statement.Select(query));
+        new Visible(seen, caller).requireReadable(query);
+        return context(seen).plan(query);
+    }
+
+    ObjectNode describe(Statement.Describe describe) {
+        snapshot = new Snapshot(log().addTo(catalog(), describe), snapshot.unreadable());
+        return listings().source(describe.name());
+    }
+
+    LogStream log() {
+        return new LogStream(caller, services.resources().clients());
     }
 
     public Descriptions descriptions() {

@@ -39,13 +39,17 @@ final class Visible {
 
     /** @throws SqlException with a hint that names only what is visible */
     Catalog.Entry<Source> source(Name name) {
-        Catalog.Entry<Source> entry = catalog.sources().get(name);
-        if (entry == null
-                || !(isOwn(entry.origin()) || mayDescribe(entry.value().topic()) || isAdministrator())) {
+        if (!has(name)) {
             throw Source.unknown(
                     name, sources().stream().map(other -> other.value().name()).toList());
         }
-        return entry;
+        return catalog.sources().get(name);
+    }
+
+    boolean has(Name name) {
+        Catalog.Entry<Source> entry = catalog.sources().get(name);
+        return entry != null
+                && (isOwn(entry.origin()) || mayDescribe(entry.value().topic()) || isAdministrator());
     }
 
     List<PersistentQuery> queries() {
@@ -61,9 +65,7 @@ final class Visible {
 
     /** The planner's messages name columns, so this comes first. */
     void requireReadable(Query query) {
-        for (Query.Relation relation : Stream.concat(
-                        Stream.of(query.from()), query.joins().stream().map(Query.Join::right))
-                .toList()) {
+        for (Query.Relation relation : relations(query)) {
             try {
                 Catalog.Entry<Source> known = catalog.sources().get(relation.source());
                 caller.require(
@@ -75,6 +77,11 @@ final class Visible {
                 throw mistake.at(relation.position());
             }
         }
+    }
+
+    static List<Query.Relation> relations(Query query) {
+        return Stream.concat(Stream.of(query.from()), query.joins().stream().map(Query.Join::right))
+                .toList();
     }
 
     boolean isAdministrator() {

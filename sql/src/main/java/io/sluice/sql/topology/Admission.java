@@ -31,7 +31,8 @@ final class Admission {
     boolean admits(SourceRow row) {
         Problems problems = environment.problems();
         if (row.failure() != null) {
-            problems.dropped(Drop.UNREADABLE, 1, row.place(), row.failure());
+            boolean inKey = row.failure().inKey();
+ problems.unreadable(row.place(), row.failure().reason(), row.record().topic(), inKey, inKey ? row.record().key() : row.record().value());
         } else if (isTable && row.key() == null) {
             problems.dropped(Drop.NO_KEY, 1, row.place(), "The record has no key, and a row of a table needs one");
         } else if (refusesFuture && row.isFuture()) {

@@ -69,6 +69,9 @@ public final class EngineRights {
         if (isOfQuery(resource)) {
             if (unrestricted || (job instanceof Job.Query query && query.owns(resource.name()))) {
                 return Operation.EVERY;
+            } else if (job instanceof Job.Query
+                    && resource.equals(EngineResources.processingLog(identity.principal()))) {
+                return READ.bit() | DESCRIBE.bit();
             }
             return identity.principal().equals(EngineResources.SQL.principal())
                     ? DESCRIBE.bit() | Operation.DELETE.bit()
