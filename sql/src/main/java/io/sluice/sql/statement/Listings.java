@@ -154,7 +154,7 @@ record Listings(
         return Stream.concat(Functions.all().stream(), Aggregates.all().stream());
     }
 
-    private static String kindOf(String function) {
+    static String kindOf(String function) {
         return Aggregates.exists(function) ? "aggregate" : Functions.isTable(function) ? "table" : "scalar";
     }
 

@@ -47,6 +47,7 @@ public final class ScriptRun implements AutoCloseable {
     private final Session session;
     private final Services services;
     private final Changes changes;
+    private final KsqlDetails details;
     private long resultBytes;
     private long reservedBytes;
 
@@ -55,6 +56,7 @@ public final class ScriptRun implements AutoCloseable {
         this.session = session;
         this.services = session.services();
         this.changes = new Changes(services, session.caller(), session::context);
+        this.details = new KsqlDetails(session);
     }
 
     public ObjectNode run() {
@@ -140,15 +142,17 @@ public final class ScriptRun implements AutoCloseable {
             session.define(set.name(), set.value());
             return result("setting", (set.value().isPresent() ? "Defined " : "Undefined ") + set.name());
         } else if (statement instanceof Statement.AssertTopic assertion) {
-            return result("assertion", new Assertions(services, session.caller()).check(assertion));
+            return details.add(
+                    assertion, result("assertion", new Assertions(services, session.caller()).check(assertion)));
         } else if (statement instanceof Statement.AssertSchema assertion) {
-            return result("assertion", new Assertions(services, session.caller()).check(assertion));
+            return details.add(
+                    assertion, result("assertion", new Assertions(services, session.caller()).check(assertion)));
         } else if (statement instanceof Statement.CreateConnector create) {
             return session.connectors().create(create, session::warn);
         } else if (statement instanceof Statement.DropConnector drop) {
             return session.connectors().drop(drop);
         }
-        ObjectNode listing = list(statement);
+        ObjectNode listing = details.add(statement, list(statement));
         count(Dialect.bytes(listing).length);
         return listing;
     }
@@ -163,9 +167,10 @@ public final class ScriptRun implements AutoCloseable {
         } else if (statement instanceof Statement.ExplainQuery explain) {
             return session.listings().query(explain.id());
         } else if (statement instanceof Statement.Explain explain) {
-            return Listings.plan(plan(explain.statement())
+            Plan plan = plan(explain.statement())
                     .orElseThrow(
-                            () -> new SqlException("EXPLAIN takes the id of a query, or a statement with a SELECT")));
+                            () -> new SqlException("EXPLAIN takes the id of a query, or a statement with a SELECT"));
+            return details.addOutput(plan, Listings.plan(plan));
         }
         return session.connectors().describe(((Statement.DescribeConnector) statement).name());
     }

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Turns the results of the process into the objects that {@code /ksql} answers with.
@@ -26,7 +27,9 @@ record Entities(JsonNode queries) {
 
     static boolean needsQueries(JsonNode results) {
         return results.valueStream()
-                .anyMatch(result -> result.has("source") || kind(result).equals("queries"));
+                .anyMatch(result -> result.has("source")
+                        || result.has("sources")
+                        || kind(result).equals("queries"));
     }
 
     /** {@code INSERT ... VALUES} and {@code SET} have no object. */
@@ -37,7 +40,8 @@ record Entities(JsonNode queries) {
                 ObjectNode entity = all.addObject();
                 // Readers that choose a class by the type want it first.
                 entity.put("@type", "").set("statementText", result.get("statement"));
-                entity.put("@type", fill(entity, result));
+                String type = fill(entity, result);
+                entity.put("@type", result.path("extended").asBoolean() ? extend(entity, result, type) : type);
                 ArrayNode warnings = entity.putArray("warnings");
                 result.path("warnings").forEach(warning -> warnings.addObject().set("message", warning));
             }
@@ -84,11 +88,13 @@ record Entities(JsonNode queries) {
                 return kind;
             }
             case "source" -> {
-                entity.set("sourceDescription", source(result.path("source")));
+                entity.set(
+                        "sourceDescription",
+                        source(result.path("source"), result.path("extended").asBoolean()));
                 return "sourceDescription";
             }
             case "plan" -> {
-                ObjectNode query = query(result.path("query"));
+                ObjectNode query = description(result.path("query"), result.path("output"));
                 query.set(
                         "statementText", result.has("query") ? result.at("/query/statement") : result.get("statement"));
                 query.put("executionPlan", String.join("\n", rows.findValuesAsText("step")));
@@ -99,6 +105,25 @@ record Entities(JsonNode queries) {
                 return fillPlain(entity, result, rows);
             }
         }
+    }
+
+    /** Adds what {@code EXTENDED} asks for, and returns the new type. */
+    private String extend(ObjectNode entity, JsonNode result, String type) {
+        return switch (kind(result)) {
+            case "streams", "tables" -> {
+                ArrayNode all = entity.putArray("sourceDescriptions");
+                result.path("sources").forEach(source -> all.add(source(source, true)));
+                yield "source_descriptions";
+            }
+            case "queries" -> {
+                ArrayNode all = entity.putArray("queryDescriptions");
+                queries.forEach(query -> all.add(description(
+                        query, result.path("outputs").path(query.path("id").asText()))));
+                yield "query_descriptions";
+            }
+            case "topics" -> "kafka_topics_extended";
+            default -> type;
+        };
     }
 
     private static String fillPlain(ObjectNode entity, JsonNode result, ArrayNode rows) {
@@ -112,8 +137,19 @@ record Entities(JsonNode queries) {
                 return "function_names";
             }
             case "function" -> {
-                entity.set("functions", rows);
+                rows.forEach(row -> ((ObjectNode) row)
+                        .setAll(Signatures.parts(row.path("signature").asText())));
+                List.of("author", "version", "path").forEach(unknown -> entity.put(unknown, ""));
+                entity.put("name", result.at("/function/name").asText())
+                        .put("type", upper(result.at("/function/kind")))
+                        .put("description", rows.at("/0/description").asText())
+                        .set("functions", rows);
                 return "describe_function";
+            }
+            case "assertion" -> {
+                entity.put("message", result.path("message").asText()).set("rows", rows);
+                entity.setAll((ObjectNode) result.get("asserted"));
+                return entity.has("topicName") ? "assert_topic" : "assert_schema";
             }
             case "types" -> {
                 ObjectNode types = entity.putObject("types");
@@ -136,23 +172,20 @@ record Entities(JsonNode queries) {
         return kind(result);
     }
 
-    private ObjectNode source(JsonNode source) {
+    private ObjectNode source(JsonNode source, boolean extended) {
         String name = source.path("name").asText();
         ObjectNode shown = SqlProcess.JSON.createObjectNode();
         List.of("name", "topic", "keyFormat", "valueFormat", "statement")
                 .forEach(same -> shown.set(same, source.get(same)));
         shown.put("type", upper(source.path("kind")))
                 .put("windowType", upper(source.path("window")))
-                .put("timestamp", "");
-        ArrayNode fields = shown.putArray("fields");
-        for (JsonNode column : source.path("columns")) {
-            ObjectNode field =
-                    fields.addObject().put("name", column.path("name").asText());
-            field.set("schema", ColumnType.of(column.path("type").asText()).schema());
-            if (column.path("key").asBoolean()) {
-                field.put("type", "KEY");
-            }
-        }
+                .put("timestamp", source.path("timestamp").asText())
+                .put("partitions", source.path("partitions").asInt())
+                .put("replication", source.path("replicas").asInt())
+                .put("extended", extended)
+                .put("statistics", "")
+                .put("errorStats", "");
+        shown.set("fields", fields(source.path("columns")));
         ArrayNode readers = queries(query ->
                 query.path("sources").valueStream().anyMatch(one -> one.asText().equals(name)));
         shown.set("readQueries", readers);
@@ -160,6 +193,33 @@ record Entities(JsonNode queries) {
         ArrayNode dependants = shown.putArray("sourceConstraints");
         readers.forEach(reader -> dependants.add(reader.at("/sinks/0")));
         return shown;
+    }
+
+    private static ArrayNode fields(JsonNode columns) {
+        ArrayNode fields = SqlProcess.JSON.createArrayNode();
+        for (JsonNode column : columns) {
+            ObjectNode field =
+                    fields.addObject().put("name", column.path("name").asText());
+            field.set("schema", ColumnType.of(column.path("type").asText()).schema());
+            if (column.path("key").asBoolean()) {
+                field.put("type", "KEY");
+            }
+        }
+        return fields;
+    }
+
+    private static ObjectNode description(JsonNode query, JsonNode columns) {
+        ObjectNode shown = query(query)
+                .put("statementText", query.path("statement").asText())
+                .put(
+                        "executionPlan",
+                        query.path("plan").valueStream().map(JsonNode::asText).collect(Collectors.joining("\n")))
+                .put("topology", "");
+        ArrayNode errors = shown.putArray("queryErrors");
+        if (query.has("reason")) {
+            errors.addObject().put("type", "UNKNOWN").set("errorMessage", query.get("reason"));
+        }
+        return shown.set("fields", fields(columns));
     }
 
     private ArrayNode queries(Predicate<JsonNode> which) {
@@ -182,6 +242,7 @@ record Entities(JsonNode queries) {
                     .put("queryType", "PERSISTENT")
                     .put("state", state)
                     .put("queryString", query.path("statement").asText());
+            shown.putObject("statusCount").put(state, 1);
             shown.set("sources", query.get("sources"));
             shown.putArray("sinks").add(query.get("sink"));
             shown.putArray("sinkKafkaTopics").add(query.get("sinkTopic"));

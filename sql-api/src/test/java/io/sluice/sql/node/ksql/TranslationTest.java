@@ -58,6 +58,20 @@ class TranslationTest {
                         "E(?=[}\\]/]+$)", "{'@type':'generic_error','error_code':40300,'message':'No.'}"));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            COUNT(*) -> BIGINT                                    | [] []
+            F(map MAP<K, V>, key (K, V) => T) -> BIGINT           | [map, key] [MAP<K, V>, (K, V) => T]
+            F(other U, ..., [unit STRING = 'KM']) -> BIGINT       | [other, unit] [U, STRING]
+            """)
+    void aSignatureIsTakenApart(String signature, String expected) {
+        var parts = Signatures.parts(signature);
+
+        assertThat(parts.findValuesAsText("name") + " " + parts.findValuesAsText("type"))
+                .isEqualTo(expected);
+        assertThat(parts.get("returnType").asText()).isEqualTo("BIGINT");
+    }
+
     @Test
     void noTextOfAnInsertedRowBecomesSql() throws Exception {
         InsertScript script = new InsertScript("s", Map.of("M", ColumnType.of("MAP<STRING, STRING>")));
