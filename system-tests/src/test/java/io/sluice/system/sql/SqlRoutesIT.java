@@ -18,7 +18,14 @@ import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -230,6 +237,180 @@ class SqlRoutesIT {
                     .isEqualTo(200);
             assertThat(lines).isExhausted();
         }
+    }
+
+    @Test
+    void eachRowHasItsOwnFrameOfHttp2() throws Exception {
+        ksql("CREATE STREAM burst (n INT)" + WITH.formatted("burst")).ok();
+        node.send(
+                        "POST",
+                        "/v1/topics/burst/records",
+                        IntStream.range(0, 5_000)
+                                .mapToObj(n -> Map.of("value", "{\"n\": " + n + "}"))
+                                .toList())
+                .ok();
+
+        List<String> frames = Http2Frames.post(
+                URI.create("http://" + second + "/query-stream"),
+                "{\"sql\": \"SELECT n, 'enough for several windows' FROM burst;\"}");
+
+        assertThat(frames.size()).isEqualTo(5_001);
+        assertThat(frames.subList(1, frames.size()))
+                .isEqualTo(IntStream.range(0, 5_000)
+                        .mapToObj("[%d,\"enough for several windows\"]\n"::formatted)
+                        .toList());
+    }
+
+    @Test
+    void extendedListsHaveWholeDescriptions() {
+        String id =
+                ksql("CREATE STREAM wide (k STRING KEY, t BIGINT) WITH (kafka_topic = 'wide', partitions = 3, value_format = 'JSON', timestamp = 't');"
+                                + "CREATE TABLE widths AS SELECT k, COUNT(*) AS n FROM wide GROUP BY k;")
+                        .ok()
+                        .at("/1/commandStatus/queryId")
+                        .asText();
+
+        JsonNode shown =
+                ksql("SHOW STREAMS EXTENDED; SHOW TABLES EXTENDED; SHOW QUERIES EXTENDED; SHOW TOPICS EXTENDED;"
+                                + "DESCRIBE wide; EXPLAIN SELECT t FROM wide; TERMINATE " + id + ";")
+                        .ok();
+
+        assertThat(shown.findValuesAsText("@type"))
+                .startsWith(
+                        "source_descriptions", "source_descriptions", "query_descriptions", "kafka_topics_extended");
+        assertThat(text(shown.at("/0/sourceDescriptions")))
+                .contains("'timestamp':'T','partitions':3,'replication':1,'extended':true")
+                .doesNotContain("'type':'TABLE'");
+        assertThat(text(shown.at("/1/sourceDescriptions"))).contains("'name':'WIDTHS'");
+        assertThat(text(shown.at("/4/sourceDescription"))).contains("'partitions':3,'replication':1,'extended':false");
+        assertThat(shown.at("/5/queryDescription/fields").findValuesAsText("name"))
+                .containsExactly("T");
+        assertThat(rows("SHOW STREAMS EXTENDED;"))
+                .anyMatch(row -> row.contains("'User:ANONYMOUS','CREATE STREAM wide"));
+    }
+
+    @Test
+    void anExtendedQueryHasItsStatementAndColumns() {
+        String id = ksql("CREATE STREAM plain (k STRING KEY, n INT)" + WITH.formatted("plain")
+                        + "CREATE STREAM twice AS SELECT k, 2 * n AS m FROM plain;")
+                .ok()
+                .at("/1/commandStatus/queryId")
+                .asText();
+
+        JsonNode query = ksql("SHOW QUERIES EXTENDED;").ok().at("/0/queryDescriptions/0");
+
+        ksql("TERMINATE " + id + ";").ok();
+        assertThat(query.path("statementText").asText()).startsWith("CREATE STREAM twice");
+        assertThat(query.path("fields").findValuesAsText("name")).containsExactly("K", "M");
+    }
+
+    @Test
+    void anAssertionSaysWhatItHasChecked() {
+        JsonNode shown = ksql("ASSERT NOT EXISTS TOPIC 'absent'; ASSERT NOT EXISTS SCHEMA SUBJECT 'absent';")
+                .ok();
+
+        assertThat(text(shown.get(0))).contains("'@type':'assert_topic'", "'topicName':'absent','exists':false");
+        assertThat(text(shown.get(1)))
+                .contains("'@type':'assert_schema'", "'subject':'absent','id':null,'exists':false");
+    }
+
+    @Test
+    void everyFunctionIsDescribed() {
+        String script = ksql("SHOW FUNCTIONS;").ok().findValuesAsText("name").stream()
+                .map("DESCRIBE FUNCTION `%s`;"::formatted)
+                .collect(Collectors.joining());
+
+        JsonNode shown = ksql("DESCRIBE FUNCTION abs;" + script).ok();
+
+        assertThat(shown.findValuesAsText("@type")).hasSizeGreaterThan(100).containsOnly("describe_function");
+        assertThat(text(shown.get(0)))
+                .contains(
+                        "'name':'ABS','type':'SCALAR'",
+                        "'returnType':'INTEGER','arguments':[{'name':'x','type':'INTEGER'");
+        assertThat(ksql("DESCRIBE FUNCTION abss;").body()).contains("There is no function");
+    }
+
+    @Test
+    void printBeginsWithTheFirstRecordIfAsked() {
+        ksql("CREATE STREAM printed (word STRING)" + WITH.formatted("printed")
+                        + "INSERT INTO printed VALUES ('first'), ('second'), ('third');")
+                .ok();
+
+        assertThat(live("PRINT 'printed' FROM BEGINNING LIMIT 2;"))
+                .containsSubsequence("first", "second")
+                .doesNotContain("third");
+    }
+
+    @Test
+    void insertsAndLookupsFollowATopicThatIsCreatedAgain() {
+        int round = 0;
+        for (int partitions : List.of(4, 1, 1, 3)) {
+            String script = "DROP TABLE IF EXISTS again DELETE TOPIC;" + table("again", partitions)
+                    + "INSERT INTO again VALUES ('a', %d), ('b', %<d), ('c', %<d), ('d', %<d), ('e', %<d);"
+                            .formatted(++round);
+
+            assertThat(rows(script + "SELECT n FROM again;")).hasSize(5).containsOnly("[" + round + "]");
+        }
+    }
+
+    @Test
+    void insertsAndLookupsFollowNewPartitions() throws Exception {
+        String script =
+                "INSERT INTO grown VALUES ('a', %d), ('b', %<d), ('c', %<d), ('d', %<d); SELECT n, ROWPARTITION > 0 FROM grown;";
+        rows(table("grown", 1) + script.formatted(1));
+
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", node.bootstrap()))) {
+            admin.createPartitions(Map.of("grown", NewPartitions.increaseTo(4)))
+                    .all()
+                    .get();
+        }
+        ksql("ASSERT TOPIC 'grown' WITH (partitions = 4) TIMEOUT 20 SECONDS;").ok();
+
+        assertThat(rows(script.formatted(2))).hasSize(4).containsOnly("[2,true]", "[2,false]");
+    }
+
+    @Test
+    void theOffsetDecidesInAPartitionAndTheTimestampBetweenThem() throws Exception {
+        record Write(int partition, long time, String value, List<String> expected) {}
+        ksql(table("moved", 2)).ok();
+        try (var producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", node.bootstrap()), new StringSerializer(), new StringSerializer())) {
+            for (Write write : List.of(
+                    new Write(0, 50, "{\"n\": 1}", List.of("[1]")),
+                    new Write(1, 40, null, List.of("[1]")),
+                    new Write(1, 30, "{\"n\": 2}", List.of("[1]")),
+                    new Write(0, 20, "{\"n\": 3}", List.of("[2]")),
+                    new Write(0, 70, null, List.of()),
+                    new Write(1, 60, "{\"n\": 4}", List.of()),
+                    new Write(1, 70, "{\"n\": 5}", List.of("[5]")))) {
+                producer.send(new ProducerRecord<>("moved", write.partition(), write.time(), "a", write.value()))
+                        .get();
+
+                assertThat(List.of(rows("SELECT n FROM moved WHERE k = 'a';"), rows("SELECT n FROM moved;")))
+                        .as("%s", write)
+                        .allMatch(write.expected()::equals);
+            }
+        }
+    }
+
+    private static String table(String name, int partitions) {
+        return "CREATE TABLE %s (k STRING PRIMARY KEY, n INT) WITH (kafka_topic = '%<s', partitions = %d, value_format = 'JSON');"
+                .formatted(name, partitions);
+    }
+
+    /** Those of the last statement. */
+    private static List<String> rows(String script) {
+        JsonNode results =
+                node.send("POST", "/v1/sql", Map.of("sql", script)).ok().get("results");
+        return results.get(results.size() - 1)
+                .get("rows")
+                .valueStream()
+                .map(SqlRoutesIT::text)
+                .toList();
+    }
+
+    private static String live(String sql) {
+        return node.send("POST", "/query-stream", Map.of("sql", sql)).body();
     }
 
     private static Response ksql(String script) {
