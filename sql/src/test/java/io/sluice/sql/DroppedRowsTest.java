@@ -1,22 +1,26 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.sql;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.sluice.sql.evaluation.Counts;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.util.stream.IntStream;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each row that a query leaves out is counted with its reason, and state that nobody needs goes away. */
 class DroppedRowsTest {
-    private static final String WINDOWS = "SELECT k, COUNT(*) FROM l WINDOW TUMBLING (SIZE 10 MILLISECONDS, GRACE PERIOD 5 MILLISECONDS) GROUP BY k";
-    private static final String SESSIONS = "SELECT k, COUNT(*) FROM l WINDOW SESSION (10 MILLISECONDS, GRACE PERIOD 5 MILLISECONDS) GROUP BY k";
-    private static final String STREAMS = "SELECT a, b FROM l LEFT JOIN r WITHIN 10 MILLISECONDS GRACE PERIOD 5 MILLISECONDS ON l.k = r.k";
+    private static final String WINDOWS =
+            "SELECT k, COUNT(*) FROM l WINDOW TUMBLING (SIZE 10 MILLISECONDS, GRACE PERIOD 5 MILLISECONDS) GROUP BY k";
+    private static final String SESSIONS =
+            "SELECT k, COUNT(*) FROM l WINDOW SESSION (10 MILLISECONDS, GRACE PERIOD 5 MILLISECONDS) GROUP BY k";
+    private static final String STREAMS =
+            "SELECT a, b FROM l LEFT JOIN r WITHIN 10 MILLISECONDS GRACE PERIOD 5 MILLISECONDS ON l.k = r.k";
     private static final String TABLE = "SELECT a, c FROM l JOIN t ON l.k = t.k";
     private static final long YEAR_2206 = 7_450_000_000_000L;
 
@@ -24,25 +28,27 @@ class DroppedRowsTest {
     Path folder;
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
-        WINDOWS + "|l|x|{}|89|late",
-        WINDOWS + "|l|x|{}|90|",
-        SESSIONS + "|l|y|{}|84|late",
-        SESSIONS + "|l|y|{}|85|",
-        STREAMS + "|l|x|{}|74|late",
-        STREAMS + "|l|x|{}|75|",
-        WINDOWS + "|l||{}|100|no_key",
-        TABLE + "|l||{}|100|no_key",
-        TABLE + "|t||{}|100|no_key",
-        STREAMS + "|r||{}|100|no_key",
-        STREAMS + "|l||{}|100|",
-        "SELECT c, COUNT(*) FROM t GROUP BY c|t|x|{}|100|no_key",
-        WINDOWS + "|l|x||100|no_value",
-        "SELECT * FROM l WHERE a > 0|l|x||100|no_value",
-        WINDOWS + "|l|x|{|100|unreadable",
-        WINDOWS + "|l|x|{}|" + YEAR_2206 + "|future",
-        "SELECT * FROM l|l|x|{}|" + YEAR_2206 + "|",
-    })
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                WINDOWS + "|l|x|{}|89|late",
+                WINDOWS + "|l|x|{}|90|",
+                SESSIONS + "|l|y|{}|84|late",
+                SESSIONS + "|l|y|{}|85|",
+                STREAMS + "|l|x|{}|74|late",
+                STREAMS + "|l|x|{}|75|",
+                WINDOWS + "|l||{}|100|no_key",
+                TABLE + "|l||{}|100|no_key",
+                TABLE + "|t||{}|100|no_key",
+                STREAMS + "|r||{}|100|no_key",
+                STREAMS + "|l||{}|100|",
+                "SELECT c, COUNT(*) FROM t GROUP BY c|t|x|{}|100|no_key",
+                WINDOWS + "|l|x||100|no_value",
+                "SELECT * FROM l WHERE a > 0|l|x||100|no_value",
+                WINDOWS + "|l|x|{|100|unreadable",
+                WINDOWS + "|l|x|{}|" + YEAR_2206 + "|future",
+                "SELECT * FROM l|l|x|{}|" + YEAR_2206 + "|",
+            })
     void oneRowBetweenTwoGoodOnes(String select, String source, String key, String value, long time, String reason) {
         try (DrivenQuery query = new DrivenQuery(select + " EMIT CHANGES", 0, folder)) {
             query.write(source, "x", "{\"c\": 1}", 100);
@@ -81,7 +87,15 @@ class DroppedRowsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {WINDOWS + " EMIT CHANGES|l", WINDOWS + " EMIT FINAL|l", SESSIONS + " EMIT FINAL|l", STREAMS + " EMIT CHANGES|r", TABLE + " EMIT CHANGES|t"})
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                WINDOWS + " EMIT CHANGES|l",
+                WINDOWS + " EMIT FINAL|l",
+                SESSIONS + " EMIT FINAL|l",
+                STREAMS + " EMIT CHANGES|r",
+                TABLE + " EMIT CHANGES|t"
+            })
     void stateDoesNotGrowWithHistory(String select, String other) {
         try (DrivenQuery query = new DrivenQuery(select, 0, folder)) {
             for (int i = 0; i < 300; i++) {

@@ -91,8 +91,8 @@ public final class Definitions {
                 with.duration("IDLE_TIMEOUT"));
         Optional<Source> old = existing(target.name());
         Source sink = new SourceBuilder(context, target, with).sink(plan, old);
-        old.ifPresent(source -> Replacement.checkSink(
-                writable(source), sink, ids(query -> query.reads(source) && !query.paused())));
+        old.ifPresent(source ->
+                Replacement.checkSink(writable(source), sink, ids(query -> query.reads(source) && !query.paused())));
         replaced.ifPresent(query -> Replacement.check(query.plan(), plan));
         long number = replaced.map(PersistentQuery::number).orElse(catalog.nextNumber());
         String id = replaced.map(PersistentQuery::id)
@@ -109,7 +109,7 @@ public final class Definitions {
     }
 
     private void warnOfOldColumns(Source old, Source next) {
-        List<String> readers = ids(query -> query.reads(old.name()));
+        List<String> readers = ids(query -> query.reads(old));
         if (!readers.isEmpty() && !next.fields().containsAll(old.fields())) {
             context.warnings()
                     .accept("The queries " + readers + " keep the old columns of " + old.name()

@@ -1,9 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.sql.errors;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.Map;
 import io.sluice.sql.broker.Caller;
 import io.sluice.sql.broker.Clients;
 import io.sluice.sql.broker.RequestException;
@@ -15,9 +12,11 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,7 +32,7 @@ public final class ErrorLog {
     private static final int INPUT_BYTES_MAX = 8 << 10;
 
     private final BlockingQueue<RowError> pending = new LinkedBlockingQueue<>();
- private final Map<String, Long> added = new ConcurrentHashMap<>();
+    private final Map<String, Long> added = new ConcurrentHashMap<>();
 
     /** @param kind {@code error} and {@code unreadable} have the level ERROR in the processing log, and all others WARN */
     public void add(String kind, String place, String reason) {
@@ -52,9 +51,11 @@ public final class ErrorLog {
         }
     }
 
-    private boolean hasRoom(String kind) { return added.merge(kind, 1L, Long::sum) <= PENDING_MAX; }
+    private boolean hasRoom(String kind) {
+        return added.merge(kind, 1L, Long::sum) <= PENDING_MAX;
+    }
 
- private void keep(String kind, String place, String reason, Optional<RowError.Input> input) {
+    private void keep(String kind, String place, String reason, Optional<RowError.Input> input) {
         String brief = reason.length() > TEXT_MAX ? reason.substring(0, TEXT_MAX) + "..." : reason;
         pending.add(new RowError(Instant.now(), kind, place, brief, input));
     }
@@ -90,7 +91,8 @@ public final class ErrorLog {
     private void drain(String query, Consumer<List<RowError>> write) {
         List<RowError> batch = new ArrayList<>();
         added.clear();
- try { if (pending.drainTo(batch) > 0) {
+        try {
+            if (pending.drainTo(batch) > 0) {
                 write.accept(batch);
             }
         } catch (RuntimeException e) {

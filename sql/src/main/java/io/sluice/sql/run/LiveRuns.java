@@ -207,13 +207,9 @@ public final class LiveRuns {
                 return null;
             });
             run.errors = new RowErrors(resources.rowErrors());
-run.lease = Deadline.after(LEASE); run.started.complete(Application.live(
-                    run.query,
-                    login,
-                    run.job,
-                    run.rows::incrementAndGet,
-                    run.errors,
-                    resources));
+            run.lease = Deadline.after(LEASE);
+            run.started.complete(
+                    Application.live(run.query, login, run.job, run.rows::incrementAndGet, run.errors, resources));
         } catch (RuntimeException | LinkageError e) {
             run.failure = RequestException.of(e);
             run.started.completeExceptionally(run.failure);

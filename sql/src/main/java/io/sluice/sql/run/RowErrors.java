@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.sql.run;
 
+import io.sluice.sql.errors.ErrorLog;
 import io.sluice.sql.evaluation.CountedProblems;
 import io.sluice.sql.evaluation.Counts;
 import io.sluice.sql.evaluation.Drop;
-import io.sluice.sql.errors.ErrorLog;
 import java.util.Optional;
+
 /** Counts what has cost a query a value or a row, and keeps some of it for its error topic. Thread-safe. */
 public final class RowErrors implements CountedProblems {
     private final Counters total;
@@ -67,6 +68,8 @@ public final class RowErrors implements CountedProblems {
     /** For a query without an error topic: a sentence about all errors and warnings so far. */
     public Optional<String> summary() {
         long count = counts().errors() + counts().warnings();
-        return log.first().map(first -> count + (count == 1 ? " error has" : " errors have") + " cost a value or a row. The first, in " + first.place() + ": " + first.reason());
+        return log.first()
+                .map(first -> count + (count == 1 ? " error has" : " errors have")
+                        + " cost a value or a row. The first, in " + first.place() + ": " + first.reason());
     }
 }

@@ -21,13 +21,14 @@ public record SourceRow(
         String warning,
         boolean isFuture) {
     /** @param inKey false for the value or the time */
- public record Failure(String reason, boolean inKey) {}
+    public record Failure(String reason, boolean inKey) {}
 
- /** @param latest the latest time that is believed */
+    /** @param latest the latest time that is believed */
     public static SourceRow read(ConsumerRecord<byte[], byte[]> record, SourceReader reader, long latest) {
         boolean inKey = true;
- try { Key key = reader.key(record.key());
- inKey = false;
+        try {
+            Key key = reader.key(record.key());
+            inKey = false;
             Object[] values = reader.value(record.value());
             long time = reader.time(key, values, record.timestamp());
             if (values != null) {
@@ -35,7 +36,8 @@ public record SourceRow(
             }
             return new SourceRow(record, key, values, time, null, reader.takeWarning(), time > latest);
         } catch (RowException unreadable) {
-            return new SourceRow(record, null, null, -1, new Failure(unreadable.getMessage(), inKey), reader.takeWarning(), false);
+            return new SourceRow(
+                    record, null, null, -1, new Failure(unreadable.getMessage(), inKey), reader.takeWarning(), false);
         }
     }
 

@@ -32,7 +32,12 @@ final class Admission {
         Problems problems = environment.problems();
         if (row.failure() != null) {
             boolean inKey = row.failure().inKey();
- problems.unreadable(row.place(), row.failure().reason(), row.record().topic(), inKey, inKey ? row.record().key() : row.record().value());
+            problems.unreadable(
+                    row.place(),
+                    row.failure().reason(),
+                    row.record().topic(),
+                    inKey,
+                    inKey ? row.record().key() : row.record().value());
         } else if (isTable && row.key() == null) {
             problems.dropped(Drop.NO_KEY, 1, row.place(), "The record has no key, and a row of a table needs one");
         } else if (refusesFuture && row.isFuture()) {

@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.sql.merge;
 
-import org.junit.jupiter.params.provider.EnumSource;
-import java.util.Optional;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.Random;
-import io.sluice.testing.Seed;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.sql.merge.Simulation.Mistake;
+import io.sluice.testing.Seed;
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class MergeTest {
     @Test
@@ -24,7 +24,9 @@ class MergeTest {
     }
 
     private static Optional<String> firstFailure(Mistake mistake) {
-        for (long seed : new Random(Seed.get()).longs(Integer.getInteger("sluice.sql.merges", 2_000)).toArray()) {
+        for (long seed : new Random(Seed.get())
+                .longs(Integer.getInteger("sluice.sql.merges", 2_000))
+                .toArray()) {
             try {
                 new Simulation(seed, mistake).run();
             } catch (AssertionError failure) {

@@ -1,17 +1,18 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.sql.merge;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sluice.sql.source.SourceRow;
 import java.util.ArrayList;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
-import java.util.stream.IntStream;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Random;
-import io.sluice.sql.source.SourceRow;
-import org.apache.kafka.common.TopicPartition;
 import java.util.TreeMap;
-import static org.assertj.core.api.Assertions.assertThat;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.TopicPartition;
 
 /**
  * Producers, an earlier query, slow fetches, slow answers and restarts around a {@link Merge}. It knows all rows in advance,
@@ -82,7 +83,9 @@ final class Simulation {
         this.mistake = mistake;
         for (int left = 1 + random.nextInt(7); left > 0; left--) {
             Partition partition = new Partition();
-            partition.kind = partitions.isEmpty() || random.nextBoolean() ? Kind.STREAM : Kind.values()[random.nextInt(Kind.values().length)];
+            partition.kind = partitions.isEmpty() || random.nextBoolean()
+                    ? Kind.STREAM
+                    : Kind.values()[random.nextInt(Kind.values().length)];
             partitions.add(partition);
         }
         long time = GRACE;
@@ -95,13 +98,16 @@ final class Simulation {
     }
 
     private void write(Partition partition, long time) {
-        long at = lastWrite + switch (partition.kind) {
-            case STREAM, TABLE -> random.nextInt(WAIT_MS);
-            case DERIVED, UNORDERED -> WRITER_DELAY_MS;
-            case SLOW -> 30_000;
-        };
+        long at = lastWrite
+                + switch (partition.kind) {
+                    case STREAM, TABLE -> random.nextInt(WAIT_MS);
+                    case DERIVED, UNORDERED -> WRITER_DELAY_MS;
+                    case SLOW -> 30_000;
+                };
         int last = partition.log.size() - 1;
-        boolean overtakes = partition.kind == Kind.UNORDERED && last >= 0 && partition.log.get(last).at() == at;
+        boolean overtakes = partition.kind == Kind.UNORDERED
+                && last >= 0
+                && partition.log.get(last).at() == at;
         partition.log.add(overtakes ? last : last + 1, new Written(time, at));
     }
 
@@ -125,9 +131,17 @@ final class Simulation {
             answer();
             take(100);
         }
-        long newest = partitions.stream().filter(partition -> partition.kind != Kind.TABLE).mapToLong(partition -> partition.newestBefore(100)).max().orElseThrow();
-        assertThat(partitions).as("all rows have passed").allMatch(partition -> partition.taken == partition.log.size());
-        assertThat(List.of(watermark.closed(), watermark.expired())).as("the last watermark").containsOnly(newest);
+        long newest = partitions.stream()
+                .filter(partition -> partition.kind != Kind.TABLE)
+                .mapToLong(partition -> partition.newestBefore(100))
+                .max()
+                .orElseThrow();
+        assertThat(partitions)
+                .as("all rows have passed")
+                .allMatch(partition -> partition.taken == partition.log.size());
+        assertThat(List.of(watermark.closed(), watermark.expired()))
+                .as("the last watermark")
+                .containsOnly(newest);
     }
 
     private void restart() {
@@ -139,7 +153,17 @@ final class Simulation {
             partition.fetched = old == null ? 0 : (int) old.offset();
             partition.queue = new PartitionQueue(
                     new TopicPartition("t", partitions.indexOf(partition)),
-                    new PartitionQueue.Reader(0, partition.kind == Kind.TABLE, record -> new SourceRow(record, null, null, partition.log.get((int) record.offset()).time(), null, null, false)),
+                    new PartitionQueue.Reader(
+                            0,
+                            partition.kind == Kind.TABLE,
+                            record -> new SourceRow(
+                                    record,
+                                    null,
+                                    null,
+                                    partition.log.get((int) record.offset()).time(),
+                                    null,
+                                    null,
+                                    false)),
                     partition.fetched,
                     old == null || mistake == Mistake.RESTART_FORGETS_TIMES ? -1 : old.newest(),
                     now);
@@ -150,20 +174,32 @@ final class Simulation {
 
     private void fetch(Partition partition, int most) {
         int end = Math.min(partition.endAt(now), partition.fetched + most);
-        partition.queue.add(IntStream.range(partition.fetched, end).mapToObj(offset -> new ConsumerRecord<byte[], byte[]>("t", partitions.indexOf(partition), offset, null, null)).toList(), end, now);
+        partition.queue.add(
+                IntStream.range(partition.fetched, end)
+                        .mapToObj(offset -> new ConsumerRecord<byte[], byte[]>(
+                                "t", partitions.indexOf(partition), offset, null, null))
+                        .toList(),
+                end,
+                now);
         partition.fetched = end;
     }
 
     private void answer() {
         long caughtUp = askedAt - WRITER_DELAY_MS;
         for (Partition partition : partitions) {
-            End.Writers writers = switch (partition.kind) {
-                case DERIVED, UNORDERED -> new End.Writers(Order.valueOf(partition.kind.name()), caughtUp, streamTimes.floorEntry(caughtUp).getValue());
-                default -> End.Writers.NONE;
-            };
+            End.Writers writers =
+                    switch (partition.kind) {
+                        case DERIVED, UNORDERED ->
+                            new End.Writers(
+                                    Order.valueOf(partition.kind.name()),
+                                    caughtUp,
+                                    streamTimes.floorEntry(caughtUp).getValue());
+                        default -> End.Writers.NONE;
+                    };
             int end = mistake == Mistake.EMPTY_QUEUE_IS_AT_ITS_END ? partition.fetched : partition.endAt(askedAt);
             if (mistake != Mistake.IDLE_PARTITION_HOLDS_BACK || end > 0) {
-                partition.queue.endsAt(new End(end, mistake == Mistake.END_DATED_BY_ITS_ANSWER ? now : askedAt, writers), now);
+                partition.queue.endsAt(
+                        new End(end, mistake == Mistake.END_DATED_BY_ITS_ANSWER ? now : askedAt, writers), now);
             }
         }
         askedAt = now;
@@ -175,9 +211,15 @@ final class Simulation {
             SourceRow row = merge.peek();
             Partition own = partitions.get(row.record().partition());
             require(row.record().offset() == own.taken++, "a row is lost or repeated");
-            require(own.kind != Kind.STREAM || merge.partitionTime() == own.newestBefore(own.taken), "lateness does not follow from the partition");
+            require(
+                    own.kind != Kind.STREAM || merge.partitionTime() == own.newestBefore(own.taken),
+                    "lateness does not follow from the partition");
             for (Partition other : partitions) {
-                require(other.kind == Kind.SLOW || other.kind == Kind.UNORDERED || other.oldestLeft() + GRACE >= row.time(), "a row is overtaken");
+                require(
+                        other.kind == Kind.SLOW
+                                || other.kind == Kind.UNORDERED
+                                || other.oldestLeft() + GRACE >= row.time(),
+                        "a row is overtaken");
             }
             merge.remove();
         }
@@ -188,7 +230,10 @@ final class Simulation {
         long closed = mistake == Mistake.CLOSES_BY_THE_FASTEST ? merge.streamTime() : next.closed();
         long expired = mistake == Mistake.EXPIRES_WHAT_IS_CLOSED ? next.closed() : next.expired();
         for (Partition partition : partitions) {
-            require(partition.kind == Kind.TABLE || partition.oldestLeft() + GRACE >= (partition.kind == Kind.SLOW ? expired : closed), "a watermark passes a row");
+            require(
+                    partition.kind == Kind.TABLE
+                            || partition.oldestLeft() + GRACE >= (partition.kind == Kind.SLOW ? expired : closed),
+                    "a watermark passes a row");
         }
     }
 
