@@ -1,14 +1,14 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
 # What a persistent query costs, beside a hand-written application of Kafka Streams. Each workload gets a new node.
-# Usage: bench/sql-queries.sh [--what "FILTER WINDOWS JOIN AVRO 1000000 10000000"] [--records N] [--customers N] [--rounds N]
-#   --what       workloads; a number is the keys of a table whose memory is measured
+# Usage: bench/sql-queries.sh [--what "FILTER WINDOWS JOIN AVRO 1000000 10000000 30d 365d"] [--records N] [--customers N] [--rounds N]
+#   --what       workloads; a number is the keys of a table whose memory is measured, and 30d is days of history
 #   --records    of a turn (2000000)
 #   --customers  different keys among them (10000)
 #   --rounds     measured turns of each side, after one to warm up (3)
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-what="FILTER WINDOWS JOIN AVRO 1000000 10000000" records=2000000 customers=10000 rounds=3
+what="FILTER WINDOWS JOIN AVRO 1000000 10000000 30d 365d" records=2000000 customers=10000 rounds=3
 while [ $# -gt 0 ]; do
   case $1 in
   --what) what=$2 ;;
@@ -39,6 +39,7 @@ for workload in $what; do
   for _ in $(seq 600); do grep -qs ' ready: ' "$DATA/1/stdout.log" && break; sleep 0.1; done
   program=(io.sluice.bench.sql.Throughput "workload=$workload" "records=$records" "customers=$customers" "rounds=$rounds")
   [[ $workload != [0-9]* ]] || program=(io.sluice.bench.sql.LargeTable "keys=$workload")
+  [[ $workload != *d ]] || program=(io.sluice.bench.sql.History "days=${workload%d}")
   "$JAVA" -Xmx1g -XX:+UseSerialGC -Dlogback.configurationFile="$here/ways-logback.xml" -cp "$classes" "${program[@]}" \
     "bootstrap=127.0.0.1:$PORT" "address=127.0.0.1:$HTTP_PORT" "pid=$(<"$(pid_file 1)")" "folder=$DATA/streams" | tee -a "$out/figures.jsonl"
   nodes_stop KILL

@@ -30,7 +30,7 @@ public final class LargeTable {
             node.run("SET 'auto.offset.reset' = 'earliest';"
                     + " CREATE TABLE totals AS SELECT customer, SUM(amount) AS total FROM orders GROUP BY customer");
             LongSummaryStatistics resident = new LongSummaryStatistics();
-            node.awaitCommit("orders", keys, () -> resident.accept(process.rssBytes()));
+            node.awaitCommit("orders", keys, committed -> resident.accept(process.rssBytes()));
             new Figures(keys + " keys", "table")
                     .with("sql_us", (process.cpuSeconds() - before) * 1e6 / keys)
                     .with("highest_resident_mb", resident.getMax() / 1e6)

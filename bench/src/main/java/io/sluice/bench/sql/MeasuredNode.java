@@ -8,12 +8,20 @@ import io.sluice.bench.schemas.HttpPort;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.GroupListing;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /** The node of a run, and its SQL process. */
 final class MeasuredNode implements AutoCloseable {
@@ -41,12 +49,15 @@ final class MeasuredNode implements AutoCloseable {
     }
 
     /** Waits until one more group has committed this many records of a topic. It does not disturb the SQL process. */
-    void awaitCommit(String topic, long records, Runnable meanwhile) throws ExecutionException, InterruptedException {
+    void awaitCommit(String topic, long records, LongConsumer meanwhile)
+            throws ExecutionException, InterruptedException {
         for (Instant end = Instant.now().plus(PATIENCE); Instant.now().isBefore(end); ) {
             TimeUnit.MILLISECONDS.sleep(100);
-            meanwhile.run();
+
             for (GroupListing group : admin.listGroups().all().get()) {
-                if (!finished.contains(group.groupId()) && committed(group.groupId(), topic) == records) {
+                long committed = finished.contains(group.groupId()) ? 0 : committed(group.groupId(), topic);
+                meanwhile.accept(committed);
+                if (committed == records) {
                     finished.add(group.groupId());
                     return;
                 }
@@ -60,6 +71,24 @@ final class MeasuredNode implements AutoCloseable {
                 .filter(entry -> entry.getKey().topic().equals(topic))
                 .mapToLong(entry -> entry.getValue().offset())
                 .sum();
+    }
+
+    /** All committed records. */
+    void read(String topic, Consumer<ConsumerRecord<byte[], byte[]>> each) {
+        try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(
+                Map.of("bootstrap.servers", bootstrap, "isolation.level", "read_committed"),
+                new ByteArrayDeserializer(),
+                new ByteArrayDeserializer())) {
+            List<TopicPartition> partitions = IntStream.range(0, Shop.PARTITIONS)
+                    .mapToObj(number -> new TopicPartition(topic, number))
+                    .toList();
+            consumer.assign(partitions);
+            consumer.seekToBeginning(partitions);
+            Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
+            while (partitions.stream().anyMatch(partition -> consumer.position(partition) < ends.get(partition))) {
+                consumer.poll(Duration.ofMillis(100)).forEach(each);
+            }
+        }
     }
 
     @Override

@@ -9,7 +9,6 @@ import java.io.PrintStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -17,13 +16,8 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
-import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /** A query and its hand-written equal take turns on the same input. Each keeps its JVM, and the first turn warms it up. */
 public final class Throughput {
@@ -102,7 +96,7 @@ public final class Throughput {
     private double microseconds(ServerProcess process, Runnable start) throws ExecutionException, InterruptedException {
         double before = process.cpuSeconds();
         start.run();
-        node.awaitCommit("orders", records, () -> {});
+        node.awaitCommit("orders", records, committed -> {});
         return (process.cpuSeconds() - before) * 1e6 / records;
     }
 
@@ -110,28 +104,14 @@ public final class Throughput {
     private LongSummaryStatistics checksums(String topic) {
         LongSummaryStatistics stream = new LongSummaryStatistics();
         Map<ByteBuffer, Long> table = new HashMap<>();
-        try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(
-                Map.of("bootstrap.servers", node.bootstrap, "isolation.level", "read_committed"),
-                new ByteArrayDeserializer(),
-                new ByteArrayDeserializer())) {
-            List<TopicPartition> partitions = IntStream.range(0, Shop.PARTITIONS)
-                    .mapToObj(number -> new TopicPartition(topic, number))
-                    .toList();
-            consumer.assign(partitions);
-            consumer.seekToBeginning(partitions);
-            Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
-            while (partitions.stream().anyMatch(partition -> consumer.position(partition) < ends.get(partition))) {
-                for (ConsumerRecord<byte[], byte[]> record : consumer.poll(Duration.ofMillis(100))) {
-                    CRC32C sum = new CRC32C();
-                    sum.update(record.key());
-                    sum.update(ByteBuffer.allocate(8).putLong(0, record.timestamp()));
-                    sum.update(Arrays.copyOfRange(
-                            record.value(), workload == Workload.AVRO ? 5 : 0, record.value().length));
-                    stream.accept(sum.getValue());
-                    table.put(ByteBuffer.wrap(record.key()), sum.getValue());
-                }
-            }
-        }
+        node.read(topic, record -> {
+            CRC32C sum = new CRC32C();
+            sum.update(record.key());
+            sum.update(ByteBuffer.allocate(8).putLong(0, record.timestamp()));
+            sum.update(Arrays.copyOfRange(record.value(), workload == Workload.AVRO ? 5 : 0, record.value().length));
+            stream.accept(sum.getValue());
+            table.put(ByteBuffer.wrap(record.key()), sum.getValue());
+        });
         return workload == Workload.WINDOWS
                 ? table.values().stream().mapToLong(Long::longValue).summaryStatistics()
                 : stream;
