@@ -61,6 +61,19 @@ class DroppedRowsTest {
     }
 
     @Test
+    void theTimestampOfANullValueMakesNoRowWithATimeColumnLate() {
+        String timed =
+                "CREATE STREAM e (k STRING KEY, ts BIGINT) WITH (kafka_topic = 'e1', value_format = 'JSON', timestamp = 'ts');";
+        try (DrivenQuery query =
+                new DrivenQuery(timed + WINDOWS.replace("FROM l", "FROM e") + " EMIT CHANGES", 0, folder)) {
+            query.write("e", "x", null, 1_000_000);
+            query.write("e", "x", "{\"ts\": 1}", 1_000_000);
+
+            assertThat(query.rows()).containsExactly("[x, 1]");
+        }
+    }
+
+    @Test
     void aLostFractionIsAWarning() {
         try (DrivenQuery query = new DrivenQuery("SELECT a FROM l EMIT CHANGES", 0, folder)) {
             query.write("l", "x", "{\"a\": 1.5}", 0);

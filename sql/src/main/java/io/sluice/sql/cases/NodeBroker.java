@@ -209,7 +209,9 @@ final class NodeBroker implements Broker {
                         key,
                         target.window().filter(window -> key.length >= window.suffixBytes()),
                         partitions(target.topic()).orElseThrow());
-        writer.write(writer.existing(target.topic()), List.of(new ProducerRecord<>(target.topic(), partition, timestamp, key, value, headers)));
+        writer.write(
+                writer.existing(target.topic()),
+                List.of(new ProducerRecord<>(target.topic(), partition, timestamp, key, value, headers)));
         catchUp();
     }
 

@@ -29,7 +29,7 @@ import org.apache.kafka.common.TopicPartition;
  * that has committed them, and goes on with the next. The writers need to do nothing for this, wherever they run.
  */
 final class Barrier {
-    private final String topic;
+    private final Source source;
     private final Clients clients;
     private final Deque<Stage> stages = new ArrayDeque<>();
     private Map<TopicPartition, Long> ends;
@@ -40,14 +40,14 @@ final class Barrier {
     /** @param isInternal whether it waits for the query's repartition topics, and not for its sources */
     private record Stage(PersistentQuery query, boolean isInternal) {}
 
-    Barrier(String topic, Clients clients) {
-        this.topic = topic;
+    Barrier(Source source, Clients clients) {
+        this.source = source;
         this.clients = clients;
     }
 
     /** Goes as far as it can without waiting, and returns what the last complete pass has shown. */
     End.Writers advance(Lineage lineage, long now, long streamTime) {
-        List<PersistentQuery> ancestors = lineage.ancestors(topic);
+        List<PersistentQuery> ancestors = lineage.ancestors(source.topic());
         if (ancestors.isEmpty()) {
             return End.Writers.NONE;
         } else if (stages.isEmpty() || !ancestors.contains(stages.getFirst().query())) {
@@ -57,7 +57,7 @@ final class Barrier {
             stages.removeFirst();
             ends = null;
         }
-        Order order = lineage.isOrdered(topic) ? Order.DERIVED : Order.UNORDERED;
+        Order order = lineage.isOrdered(source) ? Order.DERIVED : Order.UNORDERED;
         passed = stages.isEmpty()
                 ? new End.Writers(order, startedAt, watermark)
                 : new End.Writers(order, passed.caughtUpAt(), passed.watermark());

@@ -28,9 +28,7 @@ final class EndRequests {
     EndRequests(Job job) {
         this.job = job;
         if (job.plan().has(Timing::usesWatermark)) {
-            job.plan()
-                    .sources()
-                    .forEach(source -> barriers.put(source.topic(), new Barrier(source.topic(), job.clients())));
+            job.plan().sources().forEach(source -> barriers.put(source.topic(), new Barrier(source, job.clients())));
         }
     }
 

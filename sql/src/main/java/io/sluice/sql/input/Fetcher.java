@@ -70,7 +70,7 @@ final class Fetcher {
         settings.put("isolation.level", "read_committed");
         settings.put("auto.offset.reset", "none");
         settings.put("allow.auto.create.topics", false);
-        settings.put("max.poll.records", 2_000);
+        settings.put("max.poll.records", 500);
         settings.put("fetch.max.bytes", BUFFER_BYTES);
         settings.put("max.partition.fetch.bytes", Math.min(1 << 20, share(partitions)));
         // A partition that is resumed must wait for the fetch that is under way.

@@ -5,6 +5,7 @@ import io.sluice.sql.Settings;
 import io.sluice.sql.broker.Client;
 import io.sluice.sql.broker.Clients;
 import io.sluice.sql.definition.Catalog;
+import io.sluice.sql.definition.Lineage;
 import io.sluice.sql.merge.Waits;
 import io.sluice.sql.plan.Plan;
 import io.sluice.sql.plan.Timing;
@@ -43,6 +44,15 @@ public record Job(
                 chosen.orElse(plan.has(Timing::needsOrder) ? RECENT_WAIT_MS : Waits.NONE),
                 chosen.orElse(isLive && !plan.hasStore() ? Waits.NONE : OLD_WAIT_MS),
                 plan.has(Timing::joinsStream));
+    }
+
+    boolean needsOrder() {
+        return plan.has(Timing::needsOrder) || new Lineage(catalog.get()).isRead(name);
+    }
+
+    /** Whether its changelogs can be ahead of its offsets after a crash. */
+    boolean isAtLeastOnce() {
+        return !isLive && plan.settings().get(Settings.Setting.GUARANTEE).equals(Optional.of("at_least_once"));
     }
 
     /** @throws SqlException if one is missing */

@@ -56,6 +56,7 @@ public final class MergedInput implements Input {
     private boolean hasRead;
     private Watermark watermark;
     private Watermark emitted;
+    private Watermark lastCommitted;
     private Progress lastTurn;
     private long lastRowAt;
 
@@ -100,6 +101,7 @@ public final class MergedInput implements Input {
         merge = new Merge(job.waits());
         watermarks = new Watermarks(merge, checkpoint.closed(), checkpoint.expired());
         watermark = new Watermark(checkpoint.closed(), checkpoint.expired(), -1);
+        lastCommitted = watermark;
         emitted = Watermark.NONE;
         requests = new EndRequests(job);
         fetcher = new Fetcher(job, merge, readers, partitions.size() - 1, problems);
@@ -120,6 +122,7 @@ public final class MergedInput implements Input {
     boolean poll(Duration timeout) {
         requests.response().ifPresent(response -> {
             fetcher.accept(response, now());
+            merge.needOrder(job.needsOrder());
             merge.refresh();
         });
         long untilRequest = nextRequestAt() - now();
@@ -130,7 +133,9 @@ public final class MergedInput implements Input {
         fetcher.fetch(Duration.ofMillis(Math.min(wait, timeout.toMillis())), this::now);
         merge.refresh();
         lastRowAt = merge.peek() == null ? lastRowAt : now();
-        stall = blockedMs() > STALL_MS ? describeStall() : null;
+        stall = blockedMs() > STALL_MS
+                ? describeStall()
+                : merge.heldFor(STALL_MS).map(MergedInput::describeHeld).orElse(null);
         isTurnPending = hasWork();
         return isTurnPending;
     }
@@ -162,6 +167,11 @@ public final class MergedInput implements Input {
     private long blockedMs() {
         long since = merge.isEmpty() ? merge.awaited().orElseThrow().behindSince() : merge.awaitedMoment();
         return Math.max(0, now() - Math.max(lastRowAt, since));
+    }
+
+    private static String describeHeld(PartitionQueue queue) {
+        return "The rows of " + queue.partition()
+                + " wait, because other partitions keep getting older ones. Check the clocks of the producers";
     }
 
     private String describeStall() {
@@ -199,6 +209,10 @@ public final class MergedInput implements Input {
         return all;
     }
 
+    void hasCommitted() {
+        lastCommitted = watermark;
+    }
+
     @Override
     public SourceRow peek() {
         return merge.peek();
@@ -218,7 +232,10 @@ public final class MergedInput implements Input {
     @Override
     public Watermark watermark() {
         watermark = usesWatermark ? watermarks.advance(now()) : watermark;
-        return watermark;
+        // Rows that are read again after a crash must still find their state.
+        return job.isAtLeastOnce()
+                ? new Watermark(watermark.closed(), lastCommitted.expired(), lastCommitted.versions())
+                : watermark;
     }
 
     @Override

@@ -53,6 +53,9 @@ public final class TaskConsumer extends KafkaConsumer<byte[], byte[]> {
     @Override
     public void commitSync(Map<TopicPartition, OffsetAndMetadata> offsets) {
         super.commitSync(input.withSources(offsets));
+        if (offsets.containsKey(task)) {
+            input.hasCommitted();
+        }
     }
 
     /** Streams would warn that it can't read a {@link Checkpoint}. */

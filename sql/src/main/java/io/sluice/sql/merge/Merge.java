@@ -17,6 +17,8 @@ public final class Merge {
     /** A fetch from a dead broker looks like one that waits for records, so it counts only while the broker answers. */
     private static final long FETCH_TRUST_MS = 15_000;
 
+    private static final long HELD_MS = 4_000;
+
     private final Waits waits;
     private final List<PartitionQueue> queues = new ArrayList<>();
     private final PriorityQueue<PartitionQueue> heads = new PriorityQueue<>(this::compare);
@@ -25,11 +27,14 @@ public final class Merge {
     private PartitionQueue leastComplete;
 
     private boolean fetchedAll;
+    private boolean isFetchingTable;
 
     /** No partition was added before this moment without being here. */
     private long askedAt;
 
     private long streamTime = -1;
+    private boolean isOrderNeeded = true;
+    private PartitionQueue next;
 
     public Merge(Waits waits) {
         this.waits = waits;
@@ -44,7 +49,9 @@ public final class Merge {
         leastComplete = null;
         fetchedAll = true;
         askedAt = Long.MAX_VALUE;
+        isFetchingTable = false;
         queues.forEach(this::place);
+        next = choose();
     }
 
     private void place(PartitionQueue queue) {
@@ -57,6 +64,7 @@ public final class Merge {
             return;
         }
         fetchedAll &= queue.hasFetchedAll();
+        isFetchingTable |= isReadFirst(queue) && queue.isBehind() && !queue.hasFetchedAll();
         if (leastComplete == null || completeAt(queue) < completeAt(leastComplete)) {
             leastComplete = queue;
         }
@@ -86,13 +94,40 @@ public final class Merge {
 
     /** The next row, or null if there is none or it must wait. */
     public SourceRow peek() {
+        return next == null ? null : next.head();
+    }
+
+    private PartitionQueue choose() {
         PartitionQueue first = heads.peek();
-        if (first == null) {
+        if (first == null || askedAt == PartitionQueue.NEVER) {
             return null;
         }
-        boolean needsNoWait = waitOf(first) == Waits.NONE && fetchedAll && askedAt >= first.arrival() - FETCH_TRUST_MS;
+        boolean needsNoWait = first.head().validTime() < 0
+                || (isReadFirst(first) && !isFetchingTable)
+                || (waitOf(first) == Waits.NONE && fetchedAll && askedAt >= first.arrival() - FETCH_TRUST_MS);
         long known = leastComplete == null ? askedAt : completeAt(leastComplete);
-        return needsNoWait || known >= awaitedMoment() ? first.head() : null;
+        if (needsNoWait || known >= awaitedMoment()) {
+            return first;
+        }
+        // A join keeps the versions of a table, so its rows may always pass those of a stream.
+        return heads.stream()
+                .filter(queue -> !isOrderNeeded
+                        || (queue.reader().isTable() && !first.reader().isTable()))
+                .filter(queue -> queue.arrival() + HELD_MS + waits.oldMs() < Math.min(known, first.arrival()))
+                .min(this::compare)
+                .orElse(null);
+    }
+
+    /** A partition whose first row has let older ones pass, although they arrived this much later. */
+    public Optional<PartitionQueue> heldFor(long millis) {
+        return heads.stream()
+                .filter(queue -> queue.arrival() + millis < heads.element().arrival())
+                .findAny();
+    }
+
+    /** If not, a busy partition whose times are behind holds the others up only for some seconds. */
+    public void needOrder(boolean needed) {
+        isOrderNeeded = needed;
     }
 
     private long waitOf(PartitionQueue queue) {
@@ -107,13 +142,14 @@ public final class Merge {
 
     /** The next row is late by as much as it is older than this. */
     public long partitionTime() {
-        return heads.element().bound();
+        return next.bound();
     }
 
     public void remove() {
-        PartitionQueue first = heads.remove();
-        first.remove();
-        place(first);
+        heads.remove(next);
+        next.remove();
+        place(next);
+        next = choose();
     }
 
     public boolean isEmpty() {
@@ -127,8 +163,9 @@ public final class Merge {
 
     /** The latest time among the rows of streams that have passed, or that pass next. */
     public long streamTime() {
-        SourceRow next = peek();
-        return next == null || heads.element().reader().isTable() ? streamTime : Math.max(streamTime, next.validTime());
+        return next == null || next.reader().isTable()
+                ? streamTime
+                : Math.max(streamTime, next.head().validTime());
     }
 
     public List<PartitionQueue> queues() {

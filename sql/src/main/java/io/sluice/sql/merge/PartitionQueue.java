@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.header.Header;
 
 /** The fetched records of one partition, and what is known about those after them. Only the first is decoded. */
 public final class PartitionQueue {
@@ -32,7 +33,7 @@ public final class PartitionQueue {
     /** A busy partition never reaches its newest end, so an older one is kept until it is passed. */
     private End awaited = end;
 
-    private long writersWatermark = -1;
+    private End passed = end;
 
     /** @param rank among rows of equal times, that of the lowest comes first */
     public record Reader(int rank, boolean isTable, Function<ConsumerRecord<byte[], byte[]>, SourceRow> decoder) {}
@@ -74,7 +75,8 @@ public final class PartitionQueue {
     SourceRow head() {
         if (head == null && !records.isEmpty()) {
             head = reader.decoder().apply(records.getFirst());
-            arrival = arrivals.of(head.record().offset());
+            long at = arrivals.of(head.record().offset());
+            arrival = head.validTime() < 0 ? arrival : at;
         }
         return head;
     }
@@ -86,19 +88,33 @@ public final class PartitionQueue {
     }
 
     private static int bytes(ConsumerRecord<byte[], byte[]> record) {
-        return RECORD_BYTES + record.serializedKeySize() + record.serializedValueSize();
+        int bytes = RECORD_BYTES + record.serializedKeySize() + record.serializedValueSize();
+        for (Header header : record.headers()) {
+            bytes += RECORD_BYTES + header.key().length() + (header.value() == null ? 0 : header.value().length);
+        }
+        return bytes;
     }
 
-    /** Of the head, or else of the last row, or else of the queue itself. */
+    /** Of the last row with a time, including the head, or else of the queue itself. */
     long arrival() {
         return arrival;
     }
 
-    /** All that was written before this moment has been fetched. */
+    /** Of an empty queue: all that was written before this moment has passed. */
     public long completeAt(boolean withWriters) {
-        return isBehind()
+        End reached = passed();
+        // A fetch that gets no further is held by an open transaction, and overlapping ones may never leave a gap.
+        return isBehind() && !fetchedAll
                 ? NEVER
-                : Math.min(end.askedAt(), withWriters ? end.writers().caughtUpAt() : Long.MAX_VALUE);
+                : Math.min(reached.askedAt(), withWriters ? reached.writers().caughtUpAt() : Long.MAX_VALUE);
+    }
+
+    private End passed() {
+        if (offset() >= awaited.offset()) {
+            passed = offset() >= end.offset() ? end : awaited;
+            awaited = end;
+        }
+        return passed;
     }
 
     public long askedAt() {
@@ -112,12 +128,7 @@ public final class PartitionQueue {
 
     /** It holds only once the rows before the end that came with it have passed. */
     long writersWatermark() {
-        if (offset() >= awaited.offset()) {
-            End passed = offset() >= end.offset() ? end : awaited;
-            writersWatermark = Math.max(writersWatermark, passed.writers().watermark());
-            awaited = end;
-        }
-        return writersWatermark;
+        return passed().writers().watermark();
     }
 
     Order order() {

@@ -24,6 +24,10 @@ public final class Timing {
         return step instanceof Step.Join && !step.shape().isTable();
     }
 
+    public static boolean joinsTables(Step step) {
+        return step instanceof Step.Join && step.shape().isTable();
+    }
+
     public static boolean usesWatermark(Step step) {
         return joinsStream(step) || (hasWindows(step) && !(step instanceof Step.Over));
     }
@@ -79,6 +83,7 @@ public final class Timing {
     public static boolean mergesChanges(Plan plan) {
         return plan.root().shape().isTable()
                 && plan.hasStore()
+                && (plan.has(Step.Aggregate.class::isInstance) || !plan.has(Timing::joinsTables))
                 && !plan.has(Step.FinalWindows.class::isInstance)
                 && plan.settings().number(Settings.Setting.CACHE_BYTES).orElse(1L) > 0;
     }

@@ -102,6 +102,10 @@ public final class SourceReader {
         return time;
     }
 
+    boolean hasTimeInValue() {
+        return timeColumn >= firstValue;
+    }
+
     private long uncheckedTime(Key key, Object[] row, long timestamp) {
         if (eventTime != null && timeColumn < firstKey + keyCount) {
             return eventTime.applyAsLong(key == null ? null : key.part(timeColumn - firstKey));

@@ -11,6 +11,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
  * @param failure why it can't be read, or null
  * @param warning what reading it has changed, or null
  * @param isFuture whether its time is too far ahead of the clock to be believed
+ * @param validTime the time to which it moves its partition; -1 if it moves nothing
  */
 public record SourceRow(
         ConsumerRecord<byte[], byte[]> record,
@@ -19,7 +20,8 @@ public record SourceRow(
         long time,
         Failure failure,
         String warning,
-        boolean isFuture) {
+        boolean isFuture,
+        long validTime) {
     /** @param inKey false for the value or the time */
     public record Failure(String reason, boolean inKey) {}
 
@@ -34,16 +36,21 @@ public record SourceRow(
             if (values != null) {
                 reader.complete(values, key, time, record.partition(), record.offset(), record.headers());
             }
-            return new SourceRow(record, key, values, time, null, reader.takeWarning(), time > latest);
+            // The timestamp of a null value may be years from the times in the column of the others.
+            boolean isValid = time <= latest && (values != null || !reader.hasTimeInValue());
+            return new SourceRow(
+                    record, key, values, time, null, reader.takeWarning(), time > latest, isValid ? time : -1);
         } catch (RowException unreadable) {
             return new SourceRow(
-                    record, null, null, -1, new Failure(unreadable.getMessage(), inKey), reader.takeWarning(), false);
+                    record,
+                    null,
+                    null,
+                    -1,
+                    new Failure(unreadable.getMessage(), inKey),
+                    reader.takeWarning(),
+                    false,
+                    -1);
         }
-    }
-
-    /** The time to which it moves its partition; -1 if it moves nothing. */
-    public long validTime() {
-        return isFuture ? -1 : time;
     }
 
     public String place() {

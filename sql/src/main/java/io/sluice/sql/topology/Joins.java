@@ -122,7 +122,12 @@ final class Joins {
         return windows.after(Duration.ofMillis(within.after()));
     }
 
-    static Rows of(Step.ForeignKeyJoin join, Rows left, Rows right, Environment environment) {
+    static Rows of(
+            Step.ForeignKeyJoin join,
+            Rows left,
+            Rows right,
+            Materialized<Key, Object[], KeyValueStore<Bytes, byte[]>> store,
+            Environment environment) {
         Projection foreignKey = environment.compiler(join.left().shape()).projection(join.expressions());
         Evaluation evaluation = environment.evaluation();
         Function<Object[], Key> extractor = row -> {
@@ -135,8 +140,6 @@ final class Joins {
                         Partitioners.of(
                                 join.rightPartitioning(), join.right().shape().key(), environment))
                 .withName(join.name());
-        Materialized<Key, Object[], KeyValueStore<Bytes, byte[]>> store = InternalSerdes.store(
-                join.name(), InternalSerdes.keys(join.shape()), join.shape().types(), environment);
         return Rows.of(
                 join.type() == JoinType.INNER
                         ? left.table().join(right.table(), extractor, joiner(join), partitions, store)

@@ -91,6 +91,11 @@ final class MergedSources {
         return current != null && current.record().topic().equals(topic);
     }
 
+    /** False while an operator emits what it has held back. */
+    boolean isReading() {
+        return current != null;
+    }
+
     boolean isReadingFuture() {
         return current != null && current.isFuture();
     }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.sql.topology;
 
+import io.sluice.sql.evaluation.Problems;
 import io.sluice.sql.source.Key;
 import io.sluice.sql.syntax.Window;
 import java.time.Duration;
@@ -11,22 +12,68 @@ import org.apache.kafka.streams.kstream.KTable;
 import org.apache.kafka.streams.kstream.Materialized;
 import org.apache.kafka.streams.kstream.SessionWindows;
 import org.apache.kafka.streams.kstream.Windowed;
+import org.apache.kafka.streams.processor.api.ContextualFixedKeyProcessor;
+import org.apache.kafka.streams.processor.api.FixedKeyProcessorContext;
+import org.apache.kafka.streams.processor.api.FixedKeyRecord;
+import org.apache.kafka.streams.processor.api.Record;
 import org.apache.kafka.streams.state.SessionStore;
 
 /** The sessions of a partitioned plan, whose state is in a session store of Streams. */
-record PartitionedSessions(Aggregation aggregation, Window window) {
+final class PartitionedSessions {
     /** Stands for null while a deletion passes the filter. */
     private static final Object[] DELETED = {};
 
+    private final Aggregation aggregation;
+    private final Window window;
+    private final Clock.Factory clocks;
+    private final Problems problems;
+    private boolean wasAdded;
+
+    PartitionedSessions(Aggregation aggregation, Window window, Clock.Factory clocks, Problems problems) {
+        this.aggregation = aggregation;
+        this.window = window;
+        this.clocks = clocks;
+        this.problems = problems;
+    }
+
+    /** Streams drops a late row without telling us, and forgets at a restart which sessions are closed. */
+    private final class LateRows extends ContextualFixedKeyProcessor<Key, Object[], Object[]> {
+        private Clock clock;
+        private long oldestAtStart;
+
+        @Override
+        public void init(FixedKeyProcessorContext<Key, Object[]> context) {
+            super.init(context);
+            clock = clocks.of(context);
+            oldestAtStart =
+                    clock.watermark().closed() - window.size() - window.grace().orElseThrow();
+        }
+
+        @Override
+        public void process(FixedKeyRecord<Key, Object[]> record) {
+            wasAdded = false;
+            if (record.timestamp() >= oldestAtStart) {
+                context().forward(record);
+            }
+            if (!wasAdded) {
+                clock.dropLate(new Record<>(record.key(), record.value(), record.timestamp()), false, problems);
+            }
+        }
+    }
+
     KStream<Key, Object[]> applyTo(KStream<Key, Object[]> input) {
         Materialized<Key, Object[], SessionStore<Bytes, byte[]>> store = aggregation.store();
-        KTable<Windowed<Key>, Object[]> rows = input.groupByKey(aggregation.grouped())
+        KTable<Windowed<Key>, Object[]> rows = input.processValues(LateRows::new)
+                .groupByKey(aggregation.grouped())
                 .windowedBy(SessionWindows.ofInactivityGapAndGrace(
                         Duration.ofMillis(window.size()),
                         Duration.ofMillis(window.grace().orElseThrow())))
                 .aggregate(
                         aggregation::initial,
-                        aggregation::add,
+                        (key, row, state) -> {
+                            wasAdded = true;
+                            return aggregation.add(key, row, state);
+                        },
                         (key, earlier, later) -> merge(earlier, later),
                         (aggregation.isCached() ? store : store.withCachingDisabled())
                                 .withRetention(Aggregation.retention(window)))

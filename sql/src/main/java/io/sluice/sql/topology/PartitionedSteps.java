@@ -78,10 +78,8 @@ final class PartitionedSteps extends Steps {
     KStream<Key, Object[]> windows(Step.Aggregate step, Aggregation aggregation, KStream<Key, Object[]> rows) {
         Window window = step.window().orElseThrow();
         return Aggregation.hasSessions(step)
-                ? new PartitionedSessions(aggregation, window)
-                        .applyTo(
-                                withoutLate(rows, window.size() + window.grace().orElseThrow()))
-                : rows.process(new StreamGroups(
+                ? new PartitionedSessions(aggregation, window, clocks, environment.problems()).applyTo(rows)
+: rows.process(new StreamGroups(
                         step,
                         aggregation,
                         GroupStore.inSegments(step.name(), window, aggregation, environment),
@@ -96,7 +94,7 @@ final class PartitionedSteps extends Steps {
                 .process(new FinalWindows(step, clocks, environment));
     }
 
-    /** The operators of Streams would drop these rows without telling us, or take them after a restart. */
+    /** The join of Streams would drop these rows without telling us, or take them after a restart. */
     private KStream<Key, Object[]> withoutLate(KStream<Key, Object[]> rows, long kept) {
         return rows.processValues(() -> new ContextualFixedKeyProcessor<Key, Object[], Object[]>() {
             private Clock clock;

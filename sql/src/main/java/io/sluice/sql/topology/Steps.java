@@ -11,6 +11,7 @@ import io.sluice.sql.expression.Projection;
 import io.sluice.sql.plan.Plan;
 import io.sluice.sql.plan.Shape;
 import io.sluice.sql.plan.Step;
+import io.sluice.sql.plan.Timing;
 import io.sluice.sql.source.Key;
 import io.sluice.sql.source.SourceReader;
 import io.sluice.sql.syntax.Expression;
@@ -24,9 +25,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.kstream.KStream;
+import org.apache.kafka.streams.kstream.Materialized;
 import org.apache.kafka.streams.kstream.Repartitioned;
+import org.apache.kafka.streams.state.KeyValueStore;
 
 /** Adds the steps of a plan to a topology. The subclasses decide how rows come in, and how time passes. */
 abstract sealed class Steps permits MergedSteps, PartitionedSteps {
@@ -65,7 +69,7 @@ abstract sealed class Steps permits MergedSteps, PartitionedSteps {
                     environment.formats(),
                     i -> needed.test(scan.shape().columns().get(i).name()));
             return Rows.of(
-                    scan(scan, reader, new Admission(scan, plan, environment)), scan.name(), scan.shape(), environment);
+                    scan(scan, reader, new Admission(scan, plan, environment)), table(scan.name(), scan.shape()));
         } else if (step instanceof Step.Filter filter) {
             return filter(filter);
         } else if (step instanceof Step.Explode explode) {
@@ -80,12 +84,23 @@ abstract sealed class Steps permits MergedSteps, PartitionedSteps {
         } else if (step instanceof Step.Join join) {
             return join(join);
         } else if (step instanceof Step.ForeignKeyJoin join) {
-            return Joins.of(join, build(join.left()), build(join.right()), environment);
+            return Joins.of(
+                    join, build(join.left()), build(join.right()), table(join.name(), join.shape()), environment);
         } else if (step instanceof Step.Aggregate aggregate) {
             return aggregate(aggregate, Optional.empty());
         }
         Step.FinalWindows closing = (Step.FinalWindows) step;
         return Rows.of(finalWindows(closing, build(closing.input()).stream()));
+    }
+
+    /**
+     * A join of tables must see each change before the other side changes. Behind caches, it would give a pair twice if both
+     * sides came within one commit, and keep it if both were deleted.
+     */
+    private Materialized<Key, Object[], KeyValueStore<Bytes, byte[]>> table(String name, Shape shape) {
+        Materialized<Key, Object[], KeyValueStore<Bytes, byte[]>> store =
+                InternalSerdes.store(name, InternalSerdes.keys(shape), shape.types(), environment);
+        return plan.has(Timing::joinsTables) ? store.withCachingDisabled() : store;
     }
 
     /** For a filter: reports the row unless it is kept. */
@@ -247,6 +262,6 @@ abstract sealed class Steps permits MergedSteps, PartitionedSteps {
                         .withName(step.name())
                         .withNumberOfPartitions(step.partitioning().count())
                         .withStreamPartitioner(Partitioners.of(step.partitioning(), shape.key(), environment)));
-        return Rows.of(moved, step.name() + "-table", shape, environment);
+        return Rows.of(moved, table(step.name() + "-table", shape));
     }
 }

@@ -117,7 +117,7 @@ final class StreamGroups implements ProcessorSupplier<Key, Object[], Key, Object
                 cache.flushCache();
                 firstEnd = Long.MAX_VALUE;
             }
-            store.expire(aggregation.closedAt(clock) - grace, clock);
+            store.expire(clock.watermark().expired() - grace, clock);
         }
 
         private void add(Slot slot, Record<Key, Object[]> record) {

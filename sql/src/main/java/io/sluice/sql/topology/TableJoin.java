@@ -76,6 +76,7 @@ final class TableJoin implements ProcessorSupplier<Key, Object[], Key, Object[]>
         @Override
         public void process(Record<Key, Object[]> record) {
             if (record.value() == Clock.ADVANCED) {
+                streamTime = Math.max(streamTime, record.timestamp());
                 store.expire(clock.watermark().versions() - VERSIONS_KEPT_MS - 1, clock);
             } else if (sources.isReading(table.topic())) {
                 update(
@@ -100,13 +101,12 @@ final class TableJoin implements ProcessorSupplier<Key, Object[], Key, Object[]>
         private void update(byte[] key, Object[] row, long time) {
             Interval last = store.latest(key);
             boolean exists = last != null && last.end() == IntervalStore.OPEN;
-            long start = last == null ? time : Math.max(time, exists ? last.start() : last.end() + 1);
+            long start = last == null ? time : Math.max(time, last.start());
             if (row != null) {
-                if (exists) {
-                    store.putEarlier(key, new Interval(last.start(), start - 1, last.value()));
-                } else if (last != null) {
-                    store.putEarlier(key, last);
-                    store.putEarlier(key, new Interval(last.end() + 1, start - 1, DELETED));
+                if (last != null) {
+                    long end = Math.min(last.end(), start - 1);
+                    store.putEarlier(key, new Interval(last.start(), end, last.value()));
+                    store.putEarlier(key, new Interval(end + 1, start - 1, DELETED));
                 }
                 store.putLatest(key, new Interval(start, IntervalStore.OPEN, Bytes.wrap(rows.write(row))), last);
                 isEmpty = false;
@@ -129,8 +129,8 @@ final class TableJoin implements ProcessorSupplier<Key, Object[], Key, Object[]>
             if (!earlier.isEmpty()) {
                 return earlier.get(0).value();
             }
-            wasAhead |= last.start() > streamTime;
-            if (!wasAhead && time >= streamTime - VERSIONS_KEPT_MS) {
+            wasAhead |= last.start() > streamTime && sources.isReading();
+            if (!wasAhead && time >= clock.watermark().versions() - VERSIONS_KEPT_MS) {
                 return DELETED;
             }
             // Compaction, a cache or another clock may hide the version, and no match at all would surprise more.

@@ -156,20 +156,19 @@ final class Simulation {
                     new PartitionQueue.Reader(
                             0,
                             partition.kind == Kind.TABLE,
-                            record -> new SourceRow(
+                            record -> row(
                                     record,
-                                    null,
-                                    null,
-                                    partition.log.get((int) record.offset()).time(),
-                                    null,
-                                    null,
-                                    false)),
+                                    partition.log.get((int) record.offset()).time())),
                     partition.fetched,
                     old == null || mistake == Mistake.RESTART_FORGETS_TIMES ? -1 : old.newest(),
                     now);
             merge.add(partition.queue);
         }
         askedAt = now;
+    }
+
+    static SourceRow row(ConsumerRecord<byte[], byte[]> record, long time) {
+        return new SourceRow(record, null, null, time, null, null, false, time);
     }
 
     private void fetch(Partition partition, int most) {
@@ -216,7 +215,8 @@ final class Simulation {
                     "lateness does not follow from the partition");
             for (Partition other : partitions) {
                 require(
-                        other.kind == Kind.SLOW
+                        (own.kind == Kind.TABLE && other.kind != Kind.TABLE)
+                                || other.kind == Kind.SLOW
                                 || other.kind == Kind.UNORDERED
                                 || other.oldestLeft() + GRACE >= row.time(),
                         "a row is overtaken");

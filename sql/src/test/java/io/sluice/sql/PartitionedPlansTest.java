@@ -1,0 +1,78 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.sql;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sluice.sql.evaluation.Counts;
+import io.sluice.sql.format.all.Formats;
+import io.sluice.sql.run.Counters;
+import io.sluice.sql.topology.Environment;
+import io.sluice.sql.topology.Topologies;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.OptionalInt;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.apache.kafka.streams.Topology;
+import org.apache.kafka.streams.TopologyTestDriver;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A stored plan with a task for each partition can't avoid every wrong result, but it tells of them. */
+class PartitionedPlansTest {
+    @TempDir
+    Path folder;
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SELECT k, COUNT(*) FROM l WINDOW TUMBLING (SIZE 10 MILLISECONDS, GRACE PERIOD 0 SECONDS) GROUP BY k",
+                "SELECT k, COUNT(*) FROM l WINDOW TUMBLING (SIZE 10 MILLISECONDS) GROUP BY k EMIT FINAL",
+                "SELECT k, COUNT(*) FROM l WINDOW SESSION (10 MILLISECONDS, GRACE PERIOD 0 SECONDS) GROUP BY k",
+                "SELECT l.k, b FROM l JOIN r WITHIN 10 MILLISECONDS GRACE PERIOD 0 SECONDS ON l.k = r.k"
+            })
+    void lateRowsAndRowsFromTheFutureAreCounted(String select) {
+        Counts counts = run(select, "l2", "x", 100, 7_450_000_000_000L, 101, 5);
+
+        assertThat(counts.dropped()).isEqualTo(Map.of("future", 1L, "late", 1L));
+    }
+
+    @Test
+    void anOpenSessionTakesAnOldRow() {
+        String select = "SELECT k, COUNT(*) FROM l WINDOW SESSION (10 MILLISECONDS, GRACE PERIOD 0 SECONDS) GROUP BY k";
+
+        assertThat(run(select, "l2", "x", 0, 10, 20, 30, 5)).isEqualTo(Counts.NONE);
+    }
+
+    /** The driver puts each record into partition 0. */
+    @ParameterizedTest
+    @CsvSource({"a, 0", "d, 1"})
+    void aKeyInAnotherPartitionThanTheJoinAssumesIsAnError(String key, int errors) {
+        assertThat(run("SELECT a, c FROM l JOIN t ON a = t.k", "t2", key, 0).errors())
+                .isEqualTo(errors);
+    }
+
+    private Counts run(String select, String topic, String key, long... times) {
+        Planning planning = new Planning(Limits.DEFAULT);
+        planning.run("""
+                CREATE STREAM l (k STRING KEY, a STRING) WITH (kafka_topic = 'l2', value_format = 'JSON');
+                CREATE STREAM r (k STRING KEY, b INT) WITH (kafka_topic = 'r2', value_format = 'JSON');
+                CREATE TABLE t (k STRING PRIMARY KEY, c INT) WITH (kafka_topic = 't2', value_format = 'JSON');
+                CREATE %s o AS %s""".formatted(select.contains("JOIN") ? "STREAM" : "TABLE", select));
+        Counters counters = new Counters();
+        Topology topology = Topologies.partitioned(
+                planning.partitioned(select),
+                planning.catalog().source(Name.unquoted("o")),
+                name -> OptionalInt.empty(),
+                new Environment(new Formats(null, Limits.DEFAULT), Limits.DEFAULT, counters, false, true));
+        try (TopologyTestDriver driver = new TopologyTestDriver(topology, DrivenQuery.settings(0, folder))) {
+            for (long time : times) {
+                driver.createInputTopic(topic, new StringSerializer(), new StringSerializer())
+                        .pipeInput(key, "{}", time);
+            }
+        }
+        return counters.counts();
+    }
+}
