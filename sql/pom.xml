@@ -15,6 +15,7 @@
   <properties>
     <!-- the last module that deploy waits for -->
     <sluice.unit.forks>2</sluice.unit.forks>
+    <sluice.test.fixture>oracle</sluice.test.fixture>
   </properties>
 
   <dependencies>

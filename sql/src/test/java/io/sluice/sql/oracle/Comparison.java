@@ -1,9 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.sql.oracle;
 
+import io.sluice.schemas.Json;
 import io.sluice.sql.cases.Case;
 import io.sluice.sql.cases.CaseRun;
 import io.sluice.testing.Seed;
+import io.sluice.testing.oracle.Batch;
+import io.sluice.testing.oracle.Data;
+import io.sluice.testing.oracle.Queries;
+import io.sluice.testing.oracle.Text;
+import io.sluice.testing.oracle.Timing;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -20,7 +26,7 @@ record Comparison(long seed, Text query, Data data) {
     static Stream<Comparison> all() {
         return new Random(Seed.get()).longs().mapToObj(seed -> {
             Random random = new Random(seed);
-            Text query = new Queries(random).next();
+            Text query = new Queries(random, Timing.SHUFFLED).next().text();
             // an outer join writes a late record at once, and again when its match comes
             return new Comparison(
                     seed, query, Data.random(random, query.ours().matches(".*(LEFT|RIGHT|FULL) JOIN r .*")));
@@ -36,13 +42,17 @@ record Comparison(long seed, Text query, Data data) {
                     new Case.Select("SELECT * FROM result", null, Batch.rows(query.standard(), data), null, null);
             Map<String, String> settings = Map.of("cache.max.bytes.buffering", seed % 2 == 0 ? "0" : "1000000");
             List<Case.Message> inputs =
-                    data.rows().stream().map(Data.Row::message).toList();
+                    data.rows().stream().map(Comparison::message).toList();
             return CaseRun.failure(new Case(
                             "oracle", settings, null, statements, null, null, inputs, null, false, List.of(result)))
                     .map(reason -> this + reason);
         } catch (SQLException | IOException failure) {
             throw new IllegalStateException(toString(), failure);
         }
+    }
+
+    private static Case.Message message(Data.Row row) {
+        return new Case.Message(row.topic(), Json.MAPPER.valueToTree(row.id()), row.value(), row.ts(), null, null);
     }
 
     @Override

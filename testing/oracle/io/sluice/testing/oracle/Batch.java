@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.sql.oracle;
+package io.sluice.testing.oracle;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.sluice.schemas.Json;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
@@ -30,6 +30,10 @@ import org.apache.calcite.sql.type.SqlTypeName;
 
 /** Answers a query in standard SQL with Apache Calcite, which shares no code with our engine. */
 public final class Batch {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final List<String> COLUMNS = List.of("id", "seq", "g", "a", "b", "ts", "next_ts");
+    private static final int WINDOWS_PER_ROW_MAX = 6;
+
     static {
         // Calcite's simplifier asserts that a type allows null, which it does not always. Its results are compared
         // anyway
@@ -43,23 +47,22 @@ public final class Batch {
         return value == null ? fallback : value;
     }
 
-    static List<JsonNode> rows(String query, Data data) throws SQLException {
+    public static List<JsonNode> rows(String query, Data data) throws SQLException {
         // this rule takes some conditions with CASE for false on nulls, and then drops rows of an outer join
         Consumer<RelOptPlanner> rules = planner -> planner.removeRule(CoreRules.FILTER_INTO_JOIN);
         Hook.Closeable hook = Hook.PLANNER.addThread(rules);
         try (hook;
                 Connection connection = DriverManager.getConnection("jdbc:calcite:caseSensitive=false")) {
             SchemaPlus schema = connection.unwrap(CalciteConnection.class).getRootSchema();
-            Stream.of("s", "r", "t", "u")
-                    .forEach(name ->
-                            schema.add(name, new Table(List.of("id", "seq", "g", "a", "b", "ts"), data.batch(name))));
+            Stream.of("s", "r", "t", "u").forEach(name -> schema.add(name, new Table(COLUMNS, data.batch(name))));
+            schema.add("t_versions", new Table(COLUMNS, data.versions("t")));
             schema.add("OR_ELSE", ScalarFunctionImpl.create(Batch.class, "orElse"));
             schema.add(
-                    "times",
+                    "hops",
                     new Table(
-                            List.of("x"),
-                            IntStream.range(0, Data.LAST_TIME)
-                                    .mapToObj(time -> new Object[] {time})
+                            List.of("back"),
+                            IntStream.range(0, WINDOWS_PER_ROW_MAX)
+                                    .mapToObj(back -> new Object[] {back})
                                     .toList()));
             try (PreparedStatement statement = connection.prepareStatement(query);
                     ResultSet result = statement.executeQuery()) {
@@ -69,7 +72,7 @@ public final class Batch {
                     for (int i = 1; i <= result.getMetaData().getColumnCount(); i++) {
                         row.add(result.getObject(i));
                     }
-                    rows.add(Json.MAPPER.valueToTree(row));
+                    rows.add(JSON.valueToTree(row));
                 }
                 return rows;
             }
@@ -93,7 +96,7 @@ public final class Batch {
                                 column,
                                 column.equals("g")
                                         ? SqlTypeName.VARCHAR
-                                        : column.equals("ts") ? SqlTypeName.BIGINT : SqlTypeName.INTEGER)
+                                        : column.endsWith("ts") ? SqlTypeName.BIGINT : SqlTypeName.INTEGER)
                         .nullable(true);
             }
             return row.build();

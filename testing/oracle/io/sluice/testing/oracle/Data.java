@@ -1,44 +1,48 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.sql.oracle;
+package io.sluice.testing.oracle;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.sluice.schemas.Json;
-import io.sluice.sql.cases.Case;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
 
 /**
- * Random records: for the streams {@code s} and {@code r}, and for the tables {@code t} and {@code u}. All four have
- * the same columns. The tables' records come first, so that a stream meets their final rows.
+ * Records for the streams {@code s} and {@code r}, and for the tables {@code t} and {@code u}. All four have
+ * the same columns.
  */
-record Data(List<Row> rows) {
+public record Data(List<Row> rows) {
     /** Far enough from the last row to close every window of a join. */
-    static final long END = 1_000;
+    private static final long END = 1_000;
 
-    static final int LAST_TIME = 60;
+    private static final int LAST_TIME = 60;
 
     /** @param seq its place among all rows; null for a record that deletes a row */
-    record Row(String topic, int id, Integer seq, String g, Integer a, Integer b, long ts) {
-        Case.Message message() {
-            JsonNode value = seq == null
+    public record Row(String topic, Integer id, Integer seq, String g, Integer a, Integer b, long ts) {
+        /** Each stream ends with such a row, which closes the windows of all others. */
+        public static Row last(String topic, int seq, long ts) {
+            return new Row(topic, 9, seq, "end", 9, 0, ts);
+        }
+
+        public JsonNode value() {
+            return seq == null
                     ? null
-                    : Json.MAPPER
-                            .createObjectNode()
+                    : JsonNodeFactory.instance
+                            .objectNode()
                             .put("seq", seq)
                             .put("g", g)
                             .put("a", a)
                             .put("b", b)
                             .put("ts", ts);
-            return new Case.Message(topic, Json.MAPPER.getNodeFactory().numberNode(id), value, ts, null, null);
         }
     }
 
-    static Data random(Random random, boolean inOrder) {
+    /** The tables' records come first, so that a stream meets their final rows. */
+    public static Data random(Random random, boolean inOrder) {
         List<Row> rows = new ArrayList<>();
         for (int i = 0; i < 44; i++) {
             boolean isTable = i < 20;
@@ -56,16 +60,16 @@ record Data(List<Row> rows) {
         if (inOrder) {
             rows.sort(Comparator.comparingLong(Row::ts));
         }
-        rows.add(new Row("s", 9, rows.size(), "end", 9, 0, END));
-        rows.add(new Row("r", 9, rows.size(), "end", 9, 0, END));
+        rows.add(Row.last("s", rows.size(), END));
+        rows.add(Row.last("r", rows.size(), END));
         return new Data(rows);
     }
 
-    private static <T> T orNull(Random random, T value) {
+    public static <T> T orNull(Random random, T value) {
         return random.nextInt(6) == 0 ? null : value;
     }
 
-    static List<String> definitions() {
+    public static List<String> definitions() {
         return Stream.of("s", "r", "t", "u")
                 .map(name -> (isTable(name)
                                 ? "CREATE TABLE " + name + " (id INT PRIMARY"
@@ -75,19 +79,33 @@ record Data(List<Row> rows) {
                 .toList();
     }
 
-    static boolean isTable(String name) {
+    public static boolean isTable(String name) {
         return name.equals("t") || name.equals("u");
     }
 
     /** What a database would hold in the end. */
     List<Object[]> batch(String name) {
-        Map<Integer, Row> last = new LinkedHashMap<>();
-        rows.stream()
-                .filter(row -> row.topic.equals(name))
-                .forEach(row -> last.put(isTable(name) ? row.id : row.seq, row));
-        return last.values().stream()
-                .filter(row -> row.seq != null)
-                .map(row -> new Object[] {row.id, row.seq, row.g, row.a, row.b, row.ts})
+        return versions(name).stream()
+                .filter(row -> row[row.length - 1].equals(Long.MAX_VALUE))
                 .toList();
+    }
+
+    /** Every row that there ever was, followed by the time at which it was replaced or deleted. */
+    List<Object[]> versions(String name) {
+        List<Object[]> versions = new ArrayList<>();
+        Map<Integer, Object[]> current = new HashMap<>();
+        for (Row row : rows) {
+            if (row.topic.equals(name)) {
+                Object[] version = {row.id, row.seq, row.g, row.a, row.b, row.ts, Long.MAX_VALUE};
+                Object[] replaced = isTable(name) ? current.put(row.id, version) : null;
+                if (replaced != null) {
+                    replaced[replaced.length - 1] = row.ts;
+                }
+                if (row.seq != null) {
+                    versions.add(version);
+                }
+            }
+        }
+        return versions;
     }
 }

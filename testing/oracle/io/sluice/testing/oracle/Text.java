@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.sql.oracle;
+package io.sluice.testing.oracle;
 
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** One piece of a query, in our dialect and in standard SQL. */
-record Text(String ours, String standard) {
+public record Text(String ours, String standard) {
     static Text same(Object text) {
         return new Text(text.toString(), text.toString());
     }
