@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.sql.topology;
 
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import io.sluice.sql.evaluation.Evaluation;
 import io.sluice.sql.expression.Projection;
 import io.sluice.sql.plan.Step;
@@ -140,10 +142,20 @@ final class Joins {
                         Partitioners.of(
                                 join.rightPartitioning(), join.right().shape().key(), environment))
                 .withName(join.name());
-        return Rows.of(
-                join.type() == JoinType.INNER
-                        ? left.table().join(right.table(), extractor, joiner(join), partitions, store)
-                        : left.table().leftJoin(right.table(), extractor, joiner(join), partitions, store));
+        // The inner join of Streams keeps a result if its row loses the match and then changes again at once.
+        KTable<Key, Object[]> all = left.table().leftJoin(right.table(), extractor, joiner(join), partitions, store);
+        int rightTime = join.left().shape().columns().size();
+        Supplier<KTable<Key, Object[]>> matched = () -> all.filter((key, row) -> row[rightTime] != null);
+        return join.type() == JoinType.LEFT ? Rows.of(all) : new Rows(() -> withAllDeletions(all, matched), matched);
+    }
+
+    /** As in ksqlDB, the deletion of a row without a match is written too. Each change passes the two branches in order. */
+    private static KStream<Key, Object[]> withAllDeletions(KTable<Key, Object[]> all, Supplier<KTable<Key, Object[]>> matched) {
+        AtomicBoolean isDeletion = new AtomicBoolean();
+        return all.toStream()
+                .peek((key, row) -> isDeletion.set(row == null))
+                .filter((key, row) -> row == null)
+                .merge(matched.get().toStream().filter((key, row) -> !isDeletion.get()));
     }
 
     private static Serde<Object[]> rows(Step step) {

@@ -79,7 +79,7 @@ final class PartitionedSteps extends Steps {
         Window window = step.window().orElseThrow();
         return Aggregation.hasSessions(step)
                 ? new PartitionedSessions(aggregation, window, clocks, environment.problems()).applyTo(rows)
-: rows.process(new StreamGroups(
+                : rows.process(new StreamGroups(
                         step,
                         aggregation,
                         GroupStore.inSegments(step.name(), window, aggregation, environment),

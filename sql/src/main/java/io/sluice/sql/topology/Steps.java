@@ -95,12 +95,17 @@ abstract sealed class Steps permits MergedSteps, PartitionedSteps {
 
     /**
      * A join of tables must see each change before the other side changes. Behind caches, it would give a pair twice if both
-     * sides came within one commit, and keep it if both were deleted.
+     * sides came within one commit, and keep it if both were deleted. An aggregate must see each change to count
+     * those without a group.
      */
     private Materialized<Key, Object[], KeyValueStore<Bytes, byte[]>> table(String name, Shape shape) {
         Materialized<Key, Object[], KeyValueStore<Bytes, byte[]>> store =
                 InternalSerdes.store(name, InternalSerdes.keys(shape), shape.types(), environment);
-        return plan.has(Timing::joinsTables) ? store.withCachingDisabled() : store;
+        boolean needsEachChange = plan.has(step -> Timing.joinsTables(step)
+                || (step instanceof Step.Aggregate groups
+                        && groups.input().shape().isTable()
+                        && !(groups.input() instanceof Step.Scan)));
+        return needsEachChange ? store.withCachingDisabled() : store;
     }
 
     /** For a filter: reports the row unless it is kept. */
