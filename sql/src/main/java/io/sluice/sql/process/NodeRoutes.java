@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.sql.process;
 
+import io.sluice.sql.evaluation.Counts;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -232,12 +233,15 @@ final class NodeRoutes {
             reached.put(limit.setting(), services.resources().limits().timesReached(limit));
         }
         status.putPOJO("lookedUp", services.lookups().latestTopics());
+        Counts counts = services.resources().rowErrors().counts();
         StateFolder state = services.resources().state();
         return status.put("live", services.live().count())
                 .put("lookups", services.lookups().running())
                 .put("copies", services.lookups().copies())
                 .put("stateBytes", StateFolder.bytes(state.queries()) + StateFolder.bytes(state.temporary()))
-                .put("rowErrors", services.resources().rowErrors().counts().errors());
+                .put("rowErrors", counts.errors())
+                .put("rowWarnings", counts.warnings())
+                .putPOJO("dropped", counts.dropped());
     }
 
     private static byte[] list(String name, List<?> items) {

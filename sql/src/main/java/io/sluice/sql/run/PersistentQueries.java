@@ -106,29 +106,6 @@ public final class PersistentQueries {
                                 .isEmpty()));
     }
 
-    /** The records that the query has not committed yet, on all nodes. Empty if that can't be found out. */
-    public OptionalLong lag(PersistentQuery query) {
-        try {
-            return OptionalLong.of(resources
-                    .clients()
-                    .as(query.origin().login(), query.job(), client -> lag(Names.application(query.job()), client)));
-        } catch (KafkaException unknown) {
-            return OptionalLong.empty();
-        }
-    }
-
-    /** A partition of an internal topic has no offset until its first commit. */
-    private static long lag(String group, Client client) {
-        Map<TopicPartition, Long> done = new HashMap<>();
-        Members.of(group, client)
-                .forEach(member -> member.assignment().topicPartitions().forEach(partition -> done.put(partition, 0L)));
-        Client.await(client.admin().listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata())
-                .forEach((partition, committed) -> done.put(partition, committed.offset()));
-        return client.offsets(done.keySet(), OffsetSpec.latest(), IsolationLevel.READ_UNCOMMITTED).entrySet().stream()
-                .mapToLong(end -> Math.max(0, end.getValue() - done.get(end.getKey())))
-                .sum();
-    }
-
     /** Any thread. */
     public void close(Duration timeout) {
         closed = true;

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.sql.statement;
 
+import io.sluice.sql.run.Progress;
+import io.sluice.sql.evaluation.Counts;
+import java.util.TreeMap;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
@@ -22,6 +25,9 @@ import java.util.stream.Stream;
 
 /** Sources and queries as JSON, as far as one caller may see them. */
 public final class Descriptions {
+    private static final String CREATE_AGAIN = "An earlier release has planned this query, so its result can depend on"
+            + " how its sources are partitioned. Terminate it and create it again";
+
     private final Services services;
     private final Snapshot snapshot;
     private final Caller caller;
@@ -62,11 +68,7 @@ public final class Descriptions {
 
     public List<ObjectNode> queries() {
         List<ObjectNode> all = new ArrayList<>();
-        for (PersistentQuery query : visible.queries()) {
-            ObjectNode json = query(query);
-            services.queries().lag(query).ifPresent(lag -> json.put("lag", lag));
-            all.add(json);
-        }
+        visible.queries().forEach(query -> all.add(query(query)));
         if (!snapshot.unreadableQueries().isEmpty() && visible.isAdministrator()) {
             snapshot.unreadableQueries().forEach((id, reason) -> {
                 ObjectNode json = Json.MAPPER
@@ -76,7 +78,7 @@ public final class Descriptions {
                         .put("reason", reason);
                 Stream.of("owner", "statement", "sink", "sinkTopic", "errorTopic")
                         .forEach(unknown -> json.put(unknown, ""));
-                Stream.of("rate", "errors", "overflows", "stateBytes").forEach(unknown -> json.put(unknown, 0));
+                putCounts(json.put("rate", 0).put("stateBytes", 0), Counts.NONE);
                 Stream.of("sources", "plan").forEach(json::putArray);
                 all.add(json);
             });
@@ -94,16 +96,26 @@ public final class Descriptions {
         ArrayNode sources = json.putArray("sources");
         query.plan().sources().forEach(source -> sources.add(source.name().text()));
         Explanation.lines(query.plan()).forEach(json.putArray("plan")::add);
+        if (query.plan().isPartitioned()) {
+            json.put("advice", CREATE_AGAIN);
+        }
+        Progress progress = Progress.of(query, services.resources().clients());
+        progress.lag().ifPresent(lag -> json.put("lag", lag));
+        putCounts(json, progress.counts().or(() -> run.map(here -> here.errors().counts())).orElse(Counts.NONE));
         return json.put("sink", query.sink().name().text())
                 .put("sinkTopic", query.sink().topic())
                 .put("rate", Math.round(run.map(Run::rate).orElse(0.0) * 10) / 10.0)
-                .put("errors", run.map(here -> here.errors().counts().errors()).orElse(0L))
-                .put(
-                        "overflows",
-                        run.map(here -> here.errors().counts().overflows()).orElse(0L))
                 .put("stateBytes", run.map(Run::stateBytes).orElse(0L))
                 .put("group", Names.application(query.job()))
                 .put("errorTopic", Names.errors(query.job()));
+    }
+
+    private static void putCounts(ObjectNode json, Counts counts) {
+        json.put("errors", counts.errors())
+                .put("overflows", counts.overflows())
+                .put("warnings", counts.warnings())
+                .put("dropped", counts.dropped().values().stream().mapToLong(Long::longValue).sum());
+        new TreeMap<>(counts.dropped()).forEach(json.putObject("droppedBy")::put);
     }
 
     /** As this process knows it. A query that only other processes run counts as running. */

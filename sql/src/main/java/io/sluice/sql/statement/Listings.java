@@ -37,17 +37,20 @@ record Listings(
         Caller caller,
         Map<String, String> variables,
         Connectors connectors) {
-    private static final Map<String, SqlType> NOT_TEXT = Map.of(
-            "partitions", SqlType.INTEGER,
-            "replicas", SqlType.INTEGER,
-            "node", SqlType.INTEGER,
-            "records", SqlType.BIGINT,
-            "tasks", SqlType.INTEGER,
-            "running", SqlType.INTEGER,
-            "lag", SqlType.BIGINT,
-            "errors", SqlType.BIGINT,
-            "overflows", SqlType.BIGINT,
-            "windowed", SqlType.BOOLEAN);
+    private static final Map<String, SqlType> NOT_TEXT = Map.ofEntries(
+            Map.entry("partitions", SqlType.INTEGER),
+            Map.entry("replicas", SqlType.INTEGER),
+            Map.entry("node", SqlType.INTEGER),
+            Map.entry("records", SqlType.BIGINT),
+            Map.entry("tasks", SqlType.INTEGER),
+            Map.entry("running", SqlType.INTEGER),
+            Map.entry("lag", SqlType.BIGINT),
+            Map.entry("errors", SqlType.BIGINT),
+            Map.entry("overflows", SqlType.BIGINT),
+            Map.entry("warnings", SqlType.BIGINT),
+            Map.entry("dropped", SqlType.BIGINT),
+            Map.entry("droppedBy", SqlType.map(SqlType.STRING, SqlType.BIGINT)),
+            Map.entry("windowed", SqlType.BOOLEAN));
 
     ObjectNode show(Show show) {
         String kind = Explanation.lower(show.subject());
@@ -63,7 +66,7 @@ record Listings(
                 members(
                         kind,
                         descriptions.queries().stream(),
-                        "id state sink owner lag errors overflows reason statement");
+                        "id state sink owner lag errors overflows reason statement warnings dropped droppedBy advice");
             case TOPICS -> table(kind, "name partitions replicas", topics(show.all()));
             case TYPES ->
                 table(

@@ -11,19 +11,18 @@ import { execute } from './sql-run.js';
 import { quoted } from './sql-text.js';
 
 /**
- * @typedef {{ id: string, state: string, reason?: string, owner: string, statement: string, sink: string, sinkTopic: string, plan: string[], lag?: number, rate: number,
- *   errors: number, overflows: number, stateBytes: number }} Query
+ * @typedef {{ id: string, state: string, reason?: string, advice?: string, owner: string, statement: string, sink: string, sinkTopic: string, plan: string[], lag?: number, rate: number,
+ *   errors: number, overflows: number, warnings: number, dropped: number, droppedBy: Record<string, number>, stateBytes: number }} Query
  */
-
-const HERE = 'On this node';
 
 /** @type {{ title: string, hint?: string, kind?: string, sort?: (query: Query) => any, cell: (query: Query, before: any) => any }[]} */
 const COLUMNS = [
   { title: 'Query', sort: (query) => query.id, cell: nameOf },
   { title: 'State', sort: (query) => query.state, cell: stateOf },
   { title: 'Lag', hint: 'Records that it has not read yet', kind: 'number', sort: (query) => query.lag, cell: (query) => count(query.lag) },
-  { title: 'Rate', hint: HERE, kind: 'number wide', sort: (query) => query.rate, cell: (query) => rate(query.rate) },
-  { title: 'Errors', hint: HERE, kind: 'number wide', sort: (query) => query.errors, cell: (query) => count(query.errors) },
+  { title: 'Rate', kind: 'number wide', sort: (query) => query.rate, cell: (query) => rate(query.rate) },
+  { title: 'Errors', kind: 'number wide', sort: (query) => query.errors, cell: (query) => count(query.errors) },
+  { title: 'Dropped', hint: 'Rows that it has left out', kind: 'number wide', sort: (query) => query.dropped, cell: (query) => count(query.dropped) },
   { title: 'Writes to', kind: 'wide', cell: (query, before) => link(before, `#/topics/${encodeURIComponent(query.sinkTopic)}`, query.sinkTopic) },
   { title: 'Actions', cell: buttons },
 ];
@@ -37,9 +36,10 @@ const mayControl = (/** @type {Query} */ query) => may('ALTER', samples.session)
 
 /** @param {Query} query @param {Element} [before] */
 function nameOf(query, before) {
-  const box = before ?? h('div', { class: 'named' }, h('button', { type: 'button', class: 'link', 'aria-haspopup': 'dialog', onclick: (event) => details(queryAt(event)) }), h('small', { class: 'reason' }));
+  const box = before ?? h('div', { class: 'named' }, h('button', { type: 'button', class: 'link', 'aria-haspopup': 'dialog', onclick: (event) => details(queryAt(event)) }), h('small', { class: 'reason' }), h('small'));
   say(box.children[0], query.id);
   say(box.children[1], query.reason ?? '');
+  say(box.children[2], query.advice ?? '');
   return box;
 }
 
@@ -78,7 +78,10 @@ function terminate({ id, sinkTopic }) {
 
 /** @param {Query} query */
 function details(query) {
-  const facts = { Owner: query.owner, 'Errors here': count(query.errors), 'Overflows here': count(query.overflows), 'State here': bytes(query.stateBytes) };
+  const facts = {
+    Owner: query.owner, State: bytes(query.stateBytes), Errors: count(query.errors), Warnings: count(query.warnings), Overflows: count(query.overflows), Dropped: count(query.dropped),
+    ...Object.fromEntries(Object.entries(query.droppedBy ?? {}).map(([reason, rows]) => [`Dropped: ${reason}`, count(rows)])),
+  };
   const errors = h('div', { class: 'errors' });
   const problem = problemLine();
   const box = dialog(query.id,
@@ -89,7 +92,7 @@ function details(query) {
   box.classList.add('query');
   if (!mayControl(query)) return;
   get(`v1/sql/queries/${encodeURIComponent(query.id)}/errors`).then((answer) => {
-    renew(errors, answer.errors, (error) => h('p', null, h('small', null, `${time(new Date(error.time).getTime())} · ${error.place}`), error.reason));
+    renew(errors, answer.errors, (error) => h('p', null, h('small', null, `${time(new Date(error.time).getTime())} · ${error.kind ?? 'error'} · ${error.place}`), error.reason));
     if (!answer.errors.length) say(errors, 'None.');
   }, (error) => problem.tell(error.message));
 }

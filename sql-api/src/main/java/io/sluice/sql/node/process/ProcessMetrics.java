@@ -33,6 +33,10 @@ public final class ProcessMetrics {
         meters.gauge("sql.state.bytes", "state on the disk", () -> value("/stateBytes"));
         meters.counter(
                 "sql.row.errors", "records that could not be read, and failed expressions", counter("/rowErrors"));
+        meters.counter("sql.row.warnings", "rows that were kept, but may be wrong", counter("/rowWarnings"));
+        for (String reason : List.of("unreadable", "unwritable", "no_key", "no_value", "late", "future", "retention")) {
+            meters.counter("sql.rows.dropped", "rows that were left out", counter("/dropped/" + reason), "reason", reason);
+        }
         SqlProgram.settingNames()
                 .filter(name -> name.endsWith(".max") || name.endsWith(".timeout.ms"))
                 .filter(name -> !name.equals(Turns.SETTING))
