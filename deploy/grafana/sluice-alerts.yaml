@@ -131,3 +131,23 @@ groups:
         annotations:
           summary: "{{ $value }} partitions on {{ $labels.instance }} have stopped their uploads"
           description: A segment or an object is damaged, or the store does not fit the log. The log of the node says which and why.
+      - alert: SluiceSqlQueriesDown
+        expr: max without (instance, node) (sluice_sql_queries{state=~"stopped|failed"}) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} SQL queries have {{ $labels.state }}"
+          description: SHOW QUERIES has the reason. A stopped query does not start again by itself.
+      - alert: SluiceSqlQueriesStalled
+        expr: max without (instance, node) (sluice_sql_stalled) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} SQL queries run but do not advance"
+          description: SHOW QUERIES has the reason, and logs/sql.log the warnings of Kafka Streams.
+      - alert: SluiceSqlRecordsExpired
+        expr: increase(sluice_sql_rows_dropped_total{reason="retention"}[15m]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "Records were deleted before a SQL query on {{ $labels.instance }} had read them"
+          description: SHOW QUERIES names the query in droppedBy. Raise the retention of its sources.

@@ -20,6 +20,7 @@ const CASES = [
   [{ details: [{ node: 1, disk: { free: 600, total: 1_024, uploaded: 190 } }], history: { times: [0, 1_800_000, 3_600_000], diskFree: { 1: [800, 700, 600] } } }, []],
   [{ details: [{ node: 1, disk: { free: 600, total: 1_024, uploaded: 10 } }], history: { times: [0, 1_800_000, 3_600_000], diskFree: { 1: [800, 700, 600] } } }, ['warn The disk of node 1 will be full in about 3.0 h: 600 B of 1.0 KiB are free']],
   [{ queries: { queries: [{ id: 'A', state: 'failed' }, { id: 'B', state: 'paused' }] } }, ['bad 1 SQL query has failed']],
+  [{ queries: { queries: [{ id: 'A', state: 'running', reason: 'It waits' }, { id: 'B', state: 'running' }] } }, ['warn 1 SQL query does not advance']],
   [{ transactions: { time: 400_000, total: 2, transactions: [{ transactionalId: 'old', started: 0 }, { transactionalId: 'new', started: 399_000 }], hanging: [{ topic: 't', partition: 0 }] } },
     ['bad 1 transaction hangs', 'warn 1 transaction has been open for more than 5 min']],
   [{ late: { total: 0, groups: [], missing: [1] } }, ['warn Node 1 has not reported its figures']],

@@ -53,6 +53,16 @@ async function steps() {
     await page.locator('.queries [data-state=running]').waitFor();
     await shot(page, 'sql');
   });
+  await check('a row that a query leaves out is counted, and shown with its reason', async () => {
+    await rest('POST', '/v1/topics/orders/records', [{ value: 'no JSON' }]);
+    await eventually(async () => {
+      await page.locator('.queries .named button').click();
+      await page.locator('.query .errors:not(:empty)').waitFor();
+      const text = await told(page.getByRole('dialog'));
+      await button('Close').click();
+      assert.match(text, /Dropped: unreadable\s+1\s[^]*· unreadable · orders-0/i);
+    });
+  });
   await check('names and values stay text, and the page fits a phone', async () => {
     await page.setViewportSize(PHONE);
     await button('page-views').click();

@@ -32,7 +32,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /** A catalog without a broker and without running queries. A topic's name ends with its number of partitions. */
-final class Planning {
+public final class Planning {
     private static final Registry EMPTY = new Registry() {
         @Override
         public RegisteredSchema register(String subject, SchemaSource source) {
@@ -55,7 +55,7 @@ final class Planning {
     private final List<String> warnings = new ArrayList<>();
     private Catalog catalog = Catalog.EMPTY;
 
-    Planning(Limits limits) {
+    public Planning(Limits limits) {
         this.limits = limits;
     }
 
@@ -78,7 +78,7 @@ final class Planning {
     }
 
     /** Also builds each topology. Returns the plan of the last statement, if it has one. */
-    Optional<Plan> run(String script) {
+    public Optional<Plan> run(String script) {
         Optional<Plan> plan = Optional.empty();
         for (Script.Piece piece : Script.split(script, Limits.DEFAULT)) {
             plan = run(Syntax.statement(piece, new Bindings(Map.of(), Map.of(), catalog.typesByName()), limits));

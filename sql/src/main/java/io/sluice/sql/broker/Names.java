@@ -51,6 +51,11 @@ public final class Names {
         return topic.startsWith(PREFIX) && topic.equals(errors(logJob(principal)));
     }
 
+    /** A group without members, which holds the rate of the query and the size of its state. */
+    public static String figures(String job) {
+        return PREFIX + job + "_figures";
+    }
+
     public static String rows(String job) {
         return PREFIX + job + "_rows";
     }

@@ -7,6 +7,7 @@ import io.sluice.sql.Limits;
 import io.sluice.sql.Limits.Limit;
 import io.sluice.sql.SqlException;
 import io.sluice.sql.broker.Client;
+import io.sluice.sql.broker.Clients;
 import io.sluice.sql.broker.Connection;
 import io.sluice.sql.broker.Deadline;
 import io.sluice.sql.broker.Names;
@@ -14,6 +15,7 @@ import io.sluice.sql.broker.RequestException;
 import io.sluice.sql.broker.RequestException.Reason;
 import io.sluice.sql.catalog.Entries.Snapshot;
 import io.sluice.sql.definition.Catalog;
+import io.sluice.sql.definition.PersistentQuery;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -47,6 +49,7 @@ public final class CatalogTopic {
     private static final int BACKOFF_MAX_MS = 500;
 
     private final Connection connection;
+    private final Client engine;
     private final Limits limits;
     private final KafkaConsumer<byte[], byte[]> consumer;
     private final Entries entries = new Entries();
@@ -60,9 +63,10 @@ public final class CatalogTopic {
     /** Another process has taken the transactional id, and this one has written nothing. */
     private static final class FencedException extends RuntimeException {}
 
-    public CatalogTopic(Connection connection, Limits limits) {
+    public CatalogTopic(Clients clients, Limits limits) {
         this.limits = limits;
-        this.connection = connection;
+        this.connection = clients.connection();
+        this.engine = clients.engine();
         this.consumer = Connection.reader(connection.ofEngine());
         consumer.assign(List.of(PARTITION));
     }
@@ -70,6 +74,11 @@ public final class CatalogTopic {
     /** Has every change that any process has confirmed before this call. */
     public Snapshot latest() {
         return readTo(0);
+    }
+
+    /** What this process has read last. */
+    public Snapshot known() {
+        return upTo(0);
     }
 
     /** Has every change before this offset. If it has them already, it waits for no other reader. */
@@ -131,6 +140,7 @@ public final class CatalogTopic {
     /** Inside {@link #change}: writes what differs, and returns when all processes can read it. */
     public void store(Catalog before, Catalog after) {
         Map<String, Object> changed = Entries.difference(before, after);
+        requireRoom(values(changed));
         if (changed.isEmpty() || commit(changed)) {
             return;
         }
@@ -142,6 +152,25 @@ public final class CatalogTopic {
         }
     }
 
+    /**
+     * Writes a note without a transaction, so that it fences no statement.
+     *
+     * @param entry null removes it
+     */
+    public void note(String key, Object entry) {
+        byte[] value = entry == null ? null : EntryFormat.write(entry);
+        engine.write(
+                engine.existing(Names.CATALOG),
+                List.of(new ProducerRecord<>(Names.CATALOG, key.getBytes(UTF_8), value)));
+    }
+
+    /** Inside {@link #change}: stores a query that has stopped itself, even if the catalog is full. */
+    public void storeStopped(PersistentQuery query, QueryTopics topics) {
+        if (!commit(Map.of(Entries.QUERY + query.id(), query, Entries.TOPICS + query.job(), topics))) {
+            throw new FencedException();
+        }
+    }
+
     /** Inside {@link #change}. */
     public void remove(String key) {
         if (!commit(Collections.singletonMap(key, null))) {
@@ -149,11 +178,14 @@ public final class CatalogTopic {
         }
     }
 
-    private boolean commit(Map<String, Object> changed) {
+    private static Map<String, byte[]> values(Map<String, Object> changed) {
         Map<String, byte[]> values = new LinkedHashMap<>();
         changed.forEach((key, entry) -> values.put(key, entry == null ? null : EntryFormat.write(entry)));
-        requireRoom(values);
-        List<ProducerRecord<byte[], byte[]>> records = values.entrySet().stream()
+        return values;
+    }
+
+    private boolean commit(Map<String, Object> changed) {
+        List<ProducerRecord<byte[], byte[]>> records = values(changed).entrySet().stream()
                 .map(entry -> new ProducerRecord<>(Names.CATALOG, entry.getKey().getBytes(UTF_8), entry.getValue()))
                 .toList();
         long last;
@@ -181,7 +213,7 @@ public final class CatalogTopic {
     /** Every process holds the whole catalog, and one that runs out of memory could not drop anything. */
     private synchronized void requireRoom(Map<String, byte[]> values) {
         long limit = Math.max(entries.bytesWith(Map.of()), limits.get(Limit.CATALOG_BYTES));
-        if (!values.containsKey(Entries.NEXT) && entries.bytesWith(values) > limit) {
+        if (entries.bytesWith(values) > limit) {
             throw new RequestException(
                     Reason.LIMIT,
                     "The catalog has too many bytes: " + limits.describe(Limit.CATALOG_BYTES)

@@ -26,17 +26,25 @@ import org.apache.kafka.common.utils.Utils;
  *   type/NAME     a type, and its origin
  *   query/ID      a persistent query
  *   next          the number of the next query
+ *   topics/JOB    a note: the {@link QueryTopics} of a query
+ *   status/JOB    a note: its {@link QueryStatus}
  * </pre>
+ *
+ * <p>Notes define nothing, and do not count for the size of the catalog. Earlier releases ignore them.
  */
 public final class Entries {
     public static final String SOURCE = "source/";
     public static final String TYPE = "type/";
     public static final String QUERY = "query/";
+    public static final String TOPICS = "topics/";
+    public static final String STATUS = "status/";
     static final String NEXT = "next";
 
     private final Map<Name, Catalog.Entry<Source>> sources = new HashMap<>();
     private final Map<Name, Catalog.Entry<SqlType>> types = new HashMap<>();
     private final Map<String, PersistentQuery> queries = new HashMap<>();
+    private final Map<String, QueryTopics> topics = new HashMap<>();
+    private final Map<String, QueryStatus> statuses = new HashMap<>();
     private final Map<String, String> unreadable = new HashMap<>();
     private final Map<String, Integer> sizes = new HashMap<>();
     private long next = Catalog.EMPTY.nextNumber();
@@ -45,8 +53,14 @@ public final class Entries {
      * The catalog at one moment.
      *
      * @param unreadable the reason for each key whose entry this release can't read. It affects no other entry
+     * @param topics by job
+     * @param statuses by job
      */
-    public record Snapshot(Catalog catalog, Map<String, String> unreadable) {
+    public record Snapshot(
+            Catalog catalog,
+            Map<String, String> unreadable,
+            Map<String, QueryTopics> topics,
+            Map<String, QueryStatus> statuses) {
         /** By their ids. */
         public SortedMap<String, String> unreadableQueries() {
             return new TreeMap<>(Utils.entriesWithPrefix(unreadable, QUERY));
@@ -70,7 +84,9 @@ public final class Entries {
 
     public void apply(String key, byte[] value) {
         unreadable.remove(key);
-        sizes.compute(key, (same, old) -> value == null ? null : value.length);
+        sizes.compute(
+                key,
+                (same, old) -> value == null || key.startsWith(TOPICS) || key.startsWith(STATUS) ? null : value.length);
         try {
             read(key, value);
         } catch (IOException | RuntimeException damaged) {
@@ -95,12 +111,21 @@ public final class Entries {
                 types.put(Name.quoted(name), EntryFormat.read(value, Catalog.Entry.class, SqlType.class));
             }
         } else if (key.startsWith(QUERY)) {
-            queries.remove(name);
-            if (value != null) {
-                queries.put(name, EntryFormat.read(value, PersistentQuery.class));
-            }
+            replace(queries, name, value, PersistentQuery.class);
+        } else if (key.startsWith(TOPICS)) {
+            replace(topics, name, value, QueryTopics.class);
+        } else if (key.startsWith(STATUS)) {
+            replace(statuses, name, value, QueryStatus.class);
         } else if (key.equals(NEXT)) {
             next = EntryFormat.read(value, Long.class);
+        }
+    }
+
+    private static <T> void replace(Map<String, T> entries, String name, byte[] value, Class<T> type)
+            throws IOException {
+        entries.remove(name);
+        if (value != null) {
+            entries.put(name, EntryFormat.read(value, type));
         }
     }
 
@@ -112,6 +137,10 @@ public final class Entries {
     }
 
     public Snapshot snapshot() {
-        return new Snapshot(new Catalog(sources, types, queries, next), Map.copyOf(unreadable));
+        return new Snapshot(
+                new Catalog(sources, types, queries, next),
+                Map.copyOf(unreadable),
+                Map.copyOf(topics),
+                Map.copyOf(statuses));
     }
 }

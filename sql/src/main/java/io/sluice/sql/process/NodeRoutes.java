@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.sql.process;
 
-import io.sluice.sql.evaluation.Counts;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -17,7 +16,8 @@ import io.sluice.sql.Limits.Limit;
 import io.sluice.sql.broker.Caller;
 import io.sluice.sql.broker.Names;
 import io.sluice.sql.broker.RequestException;
-import io.sluice.sql.definition.PersistentQuery;
+import io.sluice.sql.evaluation.Counts;
+import io.sluice.sql.run.Status;
 import io.sluice.sql.state.StateFolder;
 import io.sluice.sql.statement.Descriptions;
 import io.sluice.sql.statement.Dialect;
@@ -223,11 +223,12 @@ final class NodeRoutes {
         ObjectNode status = object();
         ObjectNode states = status.putObject("queries");
         Stream.of("running", "starting", "paused", "stopped", "failed").forEach(state -> states.put(state, 0));
-        for (PersistentQuery query :
-                services.catalog().latest().catalog().queries().values()) {
-            String state = Descriptions.state(query, services.queries());
-            states.put(state, states.get(state).asInt() + 1);
-        }
+        List<Status> all = services.catalog().latest().catalog().queries().values().stream()
+                .map(services.queries()::status)
+                .toList();
+        all.forEach(
+                query -> states.put(query.state(), states.path(query.state()).asInt() + 1));
+        status.put("stalled", all.stream().filter(Status::isStalled).count());
         ObjectNode reached = status.putObject("limits");
         for (Limit limit : Limit.values()) {
             reached.put(limit.setting(), services.resources().limits().timesReached(limit));

@@ -58,16 +58,16 @@ public final class SqlMain {
         long fifth = limits.getLong(Limit.CACHE_BYTES) / 5;
         StateFolder state = new StateFolder(Path.of(child.settings().get("sluice.state.folder")), fifth);
         CacheShares caches = new CacheShares(4 * fifth, limits.get(Limit.QUERIES));
-        CatalogTopic catalog = new CatalogTopic(connection, limits);
+        Clients clients = new Clients(connection);
+        CatalogTopic catalog = new CatalogTopic(clients, limits);
         Resources resources = new Resources(
-                new Clients(connection),
+                clients,
                 state,
                 caches,
                 limits,
                 new Counters(),
-                () -> catalog.upTo(0).catalog(),
+                () -> catalog.known().catalog(),
                 Executors.newCachedThreadPool());
-
         PersistentQueries queries = new PersistentQueries(resources, catalog);
         LiveRuns live = new LiveRuns(resources);
         Lookups lookups = new Lookups(resources);
@@ -76,6 +76,7 @@ public final class SqlMain {
         List.of(
                         reconciler,
                         new Task("errors", Duration.ofSeconds(1), queries::writeErrors),
+                        new Task("figures", Duration.ofSeconds(5), queries::publishFigures),
                         new Task("live", Duration.ofMillis(500), live::check),
                         new Task("copies", Duration.ofSeconds(1), lookups::follow),
                         new Task("clients", Duration.ofSeconds(1), resources.clients()::closeIdle),
@@ -94,23 +95,35 @@ public final class SqlMain {
     private static void configureLog(Level level) {
         LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
         context.reset();
+        context.getLogger(Logger.ROOT_LOGGER_NAME).addAppender(appender(context, ""));
+        context.getLogger(Logger.ROOT_LOGGER_NAME).setLevel(level);
+        if (level.isGreaterOrEqual(Level.INFO)) {
+            // Kafka's clients warn of each retry. What a query can't overcome ends it, and we log that with its cause.
+            context.getLogger("org.apache.kafka").setLevel(Level.OFF);
+            // The node does not repeat a line with this mark, so ours keep their place in its log.
+            ConsoleAppender<ILoggingEvent> marked = appender(context, "[Streams] ");
+            marked.addFilter(new StreamsWarnings());
+            var streams = context.getLogger("org.apache.kafka.streams");
+            streams.setLevel(level.isGreaterOrEqual(Level.WARN) ? level : Level.WARN);
+            streams.setAdditive(false);
+            streams.addAppender(marked);
+        } else if (level.equals(Level.DEBUG)) {
+            context.getLogger("org.apache.kafka").setLevel(Level.INFO);
+        }
+    }
+
+    private static ConsoleAppender<ILoggingEvent> appender(LoggerContext context, String mark) {
         PatternLayoutEncoder encoder = new PatternLayoutEncoder();
         encoder.setContext(context);
         encoder.setCharset(UTF_8);
-        encoder.setPattern("%d{yyyy-MM-dd HH:mm:ss.SSS} %-5level %logger{0}: %replace(%msg){'[\\r\\n]+', ' '}%n");
+        encoder.setPattern(
+                "%d{yyyy-MM-dd HH:mm:ss.SSS} " + mark + "%-5level %logger{0}: %replace(%msg){'[\\r\\n]+', ' '}%n");
         encoder.start();
         ConsoleAppender<ILoggingEvent> console = new ConsoleAppender<>();
         console.setContext(context);
         console.setTarget("System.err");
         console.setEncoder(encoder);
         console.start();
-        context.getLogger(Logger.ROOT_LOGGER_NAME).addAppender(console);
-        context.getLogger(Logger.ROOT_LOGGER_NAME).setLevel(level);
-        if (level.isGreaterOrEqual(Level.INFO)) {
-            // Kafka's clients warn of each retry. What a query can't overcome ends it, and we log that with its cause.
-            context.getLogger("org.apache.kafka").setLevel(Level.OFF);
-        } else if (level.equals(Level.DEBUG)) {
-            context.getLogger("org.apache.kafka").setLevel(Level.INFO);
-        }
+        return console;
     }
 }

@@ -4,6 +4,7 @@ package io.sluice.sql.run;
 import io.sluice.sql.broker.Client;
 import io.sluice.sql.broker.Names;
 import io.sluice.sql.catalog.CatalogTopic;
+import io.sluice.sql.catalog.Entries;
 import io.sluice.sql.catalog.Entries.Snapshot;
 import io.sluice.sql.definition.Catalog;
 import io.sluice.sql.state.StateFolder;
@@ -13,14 +14,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.common.errors.ApiException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Deletes the topics, groups and local state of jobs that have ended, also of those that a crash has left. One thread uses it. */
+/** Deletes the topics, groups, notes and local state of jobs that have ended, also of those that a crash has left. One thread uses it. */
 public final class Cleaner {
     private static final Logger LOG = LoggerFactory.getLogger(Cleaner.class);
 
@@ -44,13 +44,17 @@ public final class Cleaner {
                 .toList();
         List<String> folders = List.of(
                 Objects.requireNonNullElse(resources.state().queries().toFile().list(), new String[0]));
-        Set<String> ended = ended(Stream.of(topics, groups, folders)
-                .flatMap(Collection::stream)
-                .flatMap(name -> Names.job(name).stream())
-                .collect(Collectors.toSet()));
+        Snapshot noted = catalog.latest();
+        Set<String> jobs = new HashSet<>(noted.topics().keySet());
+        jobs.addAll(noted.statuses().keySet());
+        Stream.of(topics, groups, folders).flatMap(Collection::stream).forEach(name -> Names.job(name)
+                .ifPresent(jobs::add));
+        Set<String> ended = ended(jobs);
         // A process that still runs the query would create its topics again.
         ended.removeIf(job ->
                 queries.runs(job) || !Members.of(Names.application(job), engine).isEmpty());
+        ended.stream().filter(noted.topics()::containsKey).forEach(job -> catalog.note(Entries.TOPICS + job, null));
+        ended.stream().filter(noted.statuses()::containsKey).forEach(job -> catalog.note(Entries.STATUS + job, null));
         Predicate<String> isLeft =
                 name -> Names.job(name).filter(ended::contains).isPresent();
         folders.stream()

@@ -12,20 +12,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.clients.admin.MemberDescription;
+import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 
-/** The SQL processes that are alive. Each is a member of one group, which reads nothing. One thread uses it. */
+/** The SQL processes that are alive. Each is a member of one group, which reads nothing. Thread-safe. */
 final class Members {
     private final Clients clients;
     private final String self;
     private KafkaConsumer<byte[], byte[]> consumer;
+    private boolean left;
 
     Members(Clients clients) {
         this.clients = clients;
-        this.self = "node-" + clients.connection().nodeId();
+        this.self = Placement.member(clients.connection().nodeId());
     }
 
     String self() {
@@ -34,13 +36,27 @@ final class Members {
 
     /** With this process. Call it often, because the group's rebalances wait for it. */
     Set<String> current() {
-        if (consumer == null) {
-            join();
-        }
-        consumer.poll(Duration.ZERO);
+        poll();
         Set<String> members = new HashSet<>(Set.of(self));
         of(Names.ENGINE, clients.engine()).forEach(member -> members.add(member.clientId()));
         return members;
+    }
+
+    private synchronized void poll() {
+        if (!left) {
+            if (consumer == null) {
+                join();
+            }
+            consumer.poll(Duration.ZERO);
+        }
+    }
+
+    /** The others then take over at once, and not when the session has expired. */
+    synchronized void leave(Duration timeout) {
+        left = true;
+        if (consumer != null) {
+            consumer.close(CloseOptions.timeout(timeout));
+        }
     }
 
     static Collection<MemberDescription> of(String group, Client client) {

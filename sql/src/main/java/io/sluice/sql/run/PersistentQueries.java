@@ -1,32 +1,28 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.sql.run;
 
-import io.sluice.sql.broker.Client;
 import io.sluice.sql.broker.Deadline;
 import io.sluice.sql.broker.Names;
 import io.sluice.sql.catalog.CatalogTopic;
-import io.sluice.sql.definition.Catalog;
+import io.sluice.sql.catalog.Entries.Snapshot;
+import io.sluice.sql.catalog.QueryTopics;
 import io.sluice.sql.definition.PersistentQuery;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.apache.kafka.clients.admin.OffsetSpec;
-import org.apache.kafka.common.IsolationLevel;
-import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.TopicPartition;
 
 /** Starts and stops the queries of this process until they match the catalog. One thread drives it, and any may look at it. */
 public final class PersistentQueries {
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(1);
 
     private final Resources resources;
     private final CatalogTopic catalog;
     private final Members members;
+    private final Statuses statuses;
     private final Map<Long, Run> runs = new ConcurrentHashMap<>();
     private volatile Set<String> alive = Set.of();
     private volatile boolean closed;
@@ -35,47 +31,82 @@ public final class PersistentQueries {
         this.resources = resources;
         this.catalog = catalog;
         this.members = new Members(resources.clients());
+        this.statuses =
+                new Statuses(members.self(), catalog, resources.clients().engine());
     }
 
     public void reconcile() {
-        List<PersistentQuery> active = catalog.latest().catalog().queries(query -> !query.paused());
+        Snapshot snapshot = catalog.latest();
+        List<PersistentQuery> active = snapshot.catalog().queries(query -> !query.paused());
         if (!active.isEmpty() || !alive.isEmpty()) {
             alive = members.current();
         }
         List<PersistentQuery> wanted = active.stream().filter(this::isHere).toList();
-        stop(runs.values().stream().filter(run -> !wanted.contains(run.query())).toList(), CLOSE_TIMEOUT);
+        runs.values().stream().filter(run -> !wanted.contains(run.query())).forEach(this::end);
         for (PersistentQuery query : wanted) {
-            if (!closed) {
-                runs.computeIfAbsent(query.number(), number -> new Run(query, resources))
-                        .check()
-                        .ifPresent(reason -> pause(query, reason));
+            Run run = runs.computeIfAbsent(query.number(), number -> new Run(query, resources, catalog));
+            if (!closed && !run.isEnding()) {
+                run.check(snapshot.topics().getOrDefault(query.job(), QueryTopics.NONE))
+                        .ifPresent(stop -> pause(run, stop));
             }
         }
+        statuses.publish(published());
     }
 
-    /** Whether this is one of the processes that run it. */
-    public boolean isHere(PersistentQuery query) {
-        return alive.isEmpty() || Placement.of(query.number(), alive).contains(members.self());
+    private List<String> placed(PersistentQuery query) {
+        return Placement.of(query.number(), query.plan(), alive);
+    }
+
+    private boolean isHere(PersistentQuery query) {
+        return alive.isEmpty() || placed(query).contains(members.self());
+    }
+
+    /** The runs about which other processes learn from this one. */
+    private List<Run> published() {
+        return runs.values().stream()
+                .filter(run -> {
+                    List<String> placed = placed(run.query());
+                    return !run.isEnding()
+                            && placed.size() < alive.size()
+                            && Statuses.publisher(placed).equals(Optional.of(members.self()));
+                })
+                .toList();
     }
 
     /** The reason goes into the catalog, so that all processes stop and every node can tell it. */
-    private void pause(PersistentQuery query, String reason) {
+    private void pause(Run run, Run.Stop stop) {
+        PersistentQuery query = run.query();
         catalog.change(snapshot -> {
-            Catalog before = snapshot.catalog();
-            if (query.equals(before.queries().get(query.id()))) {
-                catalog.store(before, before.withQuery(query.id(), query.stopped(reason)));
+            if (query.equals(snapshot.catalog().queries().get(query.id()))) {
+                catalog.storeStopped(query.stopped(stop.reason()), stop.topics());
             }
             return null;
         });
+        end(run);
     }
 
-    private void stop(List<Run> stopped, Duration timeout) {
-        Deadline deadline = Deadline.after(timeout);
-        stopped.forEach(run -> run.close(Duration.ZERO));
-        for (Run run : stopped) {
-            run.close(deadline.left());
-            runs.remove(run.query().number());
+    /** The next run of the query waits until this one is gone, because it needs the same folder. */
+    private void end(Run run) {
+        run.end(CLOSE_TIMEOUT, () -> runs.remove(run.query().number()));
+    }
+
+    /** Wherever the query runs. */
+    public Status status(PersistentQuery query) {
+        if (query.paused()) {
+            return new Status(query.reason().isPresent() ? "stopped" : "paused", query.reason());
         }
+        return isHere(query) ? run(query).map(Run::status).orElse(Status.STARTING) : statuses.of(query, placed(query));
+    }
+
+    /** Those of a partitioned query cover only this process. */
+    public Figures figures(PersistentQuery query) {
+        return query.paused() || query.plan().isPartitioned() || isHere(query)
+                ? run(query).map(Run::figures).orElse(Figures.NONE)
+                : Figures.published(query, resources.clients().engine());
+    }
+
+    public void publishFigures() {
+        published().stream().filter(run -> !run.query().plan().isPartitioned()).forEach(Run::publishFigures);
     }
 
     public void writeErrors() {
@@ -109,6 +140,9 @@ public final class PersistentQueries {
     /** Any thread. */
     public void close(Duration timeout) {
         closed = true;
-        stop(List.copyOf(runs.values()), timeout);
+        Deadline deadline = Deadline.after(timeout.minus(LEAVE_TIMEOUT));
+        runs.values().forEach(run -> run.close(Duration.ZERO));
+        runs.values().forEach(run -> run.close(deadline.left()));
+        members.leave(LEAVE_TIMEOUT);
     }
 }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -30,12 +31,13 @@ import org.apache.kafka.common.errors.AuthenticationException;
  * @param counts a partitioned query commits none
  */
 public record Progress(OptionalLong lag, Optional<Counts> counts) {
-    public static Progress of(PersistentQuery query, Clients clients) {
+    /** @param internal the topics of all queries */
+    public static Progress of(PersistentQuery query, Set<String> internal, Clients clients) {
         try {
             return clients.as(query.origin().login(), query.job(), client -> {
                 try {
                     Map<TopicPartition, OffsetAndMetadata> committed = committed(query, client);
-                    return new Progress(lag(query, committed, client), counts(query, committed));
+                    return new Progress(lag(inputs(query, internal), committed, client), counts(query, committed));
                 } catch (AuthenticationException ownerDeleted) {
                     return new Progress(OptionalLong.empty(), counts(query, committed(query, clients.engine())));
                 }
@@ -45,7 +47,7 @@ public record Progress(OptionalLong lag, Optional<Counts> counts) {
         }
     }
 
-    static Map<TopicPartition, OffsetAndMetadata> committed(PersistentQuery query, Client client) {
+    private static Map<TopicPartition, OffsetAndMetadata> committed(PersistentQuery query, Client client) {
         return Client.await(client.admin()
                 .listConsumerGroupOffsets(Names.application(query.job()))
                 .partitionsToOffsetAndMetadata());
@@ -59,13 +61,14 @@ public record Progress(OptionalLong lag, Optional<Counts> counts) {
     }
 
     private static OptionalLong lag(
-            PersistentQuery query, Map<TopicPartition, OffsetAndMetadata> committed, Client client) {
+            Stream<String> inputs, Map<TopicPartition, OffsetAndMetadata> committed, Client client) {
         try {
-            List<TopicPartition> partitions = inputs(query, client)
-                    .flatMap(topic -> Client.partitions(client.existing(topic)).stream())
+            List<TopicPartition> partitions = inputs.flatMap(
+                            topic -> Client.partitions(client.existing(topic)).stream())
                     .toList();
-            List<TopicPartition> unread =
-                    partitions.stream().filter(one -> !committed.containsKey(one)).toList();
+            List<TopicPartition> unread = partitions.stream()
+                    .filter(one -> !committed.containsKey(one))
+                    .toList();
             Map<TopicPartition, Long> done =
                     new HashMap<>(client.offsets(unread, OffsetSpec.earliest(), IsolationLevel.READ_UNCOMMITTED));
             committed.forEach((partition, offset) -> done.put(partition, offset.offset()));
@@ -78,10 +81,10 @@ public record Progress(OptionalLong lag, Optional<Counts> counts) {
         }
     }
 
-    private static Stream<String> inputs(PersistentQuery query, Client client) {
+    private static Stream<String> inputs(PersistentQuery query, Set<String> internal) {
         return Stream.concat(
                         query.plan().sources().stream().map(Source::topic),
-                        client.topics().stream()
+                        internal.stream()
                                 .filter(topic -> topic.startsWith(Names.application(query.job()))
                                         && !topic.endsWith("-changelog")))
                 .distinct();

@@ -4,16 +4,20 @@ package io.sluice.sql.run;
 import io.sluice.sql.Limits.Limit;
 import io.sluice.sql.broker.Client;
 import io.sluice.sql.broker.Deadline;
+import io.sluice.sql.broker.Names;
 import io.sluice.sql.broker.RequestException;
 import io.sluice.sql.broker.RequestException.Reason;
+import io.sluice.sql.catalog.CatalogTopic;
+import io.sluice.sql.catalog.QueryTopics;
 import io.sluice.sql.definition.PersistentQuery;
-import io.sluice.sql.source.Source;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.regex.Pattern;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.InvalidReplicationFactorException;
+import org.apache.kafka.common.errors.RetriableException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,20 +25,36 @@ import org.slf4j.LoggerFactory;
 public final class Run {
     private static final Logger LOG = LoggerFactory.getLogger(Run.class);
     private static final Duration DELAY_MAX = Duration.ofMinutes(1);
+    private static final Duration RESTART_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration SIZE_INTERVAL = Duration.ofSeconds(5);
+
+    /** Only Streams' words tell of a source that grew before any process noted its partitions. */
+    private static final Pattern PARTITIONS_DIFFER =
+            Pattern.compile("has invalid partitions|not co-partitioned|do not have the same number of partitions");
 
     private final PersistentQuery query;
     private final Resources resources;
     private final RowErrors errors;
+    private final TopicWatch topics;
     private volatile Application application;
     private volatile String failure;
+    private boolean stalled;
+    private volatile boolean started;
+    private volatile boolean ending;
     private volatile long stateBytes;
+    private Stop stop;
+    private int sourcePartitions;
+    private Figures published;
     private Duration delay = Duration.ZERO;
     private Deadline nextStart = Deadline.after(Duration.ZERO);
     private Deadline nextSize = Deadline.after(Duration.ZERO);
     private Deadline healthy = Deadline.after(DELAY_MAX);
 
-    Run(PersistentQuery query, Resources resources) {
+    /** Why a query must stop until somebody resumes it, and what it then remembers of its topics. */
+    record Stop(String reason, QueryTopics topics) {}
+
+    Run(PersistentQuery query, Resources resources, CatalogTopic catalog) {
+        this.topics = new TopicWatch(query, resources.clients(), catalog);
         this.query = query;
         this.resources = resources;
         this.errors = new RowErrors(resources.rowErrors());
@@ -44,44 +64,84 @@ public final class Run {
         return query;
     }
 
-    /** @return why the query must stop until somebody resumes it */
-    Optional<String> check() {
+    Optional<Stop> check(QueryTopics known) {
         try {
-            if (application == null && nextStart.hasPassed()) {
-                start();
+            if (stop == null && (application != null || nextStart.hasPassed())) {
+                advance(known);
             }
-            if (application != null) {
-                watch();
-            }
-            return Optional.empty();
         } catch (RuntimeException | LinkageError e) {
-            return failed(RequestException.of(e));
+            failed(RequestException.of(e), known);
+        }
+        return Optional.ofNullable(stop);
+    }
+
+    /** The topics are looked at before a failure, because their change explains it best. */
+    private void advance(QueryTopics known) {
+        Optional<RequestException> failed = Optional.ofNullable(application).flatMap(Application::failure);
+        boolean isRunning = application != null && application.isRunning();
+        if (isRunning && !started) {
+            topics.expectNewTopics();
+        }
+        if ((application == null || failed.isPresent() || topics.isDue()) && !topicsFit(known)) {
+            return;
+        }
+        if (application == null) {
+            start();
+        } else if (failed.isPresent()) {
+            throw failed.get();
+        } else {
+            started |= isRunning;
+            watch();
         }
     }
 
+    private boolean topicsFit(QueryTopics known) {
+        Optional<TopicChanges> seen;
+        try {
+            seen = topics.look(known);
+        } catch (RetriableException unknown) {
+            if (application == null) {
+                throw unknown;
+            }
+            return true;
+        }
+        if (seen.isEmpty()) {
+            return false;
+        }
+        TopicChanges changes = seen.get();
+        if (changes.reason().isPresent()) {
+            stop(changes.reason().get(), changes.reported());
+            return false;
+        }
+        if (query.plan().isPartitioned() && changes.sourcePartitions() > sourcePartitions) {
+            // Streams would find the new partitions only with its next metadata, after minutes.
+            sourcePartitions = changes.sourcePartitions();
+            discardApplication();
+        }
+        return true;
+    }
+
     private void start() {
-        short replicas = resources.clients().as(query.origin().login(), query.job(), client -> {
-            // Streams would wait minutes for a missing topic.
-            // A new one may not be known to every broker yet.
-            List<String> topics = Stream.concat(query.plan().sources().stream(), Stream.of(query.sink()))
-                    .map(Source::topic)
-                    .toList();
-            Deadline.after(Duration.ofSeconds(3)).await(() -> topics.stream()
-                    .allMatch(topic -> client.topic(topic).isPresent()));
-            topics.forEach(client::existing);
-            return Client.replicas(client.existing(query.sink().topic()));
-        });
+        // This may ask another broker than the watch did, which does not know a new topic yet.
+        short replicas = resources.clients().as(query.origin().login(), Names.SESSION, client -> client.topic(
+                        query.sink().topic())
+                .map(Client::replicas)
+                .orElseThrow(() -> new RequestException(
+                        Reason.UNAVAILABLE, "The topic " + query.sink().topic() + " is not ready")));
+        started = false;
         application = Application.persistent(query, replicas, true, errors, resources);
         healthy = Deadline.after(DELAY_MAX);
     }
 
     private void watch() {
-        Optional<RequestException> failed = application.failure();
-        if (failed.isPresent()) {
-            throw failed.get();
-        } else if (application.isRunning()) {
+        if (application.isRunning()) {
             failure = null;
         }
+        Optional<String> stall = application.stall();
+        if (stall.isPresent() && !stalled) {
+            LOG.warn("The query {} is stalled: {}", query.id(), stall.get());
+        }
+        stalled = stall.isPresent();
         if (nextSize.hasPassed()) {
             nextSize = Deadline.after(SIZE_INTERVAL);
             stateBytes = application.stateBytes();
@@ -89,24 +149,41 @@ public final class Run {
         }
     }
 
-    private Optional<String> failed(RequestException cause) {
-        close(Duration.ofSeconds(10));
-        application = null;
-        failure = cause.getMessage();
-        boolean mayPass =
-                cause.reason() == Reason.UNAVAILABLE || cause.reason() == Reason.INTERNAL || lacksBrokers(cause);
+    private void failed(RequestException cause, QueryTopics known) {
+        if (query.plan().isPartitioned()
+                && PARTITIONS_DIFFER.matcher(cause.getMessage()).find()) {
+            stop(TopicChanges.PARTITIONS_DIFFER, known);
+            return;
+        }
+        if (cause.reason() == Reason.UNAVAILABLE || cause.reason() == Reason.INTERNAL || lacksBrokers(cause)) {
+            startLater(cause.getMessage());
+        } else {
+            stop(cause.getMessage(), known);
+        }
+        LOG.info("The cause", cause);
+    }
+
+    private void stop(String reason, QueryTopics remembered) {
+        stop = new Stop(reason, remembered);
+        failure = reason;
+        LOG.warn("The query {} stops: {}", query.id(), reason);
+        close(Duration.ZERO);
+    }
+
+    private void startLater(String reason) {
+        failure = reason;
+        discardApplication();
         delay = healthy.hasPassed()
                 ? Duration.ofSeconds(1)
                 : Collections.min(List.of(DELAY_MAX, delay.multipliedBy(2).plusSeconds(1)));
         healthy = Deadline.after(DELAY_MAX.plus(delay));
         nextStart = Deadline.after(delay);
-        LOG.warn(
-                "The query {} {}: {}",
-                query.id(),
-                mayPass ? "starts again in " + delay.toSeconds() + " s" : "stops",
-                failure);
-        LOG.info("The cause", cause);
-        return mayPass ? Optional.empty() : Optional.of(failure);
+        LOG.warn("The query {} starts again in {} s: {}", query.id(), delay.toSeconds(), reason);
+    }
+
+    private void discardApplication() {
+        close(RESTART_TIMEOUT);
+        application = null;
     }
 
     /** Internal topics can't be created while a node is away. */
@@ -122,21 +199,58 @@ public final class Run {
         Optional.ofNullable(application).ifPresent(running -> running.close(timeout));
     }
 
-    /** Why it has failed, until it runs again. */
-    public Optional<String> failure() {
-        return Optional.ofNullable(failure);
+    /** Closes it for good on another thread, because a query that waits for a deleted topic must not hold up the others. */
+    void end(Duration timeout, Runnable then) {
+        if (!ending) {
+            ending = true;
+            resources.threads().execute(() -> {
+                try {
+                    close(timeout);
+                    writeErrors();
+                } finally {
+                    then.run();
+                }
+            });
+        }
     }
 
-    public boolean isRunning() {
-        return Optional.ofNullable(application).filter(Application::isRunning).isPresent();
+    boolean isEnding() {
+        return ending;
     }
 
-    public double rate() {
-        return Optional.ofNullable(application).map(Application::rate).orElse(0.0);
+    /** It is running only once the watch has noted its internal topics. */
+    Status status() {
+        Application current = application;
+        Optional<String> failed = Optional.ofNullable(failure);
+        if (ending) {
+            return Status.STARTING;
+        } else if (failed.isPresent()) {
+            return new Status("failed", failed);
+        } else if (current == null) {
+            return Status.STARTING;
+        }
+        Optional<String> stall = current.stall();
+        return (started && current.isRunning()) || stall.isPresent()
+                ? new Status(Status.RUNNING.state(), stall)
+                : Status.STARTING;
     }
 
-    public long stateBytes() {
-        return stateBytes;
+    Figures figures() {
+        double rate = Optional.ofNullable(application).map(Application::rate).orElse(0.0);
+        return new Figures(Math.round(rate * 10) / 10.0, stateBytes);
+    }
+
+    /** One thread calls it. */
+    void publishFigures() {
+        Figures now = figures();
+        if (started && !now.equals(published)) {
+            try {
+                now.publish(query, resources.clients());
+                published = now;
+            } catch (KafkaException e) {
+                LOG.debug("The figures of the query {} can't be published", query.id(), e);
+            }
+        }
     }
 
     public RowErrors errors() {

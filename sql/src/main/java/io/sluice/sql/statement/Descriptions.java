@@ -1,9 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.sql.statement;
 
-import io.sluice.sql.run.Progress;
-import io.sluice.sql.evaluation.Counts;
-import java.util.TreeMap;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
@@ -14,13 +11,18 @@ import io.sluice.sql.catalog.Entries.Snapshot;
 import io.sluice.sql.definition.Catalog;
 import io.sluice.sql.definition.PersistentQuery;
 import io.sluice.sql.errors.ErrorTopics;
-import io.sluice.sql.run.PersistentQueries;
+import io.sluice.sql.evaluation.Counts;
+import io.sluice.sql.run.Figures;
+import io.sluice.sql.run.Progress;
 import io.sluice.sql.run.Run;
+import io.sluice.sql.run.Status;
 import io.sluice.sql.source.Source;
 import io.sluice.sql.syntax.ColumnDefinition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Sources and queries as JSON, as far as one caller may see them. */
@@ -68,7 +70,8 @@ public final class Descriptions {
 
     public List<ObjectNode> queries() {
         List<ObjectNode> all = new ArrayList<>();
-        visible.queries().forEach(query -> all.add(query(query)));
+        Set<String> internal = internalTopics();
+        visible.queries().forEach(query -> all.add(query(query, internal)));
         if (!snapshot.unreadableQueries().isEmpty() && visible.isAdministrator()) {
             snapshot.unreadableQueries().forEach((id, reason) -> {
                 ObjectNode json = Json.MAPPER
@@ -87,10 +90,19 @@ public final class Descriptions {
     }
 
     ObjectNode query(PersistentQuery query) {
+        return query(query, internalTopics());
+    }
+
+    private Set<String> internalTopics() {
+        return services.resources().clients().engine().topics();
+    }
+
+    private ObjectNode query(PersistentQuery query, Set<String> internalTopics) {
+        Status status = services.queries().status(query);
+        Figures figures = services.queries().figures(query);
         Optional<Run> run = services.queries().run(query);
-        ObjectNode json =
-                Json.MAPPER.createObjectNode().put("id", query.id()).put("state", state(query, services.queries()));
-        query.reason().or(() -> run.flatMap(Run::failure)).ifPresent(reason -> json.put("reason", reason));
+        ObjectNode json = Json.MAPPER.createObjectNode().put("id", query.id()).put("state", status.state());
+        status.reason().ifPresent(reason -> json.put("reason", reason));
         json.put("owner", query.origin().owner())
                 .put("statement", query.origin().text());
         ArrayNode sources = json.putArray("sources");
@@ -99,13 +111,18 @@ public final class Descriptions {
         if (query.plan().isPartitioned()) {
             json.put("advice", CREATE_AGAIN);
         }
-        Progress progress = Progress.of(query, services.resources().clients());
+        Progress progress =
+                Progress.of(query, internalTopics, services.resources().clients());
         progress.lag().ifPresent(lag -> json.put("lag", lag));
-        putCounts(json, progress.counts().or(() -> run.map(here -> here.errors().counts())).orElse(Counts.NONE));
+        putCounts(
+                json,
+                progress.counts()
+                        .or(() -> run.map(here -> here.errors().counts()))
+                        .orElse(Counts.NONE));
         return json.put("sink", query.sink().name().text())
                 .put("sinkTopic", query.sink().topic())
-                .put("rate", Math.round(run.map(Run::rate).orElse(0.0) * 10) / 10.0)
-                .put("stateBytes", run.map(Run::stateBytes).orElse(0L))
+                .put("rate", figures.rate())
+                .put("stateBytes", figures.stateBytes())
                 .put("group", Names.application(query.job()))
                 .put("errorTopic", Names.errors(query.job()));
     }
@@ -114,19 +131,12 @@ public final class Descriptions {
         json.put("errors", counts.errors())
                 .put("overflows", counts.overflows())
                 .put("warnings", counts.warnings())
-                .put("dropped", counts.dropped().values().stream().mapToLong(Long::longValue).sum());
+                .put(
+                        "dropped",
+                        counts.dropped().values().stream()
+                                .mapToLong(Long::longValue)
+                                .sum());
         new TreeMap<>(counts.dropped()).forEach(json.putObject("droppedBy")::put);
-    }
-
-    /** As this process knows it. A query that only other processes run counts as running. */
-    public static String state(PersistentQuery query, PersistentQueries queries) {
-        Optional<Run> run = queries.run(query);
-        if (query.paused()) {
-            return query.reason().isPresent() ? "stopped" : "paused";
-        } else if (run.flatMap(Run::failure).isPresent()) {
-            return "failed";
-        }
-        return run.map(Run::isRunning).orElseGet(() -> !queries.isHere(query)) ? "running" : "starting";
     }
 
     /** They quote records, so they are only for the owner. */

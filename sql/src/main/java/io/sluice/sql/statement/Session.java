@@ -96,7 +96,8 @@ public final class Session {
     }
 
     ObjectNode describe(Statement.Describe describe) {
-        snapshot = new Snapshot(log().addTo(catalog(), describe), snapshot.unreadable());
+        snapshot = new Snapshot(
+                log().addTo(catalog(), describe), snapshot.unreadable(), snapshot.topics(), snapshot.statuses());
         return listings().source(describe.name());
     }
 

@@ -3,23 +3,60 @@ package io.sluice.sql.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.sql.Limits;
+import io.sluice.sql.Planning;
+import io.sluice.sql.plan.Plan;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** Which processes run a query. */
 class PlacementTest {
-    private static final List<String> SIX = List.of("node-1", "node-2", "node-3", "node-4", "node-5", "node-6");
+    private static final List<String> SIX =
+            IntStream.rangeClosed(1, 6).mapToObj(Placement::member).toList();
+    private static final Plan MERGED = plan("SELECT k, COUNT(*) AS n FROM s GROUP BY k", true);
+    private static final Plan PARTITIONED = plan("SELECT k, COUNT(*) AS n FROM s GROUP BY k", false);
+    private static final Plan STORED_FILTER = plan("SELECT k FROM s", false);
+
+    private static Plan plan(String select, boolean merged) {
+        Plan plan = new Planning(Limits.DEFAULT)
+                .run("CREATE STREAM s (k INT) WITH (kafka_topic = 's2', value_format = 'JSON');" + select
+                        + " EMIT CHANGES")
+                .orElseThrow();
+        return new Plan(plan.root(), plan.outputs(), plan.settings(), merged);
+    }
+
+    @Test
+    void aMergedPlanRunsOnOneProcessThatCanReadIt() {
+        List<String> members = List.of("node-1", "node-2", "node-3", SIX.get(3), SIX.get(4));
+
+        assertThat(LongStream.rangeClosed(1, 100)
+                        .mapToObj(query -> Placement.of(query, MERGED, members))
+                        .distinct())
+                .containsExactlyInAnyOrder(List.of(SIX.get(3)), List.of(SIX.get(4)));
+    }
+
+    @Test
+    void aStoredFilterStaysWithAnEarlierReleaseWhileThatRunsIt() {
+        List<String> members = List.of("node-1", SIX.get(1), SIX.get(2), SIX.get(3));
+        for (long query = 1; query <= 100; query++) {
+            List<String> three = Placement.of(query, PARTITIONED, members);
+
+            assertThat(Placement.of(query, STORED_FILTER, members))
+                    .containsExactly(three.contains("node-1") ? "node-1" : three.get(0));
+        }
+    }
 
     @Test
     void eachProcessGetsAboutItsShare() {
         Map<String, Long> counts = LongStream.rangeClosed(1, 600)
                 .boxed()
-                .flatMap(query -> Placement.of(query, SIX).stream())
+                .flatMap(query -> Placement.of(query, PARTITIONED, SIX).stream())
                 .collect(Collectors.groupingBy(member -> member, Collectors.counting()));
 
         assertThat(counts.values()).hasSize(6).allMatch(count -> count > 240 && count < 360);
@@ -28,10 +65,12 @@ class PlacementTest {
     @Test
     void whenOneLeavesTheOthersKeepTheirQueries() {
         for (long query = 1; query <= 100; query++) {
-            Set<String> before = new HashSet<>(Placement.of(query, SIX));
-            before.remove("node-1");
+            Set<String> before = new HashSet<>(Placement.of(query, PARTITIONED, SIX));
+            before.remove(SIX.get(0));
 
-            assertThat(Placement.of(query, SIX.subList(1, 6))).hasSize(3).containsAll(before);
+            assertThat(Placement.of(query, PARTITIONED, SIX.subList(1, 6)))
+                    .hasSize(3)
+                    .containsAll(before);
         }
     }
 }

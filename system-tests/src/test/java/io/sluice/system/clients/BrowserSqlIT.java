@@ -62,7 +62,7 @@ class BrowserSqlIT {
                 .tryRun("");
 
         // Then
-        assertThat(result.lines()).as("%s", result).hasSize(6).allMatch(line -> line.startsWith("ok "));
+        assertThat(result.lines()).as("%s", result).hasSize(7).allMatch(line -> line.startsWith("ok "));
     }
 
     @Test

@@ -94,8 +94,10 @@ function connectors({ connectors: answer }) {
 /** A query that has a reason has not been stopped by its user. @param {Record<string, any>} facts */
 function queries({ queries: answer }) {
   const failed = answer?.queries.filter((/** @type {any} */ each) => each.state === 'failed' || (each.state === 'stopped' && each.reason)) ?? [];
-  return [failed.length > 0 && finding('bad', `${plural(failed.length, 'SQL query', 'SQL queries')} ${be(failed.length, 'has', 'have')} failed`, 'The page SQL shows the reason. Correct that, and resume the query.',
-    some(failed.map((/** @type {any} */ { id }) => link(id, '#/sql')), '#/sql'))];
+  const stalled = answer?.queries.filter((/** @type {any} */ each) => each.state === 'running' && each.reason) ?? [];
+  const links = (/** @type {any[]} */ found) => some(found.map(({ id }) => link(id, '#/sql')), '#/sql');
+  return [failed.length > 0 && finding('bad', `${plural(failed.length, 'SQL query', 'SQL queries')} ${be(failed.length, 'has', 'have')} failed`, 'The page SQL shows the reason. Correct that, and resume the query.', links(failed)),
+    stalled.length > 0 && finding('warn', `${plural(stalled.length, 'SQL query', 'SQL queries')} ${be(stalled.length, 'does', 'do')} not advance`, 'The page SQL shows the reason.', links(stalled))];
 }
 
 /** The oldest come first, so one page is enough to tell. @param {Record<string, any>} facts */

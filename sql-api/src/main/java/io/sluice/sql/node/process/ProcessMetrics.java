@@ -27,6 +27,7 @@ public final class ProcessMetrics {
         for (String state : List.of("running", "starting", "paused", "stopped", "failed")) {
             meters.gauge("sql.queries", "persistent queries", () -> value("/queries/" + state), "state", state);
         }
+        meters.gauge("sql.stalled", "running queries that do not advance", () -> value("/stalled"));
         meters.gauge("sql.live", "runs of live queries", () -> value("/live"));
         meters.gauge("sql.lookups", "lookups at the moment", () -> value("/lookups"));
         meters.gauge("sql.copies", "copies of tables for lookups", () -> value("/copies"));
@@ -35,7 +36,8 @@ public final class ProcessMetrics {
                 "sql.row.errors", "records that could not be read, and failed expressions", counter("/rowErrors"));
         meters.counter("sql.row.warnings", "rows that were kept, but may be wrong", counter("/rowWarnings"));
         for (String reason : List.of("unreadable", "unwritable", "no_key", "no_value", "late", "future", "retention")) {
-            meters.counter("sql.rows.dropped", "rows that were left out", counter("/dropped/" + reason), "reason", reason);
+            meters.counter(
+                    "sql.rows.dropped", "rows that were left out", counter("/dropped/" + reason), "reason", reason);
         }
         SqlProgram.settingNames()
                 .filter(name -> name.endsWith(".max") || name.endsWith(".timeout.ms"))

@@ -1,0 +1,17 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.sql.catalog;
+
+import java.util.Map;
+import java.util.Optional;
+
+/** The topics that a query has worked with, so that it notices a change also after a pause. The names of the components are stored data. */
+public record QueryTopics(Map<String, Topic> byName) {
+    public static final QueryTopics NONE = new QueryTopics(Map.of());
+
+    /** @param id empty once the user has been told that the topic is gone. The next one of its name is then accepted */
+    public record Topic(Optional<String> id, int partitions) {}
+
+    public QueryTopics {
+        byName = Map.copyOf(byName);
+    }
+}

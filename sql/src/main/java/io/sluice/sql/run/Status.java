@@ -1,0 +1,14 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.sql.run;
+
+import java.util.Optional;
+
+/** The state of a persistent query as users see it, and why it does not run or does not advance. */
+public record Status(String state, Optional<String> reason) {
+    static final Status STARTING = new Status("starting", Optional.empty());
+    static final Status RUNNING = new Status("running", Optional.empty());
+
+    public boolean isStalled() {
+        return state.equals(RUNNING.state) && reason.isPresent();
+    }
+}

@@ -1,0 +1,84 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.system.sql;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.sluice.system.cluster.Clusters;
+import io.sluice.system.cluster.TestCluster;
+import io.sluice.system.cluster.TestNode;
+import io.sluice.testing.QuickJvm;
+import java.util.Collection;
+import java.util.List;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.MemberDescription;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** A query runs on one node, and the other knows how it is doing. */
+@Tag("slow")
+class QueryPlacementIT {
+    private static final String PROCESSES = "sluice-sql";
+
+    @RegisterExtension
+    final Clusters clusters = new Clusters();
+
+    @Test
+    void everyNodeDescribesAQueryBeforeAndAfterItsProcessStops() throws Exception {
+        // Given
+        TestCluster cluster =
+                clusters.start(2, builder -> builder.voters(1).set("sluice.sql.java.options", QuickJvm.OPTIONS));
+        SqlNode sql = new SqlNode(cluster.node(1));
+        sql.run("""
+                CREATE STREAM sales (shop STRING, n INT) WITH (kafka_topic = 'sales', partitions = 2, value_format = 'JSON');
+                CREATE TABLE totals AS SELECT shop, SUM(n) AS total FROM sales GROUP BY shop;
+                INSERT INTO sales VALUES (NULL, 1)""");
+        String group = sql.query("TOTALS").get("group").asText();
+        try (Admin admin = cluster.admin()) {
+            await().ignoreExceptions().until(() -> members(admin, PROCESSES).size() == 2);
+            awaitDescribed(cluster);
+            MemberDescription runner = await().until(() -> members(admin, group), all -> all.size() == 1)
+                    .iterator()
+                    .next();
+            int node = Integer.parseInt(runner.groupInstanceId().orElseThrow().split("-", -1)[1]);
+            List<String> before = members(admin, PROCESSES).stream()
+                    .map(MemberDescription::consumerId)
+                    .toList();
+
+            // When
+            ProcessHandle process = new SqlNode(cluster.node(node)).process().orElseThrow();
+            process.destroy();
+            process.onExit().join();
+
+            // Then
+            assertThat(members(admin, PROCESSES))
+                    .as("it has left, so nobody waits for its session")
+                    .filteredOn(member -> before.contains(member.consumerId()))
+                    .hasSize(1);
+            awaitDescribed(cluster);
+        }
+    }
+
+    private static void awaitDescribed(TestCluster cluster) {
+        await().untilAsserted(() -> {
+            new SqlNode(cluster.node(1)).run("INSERT INTO sales VALUES ('north', 1)");
+            for (TestNode node : cluster.nodes()) {
+                JsonNode query = new SqlNode(node).query("TOTALS");
+                assertThat(query.get("state").asText()).as("%s", query).isEqualTo("running");
+                assertThat(query.get("droppedBy")).hasToString("{\"no_key\":1}");
+                assertThat(query.get("rate").asDouble()).as("%s", query).isPositive();
+                assertThat(query.get("stateBytes").asLong()).as("%s", query).isPositive();
+            }
+        });
+    }
+
+    private static Collection<MemberDescription> members(Admin admin, String group) throws Exception {
+        return admin.describeConsumerGroups(List.of(group))
+                .all()
+                .get()
+                .get(group)
+                .members();
+    }
+}
