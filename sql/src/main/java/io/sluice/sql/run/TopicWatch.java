@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /**
@@ -99,6 +100,8 @@ final class TopicWatch {
                                 topic.partitions().size()));
             } catch (UnknownTopicOrPartitionException missing) {
                 // The caller sees that it is left out.
+            } catch (TopicAuthorizationException nameless) {
+                throw new TopicAuthorizationException(Set.of(name));
             }
         });
         return found;
