@@ -4,6 +4,7 @@ package io.sluice.sql.input;
 import io.sluice.sql.Settings;
 import io.sluice.sql.broker.Client;
 import io.sluice.sql.broker.Clients;
+import io.sluice.sql.broker.Names;
 import io.sluice.sql.definition.Catalog;
 import io.sluice.sql.definition.Lineage;
 import io.sluice.sql.merge.Waits;
@@ -33,8 +34,9 @@ public record Job(
     private static final long RECENT_WAIT_MS = 250;
     private static final long OLD_WAIT_MS = 1_000;
 
+    /** All queries of a user share this client. */
     <T> T ask(Function<Client, T> request) {
-        return clients.as(login, name, request);
+        return clients.as(login, Names.SESSION, request);
     }
 
     /** A persistent query keeps the order even if it does not need it, because another may read its result. */

@@ -6,6 +6,7 @@ import io.sluice.sql.broker.Names;
 import io.sluice.sql.catalog.CatalogTopic;
 import io.sluice.sql.catalog.Entries.Snapshot;
 import io.sluice.sql.catalog.QueryTopics;
+import io.sluice.sql.definition.Lineage;
 import io.sluice.sql.definition.PersistentQuery;
 import java.time.Duration;
 import java.util.List;
@@ -43,10 +44,13 @@ public final class PersistentQueries {
         }
         List<PersistentQuery> wanted = active.stream().filter(this::isHere).toList();
         runs.values().stream().filter(run -> !wanted.contains(run.query())).forEach(this::end);
+        Set<Long> uncached = new Lineage(snapshot.catalog()).uncached();
         for (PersistentQuery query : wanted) {
             Run run = runs.computeIfAbsent(query.number(), number -> new Run(query, resources, catalog));
             if (!closed && !run.isEnding()) {
-                run.check(snapshot.topics().getOrDefault(query.job(), QueryTopics.NONE))
+                run.check(
+                                snapshot.topics().getOrDefault(query.job(), QueryTopics.NONE),
+                                !uncached.contains(query.number()))
                         .ifPresent(stop -> pause(run, stop));
             }
         }

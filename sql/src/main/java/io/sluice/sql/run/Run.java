@@ -39,6 +39,7 @@ public final class Run {
     private volatile Application application;
     private volatile String failure;
     private boolean stalled;
+    private boolean cached;
     private volatile boolean started;
     private volatile boolean ending;
     private volatile long stateBytes;
@@ -64,8 +65,14 @@ public final class Run {
         return query;
     }
 
-    Optional<Stop> check(QueryTopics known) {
+    /** @param mayCache false while another query needs every change of the result */
+    Optional<Stop> check(QueryTopics known, boolean mayCache) {
         try {
+            if (cached != mayCache) {
+                cached = mayCache;
+                discardApplication();
+            }
+
             if (stop == null && (application != null || nextStart.hasPassed())) {
                 advance(known);
             }
@@ -129,7 +136,7 @@ public final class Run {
                 .orElseThrow(() -> new RequestException(
                         Reason.UNAVAILABLE, "The topic " + query.sink().topic() + " is not ready")));
         started = false;
-        application = Application.persistent(query, replicas, true, errors, resources);
+        application = Application.persistent(query, replicas, cached, errors, resources);
         healthy = Deadline.after(DELAY_MAX);
     }
 

@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.sql.topology;
 
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
 import io.sluice.sql.evaluation.Evaluation;
 import io.sluice.sql.expression.Projection;
 import io.sluice.sql.plan.Step;
@@ -14,7 +12,9 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.streams.kstream.JoinWindows;
@@ -150,7 +150,8 @@ final class Joins {
     }
 
     /** As in ksqlDB, the deletion of a row without a match is written too. Each change passes the two branches in order. */
-    private static KStream<Key, Object[]> withAllDeletions(KTable<Key, Object[]> all, Supplier<KTable<Key, Object[]>> matched) {
+    private static KStream<Key, Object[]> withAllDeletions(
+            KTable<Key, Object[]> all, Supplier<KTable<Key, Object[]>> matched) {
         AtomicBoolean isDeletion = new AtomicBoolean();
         return all.toStream()
                 .peek((key, row) -> isDeletion.set(row == null))

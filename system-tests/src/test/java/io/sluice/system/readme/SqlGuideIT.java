@@ -11,8 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** docs/guides/sql.md from top to bottom, and then a case on the same node. {@link ReadmeIT} has a shorter example. */
-@Tag("soak")
-@Tag("sql")
+@Tag("slow")
 class SqlGuideIT {
     @Test
     void itsCommandsDoWhatItShows(@TempDir Path folder) throws Exception {

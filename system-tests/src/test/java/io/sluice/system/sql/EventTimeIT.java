@@ -1,0 +1,131 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.system.sql;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.sluice.system.cluster.Clusters;
+import io.sluice.testing.QuickJvm;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** What needs a node's commits, clock or restarts, and is too rare for the few seeds of {@link NodeOracleIT}. */
+@Tag("slow")
+class EventTimeIT {
+    @RegisterExtension
+    static final Clusters CLUSTERS = new Clusters();
+
+    private static final String EARLIEST = "SET 'auto.offset.reset' = 'earliest';";
+
+    private static SqlNode sql;
+
+    @BeforeAll
+    static void start() throws Exception {
+        sql = new SqlNode(
+                CLUSTERS.start(1, builder -> builder.voters(1).set("sluice.sql.java.options", QuickJvm.OPTIONS))
+                        .node(1));
+        // A stall is reported after twenty seconds, which pass during the other tests.
+        sql.run(stream("rates", 1) + stream("trades", 1) + """
+                CREATE TABLE rate AS SELECT k, MAX(n) AS top FROM rates GROUP BY k;
+                PAUSE CTAS_RATE_1;
+                CREATE STREAM rated AS SELECT t.k, top FROM trades t JOIN rate r ON t.k = r.k;
+                INSERT INTO rates VALUES ('a', 7);
+                INSERT INTO trades VALUES ('a', 0);
+                """);
+    }
+
+    private static String stream(String name, int partitions) {
+        return "CREATE STREAM %s (k STRING KEY, n INT) WITH (kafka_topic = '%1$s', partitions = %d, value_format = 'JSON');"
+                .formatted(name, partitions);
+    }
+
+    @Test
+    void aJoinWaitsForAPausedQueryAndSaysSo() throws Exception {
+        await().untilAsserted(() -> assertThat(sql.query("RATED").path("reason").asText())
+                .contains("the queries that write the topic RATE"));
+
+        sql.run("RESUME CTAS_RATE_1");
+
+        sql.awaitRows("SELECT top FROM rated", "[7]");
+        await().until(() -> !sql.query("RATED").has("reason"));
+    }
+
+    @Test
+    void eachOrderMeetsThePriceJustBeforeItFromAnotherQuery() throws Exception {
+        // Given
+        JsonNode created = sql.run(stream("prices", 3) + stream("orders", 2) + """
+                CREATE TABLE price AS SELECT k, LATEST_BY_OFFSET(n) AS latest FROM prices GROUP BY k;
+                CREATE STREAM priced AS SELECT o.k, n, latest FROM orders o JOIN price p ON o.k = p.k;
+                """);
+        await().until(() -> sql.query("PRICED").get("state").asText(), "running"::equals);
+        long first = System.currentTimeMillis();
+
+        // When
+        for (int i = 0; i < 20; i++) {
+            sql.run(
+                    "INSERT INTO prices (ROWTIME, k, n) VALUES (%d, 'a', %d); INSERT INTO orders (ROWTIME, k, n) VALUES (%1$d, 'a', %2$d)"
+                            .formatted(first + i, i));
+        }
+
+        // Then
+        sql.awaitRows(
+                "SELECT n, latest FROM priced",
+                IntStream.range(0, 20).mapToObj(i -> "[" + i + "," + i + "]").toArray(String[]::new));
+        assertThat(created.get("warnings").toString()).contains("leaves out versions");
+    }
+
+    @Test
+    void daysOfWindowsAreCommittedAndStayClosedAfterARestart() throws Exception {
+        // Given
+        long first = (System.currentTimeMillis() / 60_000 - 7_200) * 60_000;
+        String insert = "INSERT INTO beats (ROWTIME, k, n) VALUES ";
+        sql.run(stream("beats", 1)
+                + insert
+                + IntStream.range(0, 7_200)
+                        .mapToObj(i -> "(" + (first + i * 60_000L) + ",'a',1)")
+                        .collect(Collectors.joining(",")));
+        sql.run(
+                EARLIEST
+                        + "SET 'processing.guarantee' = 'at_least_once'; CREATE TABLE minutes AS SELECT k, SUM(n) AS n FROM beats WINDOW TUMBLING (SIZE 1 MINUTE, GRACE PERIOD 10 SECONDS) GROUP BY k");
+        String id = await().until(
+                        () -> sql.query("MINUTES"), query -> query.path("lag").asInt(1) == 0)
+                .get("id")
+                .asText();
+
+        // When
+        sql.run("PAUSE " + id + "; RESUME " + id + ";" + insert + "(" + first + ", 'a', 5)");
+
+        // Then
+        await().until(() -> sql.query("MINUTES").at("/droppedBy/late").asInt() == 1);
+        assertThat(sql.rows("SELECT n FROM minutes")).hasSize(7_200).containsOnly("[1]");
+    }
+
+    @Test
+    void tablesThatChangeWithinOneCommitAreJoinedOnce() throws Exception {
+        sql.run("""
+                CREATE TABLE homes (id INT PRIMARY KEY, city STRING) WITH (kafka_topic = 'homes', partitions = 2, format = 'JSON');
+                CREATE TABLE ages (id INT PRIMARY KEY, age INT) WITH (kafka_topic = 'ages', partitions = 3, format = 'JSON');
+                INSERT INTO homes VALUES (1, 'Oslo'), (2, 'Oslo');
+                INSERT INTO ages VALUES (1, 30), (2, 40);
+                CREATE TABLE cities AS SELECT city, SUM(age) AS years FROM homes h JOIN ages a ON h.id = a.id GROUP BY city;
+                """);
+
+        sql.awaitRows("SELECT * FROM cities", "['Oslo',70]");
+    }
+
+    @Test
+    void aLiveQueryWithACacheGivesTotals() throws Exception {
+        sql.run(stream("letters", 1) + "INSERT INTO letters VALUES ('a', 1), ('a', 1), ('a', 1), ('b', 1)");
+
+        JsonNode rows = sql.node().post("/query", """
+                {"ksql": "SELECT k, COUNT(*) FROM letters GROUP BY k EMIT CHANGES LIMIT 2;",
+                 "streamsProperties": {"auto.offset.reset": "earliest", "cache.max.bytes.buffering": "10000000"}}""");
+
+        assertThat(rows.findValues("columns")).map(JsonNode::toString).containsExactly("[\"a\",3]", "[\"b\",1]");
+    }
+}
