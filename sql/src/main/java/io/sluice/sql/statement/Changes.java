@@ -31,14 +31,17 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
 
 /** Carries out one definition: it checks the rights, creates the topic, stores the catalog, and waits for the queries that end. */
 final class Changes {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration USUAL_RETENTION = Duration.ofDays(7);
 
     private final Services services;
     private final Caller caller;
@@ -175,7 +178,24 @@ final class Changes {
         change.started()
                 .ifPresent(query ->
                         settings.put(TopicConfig.MESSAGE_TIMESTAMP_AFTER_MAX_MS_CONFIG, Long.toString(Long.MAX_VALUE)));
+        change.started()
+                .flatMap(query -> longRetention(query.plan().sources().get(0).topic()))
+                .ifPresent(millis -> settings.putIfAbsent(TopicConfig.RETENTION_MS_CONFIG, millis.toString()));
         caller.create(new NewTopic(topic.name(), Optional.of(topic.numPartitions()), replicas).configs(settings));
+    }
+
+    /** Results have the times of their rows, so the usual retention would delete those of a long history at once. */
+    private Optional<Long> longRetention(String source) {
+        ConfigResource topic = new ConfigResource(ConfigResource.Type.TOPIC, source);
+        if (!caller.require(AclOperation.READ, source).authorizedOperations().contains(AclOperation.DESCRIBE_CONFIGS)) {
+            return Optional.empty();
+        }
+        Config settings = Client.await(
+                        caller.client().admin().describeConfigs(List.of(topic)).all())
+                .get(topic);
+        return Optional.of(Long.valueOf(
+                        settings.get(TopicConfig.RETENTION_MS_CONFIG).value()))
+                .filter(millis -> millis < 0 || millis > USUAL_RETENTION.toMillis());
     }
 
     /** The subjects go first, because their rights may depend on the topic. */

@@ -23,7 +23,7 @@ import org.apache.kafka.streams.state.internals.CachedStateStore;
 
 /**
  * Holds a processor's changes as objects, and gives them back just before each commit, or the oldest when it is full.
- * Streams has no public call at that moment, so this is the one class that uses its internals. {@code CommitCacheTest}
+ * Streams has no public call at that moment, so this class uses its internals. {@code CommitCacheTest}
  * fails if they change.
  */
 final class CommitCache<K, V extends CommitCache.Change> implements StateStore, CachedStateStore<K, V> {

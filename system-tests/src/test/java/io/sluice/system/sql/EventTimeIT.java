@@ -119,6 +119,16 @@ class EventTimeIT {
     }
 
     @Test
+    void aResultIsKeptAsLongAsItsSource() throws Exception {
+        sql.run("""
+                CREATE STREAM years (n INT) WITH (kafka_topic = 'years', partitions = 1, format = 'JSON', retention_ms = 99999999999);
+                CREATE STREAM kept AS SELECT * FROM years;
+                """);
+
+        assertThat(sql.node().get("/v1/topics/KEPT").toString()).contains("99999999999");
+    }
+
+    @Test
     void aLiveQueryWithACacheGivesTotals() throws Exception {
         sql.run(stream("letters", 1) + "INSERT INTO letters VALUES ('a', 1), ('a', 1), ('a', 1), ('b', 1)");
 

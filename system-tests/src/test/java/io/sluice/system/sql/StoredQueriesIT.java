@@ -103,6 +103,14 @@ class StoredQueriesIT {
     }
 
     @Test
+    void onlyQueriesWithStateMustBeCreatedAgain() {
+        assertThat(node.node().get("/v1/sql/queries").ok().get("queries"))
+                .filteredOn(query -> !query.has("advice"))
+                .map(query -> query.get("sink").asText())
+                .containsExactlyInAnyOrder("FILTERED", "EXPLODED", "REKEYED", "LEDGER");
+    }
+
+    @Test
     void aPausedQueryReadsWhatItHasMissed() {
         // Given
         JsonNode queries = node.node().get("/v1/sql/queries").ok().get("queries");
