@@ -306,7 +306,9 @@ public record Queries(Random random, Timing timing) {
 
     private static Text joinKey(String kind, String left, String right, String column) {
         String either = "COALESCE(" + left + "." + column + ", " + right + "." + column + ")";
-        return new Text(kind.equals("FULL") ? "ROWKEY" : left + "." + column + " AS k", either);
+        // In a live query, the column of the side without a match is null.
+        String kept = kind.equals("RIGHT") ? right : left;
+        return new Text(kind.equals("FULL") ? "ROWKEY" : kept + "." + column + " AS k", either);
     }
 
     private Query streamAndTable() {
