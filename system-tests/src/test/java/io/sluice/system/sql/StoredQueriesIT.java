@@ -6,28 +6,41 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A stored query of each kind of plan keeps its state and offsets. The script beside the zip has the queries and the
- * stored rows. Only partition 0 has local state, so partition 1 is restored from the changelogs.
+ * stored rows. Only a part has local state, so the rest is restored from the changelogs.
  */
 @Tag("slow")
 @Tag("sql")
+@ParameterizedClass
+@ValueSource(strings = {"queries", "merged-queries"})
 class StoredQueriesIT {
+    @TempDir
+    static Path folder;
+
+    @Parameter
+    String stored;
+
     private static StoredNode node;
 
-    @BeforeAll
-    static void writeFurtherRows(@TempDir Path data) throws IOException {
-        node = StoredNode.start("version-1-level-10-queries.zip", data);
+    @BeforeParameterizedClassInvocation
+    static void writeFurtherRows(String stored) throws IOException {
+        node = StoredNode.start("version-1-level-10-" + stored + ".zip", Files.createDirectory(folder.resolve(stored)));
         node.run("""
                 INSERT INTO orders (ROWTIME, id, shop, amount) VALUES (11000, 'ann', 'south', 10), (12000, 'ben', 'north', 20);
                 INSERT INTO accounts (ROWTIME, id, bank, balance) VALUES (11000, 'ann', 'south', 10), (11000, 'ben', 'south', 20);
@@ -37,7 +50,7 @@ class StoredQueriesIT {
                 """);
     }
 
-    @AfterAll
+    @AfterParameterizedClassInvocation
     static void stop() {
         node.close();
     }
@@ -103,11 +116,14 @@ class StoredQueriesIT {
     }
 
     @Test
-    void onlyQueriesWithStateMustBeCreatedAgain() {
+    void onlyPartitionedQueriesWithStateMustBeCreatedAgain() {
+        Set<String> stateless = Set.of("FILTERED", "EXPLODED", "REKEYED", "LEDGER");
+
         assertThat(node.node().get("/v1/sql/queries").ok().get("queries"))
-                .filteredOn(query -> !query.has("advice"))
-                .map(query -> query.get("sink").asText())
-                .containsExactlyInAnyOrder("FILTERED", "EXPLODED", "REKEYED", "LEDGER");
+                .hasSize(25)
+                .allMatch(query -> query.has("advice")
+                        == (stored.equals("queries")
+                                && !stateless.contains(query.get("sink").asText())));
     }
 
     @Test
