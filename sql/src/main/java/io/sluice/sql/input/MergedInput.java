@@ -51,7 +51,8 @@ public final class MergedInput implements Input {
     private EndRequests requests;
     private volatile Fetcher fetcher;
     private volatile String stall;
-    private boolean isOpen;
+    private volatile boolean isOpen;
+    private volatile long polledAt;
     private boolean isTurnPending;
     private boolean hasRead;
     private Watermark watermark;
@@ -113,8 +114,9 @@ public final class MergedInput implements Input {
         merge.refresh();
     }
 
-    /** Whether the task runs here, and has used its last turn. */
+    /** Whether the task runs here, and has used its last turn. Each poll asks this. */
     boolean isReady() {
+        polledAt = now();
         return isOpen && !isTurnPending;
     }
 
@@ -188,7 +190,10 @@ public final class MergedInput implements Input {
 
     /** Why it does not advance. */
     public Optional<String> stall() {
-        return Optional.ofNullable(stall);
+        return isOpen && now() - polledAt > STALL_MS
+                ? Optional.of(
+                        "One row or commit takes very long. A topic that it writes may be unavailable, or a row may have very many matches")
+                : Optional.ofNullable(stall);
     }
 
     public Collection<? extends Metric> metrics() {

@@ -62,6 +62,7 @@ public final class LiveRuns {
         private volatile RequestException failure;
         private volatile RowErrors errors;
         private volatile boolean stopped;
+        private boolean stalled;
 
         private LiveRun(String job, Caller caller, LiveQuery query) {
             this.job = job;
@@ -86,6 +87,12 @@ public final class LiveRuns {
 
         private Optional<Application> application() {
             return started.isCompletedExceptionally() ? Optional.empty() : Optional.ofNullable(started.getNow(null));
+        }
+
+        /** A live query is in no list, so the processing log tells why it waits. */
+        private void note(Optional<String> stall) {
+            stall.filter(reason -> !stalled).ifPresent(reason -> errors.warning("the live query", reason));
+            stalled = stall.isPresent();
         }
 
         private boolean isUnread() {
@@ -236,6 +243,7 @@ public final class LiveRuns {
         for (LiveRun run : runs.values()) {
             boolean expired = run.started.isDone() && removeIfExpired(run);
             run.application().filter(application -> !run.stopped).ifPresent(application -> {
+                run.note(application.stall());
                 application.failure().or(() -> tooLarge(application)).ifPresent(failure -> run.failure = failure);
                 if (expired
                         || run.failure != null

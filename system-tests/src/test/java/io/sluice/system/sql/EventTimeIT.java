@@ -6,9 +6,14 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.system.cluster.Clusters;
+import io.sluice.system.cluster.TestCluster;
 import io.sluice.testing.QuickJvm;
+import java.time.Duration;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.TransactionListing;
+import org.apache.kafka.clients.admin.TransactionState;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,13 +27,13 @@ class EventTimeIT {
 
     private static final String EARLIEST = "SET 'auto.offset.reset' = 'earliest';";
 
+    private static TestCluster cluster;
     private static SqlNode sql;
 
     @BeforeAll
     static void start() throws Exception {
-        sql = new SqlNode(
-                CLUSTERS.start(1, builder -> builder.voters(1).set("sluice.sql.java.options", QuickJvm.OPTIONS))
-                        .node(1));
+        cluster = CLUSTERS.start(1, builder -> builder.voters(1).set("sluice.sql.java.options", QuickJvm.OPTIONS));
+        sql = new SqlNode(cluster.node(1));
         // A stall is reported after twenty seconds, which pass during the other tests.
         sql.run(stream("rates", 1) + stream("trades", 1) + """
                 CREATE TABLE rate AS SELECT k, MAX(n) AS top FROM rates GROUP BY k;
@@ -116,6 +121,30 @@ class EventTimeIT {
                 """);
 
         sql.awaitRows("SELECT * FROM cities", "['Oslo',70]");
+    }
+
+    @Test
+    void aQueryWhoseTransactionsKeepAbortingSaysSo() throws Exception {
+        // Given
+        sql.run(stream("tries", 1) + "SET 'commit.interval.ms' = '99999'; CREATE STREAM tried AS SELECT * FROM tries");
+        String group = sql.query("TRIED").get("group").asText();
+
+        try (Admin admin = cluster.admin()) {
+            await().pollInterval(Duration.ofMillis(200)).untilAsserted(() -> {
+                // When
+                sql.run("INSERT INTO tries VALUES ('a', 1)");
+                admin.fenceProducers(admin.listTransactions().all().get().stream()
+                                .filter(open -> open.state() == TransactionState.ONGOING)
+                                .map(TransactionListing::transactionalId)
+                                .filter(id -> id.startsWith(group))
+                                .toList())
+                        .all()
+                        .get();
+
+                // Then
+                assertThat(sql.query("TRIED").path("reason").asText()).contains("transactions keep aborting");
+            });
+        }
     }
 
     @Test
