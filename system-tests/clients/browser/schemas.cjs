@@ -49,7 +49,8 @@ async function registering(address) {
   await check('without schemas, records are read without the registry', async () => {
     /** @type {string[]} */
     const asked = [];
-    const note = (/** @type {any} */ request) => asked.push(request.url());
+    // The console preloads subjects.js at a time of its own, and that is no request to the registry.
+    const note = (/** @type {any} */ request) => request.resourceType() === 'script' || asked.push(request.url());
     await rest('v1/topics', { name: 'pieces' });
     await rest('v1/topics/pieces/records', [{ keyBase64: 'AAAAAAcAAAA=', value: 'first' }]);
     page.on('request', note);
