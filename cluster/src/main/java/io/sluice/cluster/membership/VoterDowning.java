@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
@@ -29,6 +30,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import scala.Option;
+import scala.jdk.javaapi.OptionConverters;
 
 /**
  * Watches the other nodes, tells the other voters whom it sees no more, and does what the {@link DowningRule} says. A node is not seen
@@ -42,9 +44,14 @@ final class VoterDowning extends AbstractActorWithTimers {
     /** Ticks after which messages are repeated, for one may get lost. */
     private static final int REPEAT_TICKS = 10;
 
+    /** A node that was declared dead has this long to learn of it by gossip, and to close its port. */
+    private static final Duration REMOVAL_TIMEOUT = Duration.ofSeconds(2);
+
     private enum Tick {
         INSTANCE
     }
+
+    private record RemovalOverdue(Address address) {}
 
     private final DowningRule rule;
     private final Cluster cluster = Cluster.get(getContext().getSystem());
@@ -92,6 +99,7 @@ final class VoterDowning extends AbstractActorWithTimers {
                 .match(MemberEvent.class, this::onMember)
                 .match(PortSentinel.PortState.class, this::onPort)
                 .match(ThisActorSystemQuarantinedEvent.class, event -> onQuarantine(event.remoteAddress()))
+                .match(RemovalOverdue.class, overdue -> onRemovalOverdue(overdue.address()))
                 .match(GoneVotes.class, this::onVotes)
                 .match(SettledNodes.class, nodes -> newcomers.told(nodes.settled()))
                 .matchEquals(Tick.INSTANCE, tick -> onTick())
@@ -111,7 +119,9 @@ final class VoterDowning extends AbstractActorWithTimers {
         if (event instanceof MemberDowned) {
             members.remove(process);
             newcomers.left(process);
+            getTimers().startTimerWithFixedDelay(process, new RemovalOverdue(member.address()), REMOVAL_TIMEOUT);
         } else if (event instanceof MemberRemoved removed) {
+            getTimers().cancel(process);
             if (removed.previousStatus().equals(MemberStatus.down())) {
                 quarantine(member.address(), process);
             }
@@ -153,6 +163,14 @@ final class VoterDowning extends AbstractActorWithTimers {
         // Akka removes a dead member only when it sees it no more itself.
         detector(port.address()).refused(port.refused());
         look();
+    }
+
+    /**
+     * The next run of a dead member may open the port before anybody has seen it refuse, and cannot join until the member is removed.
+     * This makes no detector, because one that is made just after the removal would count against the next run.
+     */
+    private void onRemovalOverdue(Address address) {
+        existingDetector(address).ifPresent(detector -> detector.refused(true));
     }
 
     /**
@@ -214,10 +232,7 @@ final class VoterDowning extends AbstractActorWithTimers {
         Set<Process> now = new HashSet<>();
         long nowMs = wakingMs();
         members.forEach((process, address) -> {
-            Option<FailureDetector> detector = detectors().failureDetector(address);
-            if (detector.isDefined()) {
-                ((PortAwareFailureDetector) detector.get()).settled(!newcomers.isNew(process, nowMs));
-            }
+            existingDetector(address).ifPresent(detector -> detector.settled(!newcomers.isNew(process, nowMs)));
             boolean silent = cluster.failureDetector().isMonitoring(address)
                     && !cluster.failureDetector().isAvailable(address);
             if (silent || refuses(process)) {
@@ -281,6 +296,10 @@ final class VoterDowning extends AbstractActorWithTimers {
 
     private DefaultFailureDetectorRegistry<Address> detectors() {
         return (DefaultFailureDetectorRegistry<Address>) cluster.failureDetector();
+    }
+
+    private Optional<PortAwareFailureDetector> existingDetector(Address address) {
+        return OptionConverters.toJava(detectors().failureDetector(address)).map(PortAwareFailureDetector.class::cast);
     }
 
     private PortAwareFailureDetector detector(Address address) {

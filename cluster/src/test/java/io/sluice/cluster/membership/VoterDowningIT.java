@@ -110,6 +110,21 @@ class VoterDowningIT {
     }
 
     @Test
+    void aNodeThatWasDeclaredDeadIsRemovedAlthoughItsPortNeverRefuses() {
+        // Given a port that stays open, which is all that the others see of a quick restart
+        Config staysOpen = ConfigFactory.parseMap(Map.of("akka.cluster.run-coordinated-shutdown-when-down", "off"));
+        cluster = TestCluster.start(
+                3, List.of(1, 2, 3), staysOpen.withFallback(CRASHES).withFallback(SETTLED));
+
+        // When
+        Cluster.get(cluster.system(1)).down(Cluster.get(cluster.system(3)).selfAddress());
+
+        // Then
+        awaitBrokers(1, 1, 2);
+        awaitBrokers(2, 1, 2);
+    }
+
+    @Test
     void aNodeThatHasJustJoinedMissesAnOldOneWithoutTheStartPause() {
         // Given
         cluster = TestCluster.start(2, List.of(1, 2, 3), CRASHES.withFallback(SETTLED));
