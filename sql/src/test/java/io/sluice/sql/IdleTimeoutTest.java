@@ -30,4 +30,20 @@ class IdleTimeoutTest {
             assertThat(query.counts().dropped()).isEqualTo(Map.of("late", 1L));
         }
     }
+
+    @Test
+    void rowsThatWhereRemovesDoNotCloseAWindowEarly(@TempDir Path folder) {
+        try (DrivenQuery query = new DrivenQuery(
+                "CREATE TABLE o WITH (idle_timeout = '2 seconds') AS SELECT k, SUM(a) FROM l WINDOW TUMBLING (SIZE 10 SECONDS) WHERE a > 0 GROUP BY k EMIT FINAL",
+                0,
+                folder)) {
+            for (int second = 0; second <= 10; second++) {
+                query.write("l", "x", second % 8 == 0 ? "{\"a\": 1}" : "{\"a\": 0}", second * 1_000L);
+                query.advanceClock(Duration.ofSeconds(1));
+            }
+
+            assertThat(query.rows()).containsExactly("[x, 2]");
+            assertThat(query.counts().dropped()).isEmpty();
+        }
+    }
 }

@@ -62,6 +62,7 @@ final class FinalWindows implements ProcessorSupplier<Key, Object[], Key, Object
         private TimeOrderedStore store;
         private Clock clock;
         private long emitted;
+        private long closed;
         private long lastArrival;
 
         @Override
@@ -88,6 +89,11 @@ final class FinalWindows implements ProcessorSupplier<Key, Object[], Key, Object
         @Override
         public void process(Record<Key, Object[]> record) {
             if (record.value() == Clock.ADVANCED) {
+                if (clock.watermark().closed() > closed) {
+                    // Rows that WHERE removes advance the time too, and the clock must not add that time again.
+                    closed = clock.watermark().closed();
+                    lastArrival = context().currentSystemTimeMs();
+                }
                 emitUpTo(Math.max(clock.partitionTime(record), clock.watermark().closed()), clock::mayContinue);
                 return;
             }
