@@ -11,9 +11,11 @@ import io.sluice.sql.topology.Topologies;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.OptionalInt;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.apache.kafka.streams.Topology;
 import org.apache.kafka.streams.TopologyTestDriver;
+import org.apache.kafka.streams.test.TestRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,13 +27,14 @@ class PartitionedPlansTest {
     @TempDir
     Path folder;
 
+    private final Counters counters = new Counters();
+
     @ParameterizedTest
     @ValueSource(
             strings = {
                 "SELECT k, COUNT(*) FROM l WINDOW TUMBLING (SIZE 10 MILLISECONDS, GRACE PERIOD 0 SECONDS) GROUP BY k",
                 "SELECT k, COUNT(*) FROM l WINDOW TUMBLING (SIZE 10 MILLISECONDS) GROUP BY k EMIT FINAL",
-                "SELECT k, COUNT(*) FROM l WINDOW SESSION (10 MILLISECONDS, GRACE PERIOD 0 SECONDS) GROUP BY k",
-                "SELECT l.k, b FROM l JOIN r WITHIN 10 MILLISECONDS GRACE PERIOD 0 SECONDS ON l.k = r.k"
+                "SELECT k, COUNT(*) FROM l WINDOW SESSION (10 MILLISECONDS, GRACE PERIOD 0 SECONDS) GROUP BY k"
             })
     void lateRowsAndRowsFromTheFutureAreCounted(String select) {
         Counts counts = run(select, "l2", "x", 100, 7_450_000_000_000L, 101, 5);
@@ -54,25 +57,69 @@ class PartitionedPlansTest {
                 .isEqualTo(errors);
     }
 
+    @Test
+    void aLateRowStillFindsItsMatchWithAWarning() {
+        try (TopologyTestDriver driver =
+                driver("SELECT l.k, b FROM l JOIN r WITHIN 10 MILLISECONDS GRACE PERIOD 0 SECONDS ON l.k = r.k", 0)) {
+            write(driver, "r2", "x", 0);
+
+            write(driver, "l2", "x", 100, 7_450_000_000_000L, 101, 5);
+
+            assertThat(driver.createOutputTopic("O", new StringDeserializer(), new StringDeserializer())
+                            .readRecordsToList())
+                    .map(TestRecord::timestamp)
+                    .containsExactly(5L);
+            assertThat(counters.counts()).isEqualTo(new Counts(0, 0, 1, Map.of("future", 1L)));
+        }
+    }
+
+    /** The driver commits after each record, so a join makes the rows of two windows out of one. */
+    @Test
+    void aWindowThatClosesBeforeItsFirstCommitIsStoredBecauseARestartMayReopenIt() {
+        try (TopologyTestDriver driver = driver("""
+                SELECT l.k, COUNT(*) FROM l JOIN r WITHIN 1 HOUR ON l.k = r.k
+                WINDOW TUMBLING (SIZE 10 MILLISECONDS, RETENTION 1 DAY, GRACE PERIOD 0 SECONDS) GROUP BY l.k""", 1 << 20)) {
+            write(driver, "r2", "x", 5, 100);
+
+            write(driver, "l2", "x", 0);
+
+            String changelog = driver.producedTopicNames().stream()
+                    .filter(name -> name.contains("aggregate"))
+                    .findFirst()
+                    .orElseThrow();
+            assertThat(driver.createOutputTopic(changelog, new StringDeserializer(), new StringDeserializer())
+                            .getQueueSize())
+                    .as(changelog)
+                    .isEqualTo(2);
+        }
+    }
+
     private Counts run(String select, String topic, String key, long... times) {
+        try (TopologyTestDriver driver = driver(select, 0)) {
+            write(driver, topic, key, times);
+        }
+        return counters.counts();
+    }
+
+    private static void write(TopologyTestDriver driver, String topic, String key, long... times) {
+        for (long time : times) {
+            driver.createInputTopic(topic, new StringSerializer(), new StringSerializer())
+                    .pipeInput(key, "{}", time);
+        }
+    }
+
+    private TopologyTestDriver driver(String select, int cacheBytes) {
         Planning planning = new Planning(Limits.DEFAULT);
         planning.run("""
                 CREATE STREAM l (k STRING KEY, a STRING) WITH (kafka_topic = 'l2', value_format = 'JSON');
                 CREATE STREAM r (k STRING KEY, b INT) WITH (kafka_topic = 'r2', value_format = 'JSON');
                 CREATE TABLE t (k STRING PRIMARY KEY, c INT) WITH (kafka_topic = 't2', value_format = 'JSON');
-                CREATE %s o AS %s""".formatted(select.contains("JOIN") ? "STREAM" : "TABLE", select));
-        Counters counters = new Counters();
+                CREATE %s o AS %s""".formatted(select.contains("GROUP BY") ? "TABLE" : "STREAM", select));
         Topology topology = Topologies.partitioned(
                 planning.partitioned(select),
                 planning.catalog().source(Name.unquoted("o")),
                 name -> OptionalInt.empty(),
-                new Environment(new Formats(null, Limits.DEFAULT), Limits.DEFAULT, counters, false, true));
-        try (TopologyTestDriver driver = new TopologyTestDriver(topology, DrivenQuery.settings(0, folder))) {
-            for (long time : times) {
-                driver.createInputTopic(topic, new StringSerializer(), new StringSerializer())
-                        .pipeInput(key, "{}", time);
-            }
-        }
-        return counters.counts();
+                new Environment(new Formats(null, Limits.DEFAULT), Limits.DEFAULT, counters, true, true));
+        return new TopologyTestDriver(topology, DrivenQuery.settings(cacheBytes, folder));
     }
 }

@@ -20,6 +20,11 @@ interface GroupStore {
 
     void put(Key key, ValueAndTimestamp<Object[]> state);
 
+    /** Whether a restart can reopen a closed window, which then needs its state. */
+    default boolean canReopen() {
+        return false;
+    }
+
     /** Deletes the windows that have ended by this time. */
     default void expire(long end, Clock clock) {
         // Most stores have no windows, or delete them by themselves.
@@ -76,6 +81,11 @@ interface GroupStore {
         @Override
         public void put(Key key, ValueAndTimestamp<Object[]> state) {
             store.put(key, state, key.start());
+        }
+
+        @Override
+        public boolean canReopen() {
+            return true;
         }
     }
 

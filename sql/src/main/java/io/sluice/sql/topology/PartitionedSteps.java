@@ -8,6 +8,7 @@ import io.sluice.sql.plan.Topics;
 import io.sluice.sql.source.Key;
 import io.sluice.sql.source.SourceReader;
 import io.sluice.sql.syntax.Window;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -66,7 +67,7 @@ final class PartitionedSteps extends Steps {
     KStream<Key, Object[]> joinStreams(Step.Join join, KStream<Key, Object[]> left, KStream<Key, Object[]> right) {
         JoinWindows windows = Joins.windows(join.within().orElseThrow());
         long kept = windows.size() + windows.gracePeriodMs();
-        return Joins.streams(join, withoutLate(left, kept), withoutLate(right, kept), environment);
+        return Joins.streams(join, warnOfLate(left, kept), warnOfLate(right, kept), environment);
     }
 
     @Override
@@ -94,8 +95,8 @@ final class PartitionedSteps extends Steps {
                 .process(new FinalWindows(step, clocks, environment));
     }
 
-    /** The join of Streams would drop these rows without telling us, or take them after a restart. */
-    private KStream<Key, Object[]> withoutLate(KStream<Key, Object[]> rows, long kept) {
+    /** Streams still looks for the matches of such a row, but silently does not store it. */
+    private KStream<Key, Object[]> warnOfLate(KStream<Key, Object[]> rows, long kept) {
         return rows.processValues(() -> new ContextualFixedKeyProcessor<Key, Object[], Object[]>() {
             private Clock clock;
 
@@ -109,10 +110,14 @@ final class PartitionedSteps extends Steps {
             public void process(FixedKeyRecord<Key, Object[]> record) {
                 Record<Key, Object[]> row = new Record<>(record.key(), record.value(), record.timestamp());
                 if (record.key() != null && record.timestamp() + kept < clock.partitionTime(row)) {
-                    clock.dropLate(row, true, environment.problems());
-                } else {
-                    context().forward(record);
+                    environment
+                            .problems()
+                            .warning(
+                                    clock.place(),
+                                    "The row with the time " + Instant.ofEpochMilli(record.timestamp())
+                                            + " is late, and may miss matches. Create the query again, or raise GRACE PERIOD");
                 }
+                context().forward(record);
             }
         });
     }

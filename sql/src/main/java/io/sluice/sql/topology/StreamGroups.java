@@ -148,7 +148,7 @@ final class StreamGroups implements ProcessorSupplier<Key, Object[], Key, Object
 
         private void write(Group group) {
             // Over history, most windows have closed before their first commit.
-            if (window == null || group.key.end() > aggregation.closedAt(clock) - grace) {
+            if (window == null || store.canReopen() || group.key.end() > aggregation.closedAt(clock) - grace) {
                 store.put(group.key, ValueAndTimestamp.make(group.state, group.timestamp));
             }
             Object[] row = aggregation.matching(group.key, group.state);
