@@ -83,8 +83,11 @@ public final class Definitions {
         Statement.Target target = statement.target();
         With with = With.ofSink(target.properties());
         Optional<PersistentQuery> replaced = definingQuery(target.name());
-        boolean partitioned =
-                replaced.filter(query -> query.plan().isPartitioned()).isPresent();
+        // A table without a store may have had one before its last replacement, and its changelog is still there.
+        boolean partitioned = replaced.map(PersistentQuery::plan)
+                .filter(old -> old.isPartitioned()
+                        || (!old.merged() && old.root().shape().isTable()))
+                .isPresent();
         Plan plan = context.plan(
                 statement.query(),
                 partitioned ? Purpose.PARTITIONED : Purpose.PERSISTENT,

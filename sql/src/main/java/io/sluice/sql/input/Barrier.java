@@ -4,6 +4,8 @@ package io.sluice.sql.input;
 import io.sluice.sql.SqlException;
 import io.sluice.sql.broker.Client;
 import io.sluice.sql.broker.Clients;
+import io.sluice.sql.broker.Connection;
+import io.sluice.sql.broker.Deadline;
 import io.sluice.sql.broker.Names;
 import io.sluice.sql.definition.Lineage;
 import io.sluice.sql.definition.PersistentQuery;
@@ -11,14 +13,17 @@ import io.sluice.sql.merge.End;
 import io.sluice.sql.merge.Order;
 import io.sluice.sql.plan.Timing;
 import io.sluice.sql.source.Source;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
@@ -29,10 +34,17 @@ import org.apache.kafka.common.TopicPartition;
  * that has committed them, and goes on with the next. The writers need to do nothing for this, wherever they run.
  */
 final class Barrier {
+    /** A query commits within this time if it has records, so most passes need no look at them. */
+    private static final Duration READ_INTERVAL = Duration.ofSeconds(3);
+
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration POLL_TIMEOUT = Duration.ofMillis(20);
+
     private final Source source;
     private final Clients clients;
     private final Deque<Stage> stages = new ArrayDeque<>();
     private Map<TopicPartition, Long> ends;
+    private Deadline nextRead;
     private long startedAt;
     private long watermark;
     private End.Writers passed = End.Writers.UNKNOWN;
@@ -97,14 +109,18 @@ final class Barrier {
                             .toList(),
                     OffsetSpec.latest(),
                     IsolationLevel.READ_UNCOMMITTED);
+            nextRead = Deadline.after(READ_INTERVAL);
         }
         Map<TopicPartition, OffsetAndMetadata> committed =
                 Client.await(client.admin().listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata());
-        ends.entrySet()
-                .removeIf(end -> end.getValue()
-                        <= Optional.ofNullable(committed.get(end.getKey()))
-                                .map(OffsetAndMetadata::offset)
-                                .orElse(0L));
+        ToLongFunction<TopicPartition> offsets = partition -> Optional.ofNullable(committed.get(partition))
+                .map(OffsetAndMetadata::offset)
+                .orElse(0L);
+        ends.entrySet().removeIf(end -> end.getValue() <= offsets.applyAsLong(end.getKey()));
+        if (!ends.isEmpty() && (stage.isInternal() || query.plan().isPartitioned()) && nextRead.hasPassed()) {
+            removeEndsWithoutRecords(query, offsets);
+            nextRead = Deadline.after(READ_INTERVAL);
+        }
         long delay = Timing.delay(query.plan().root());
         if (ends.isEmpty() && delay > 0 && !stage.isInternal()) {
             long emitted = query.plan().isPartitioned()
@@ -114,5 +130,20 @@ final class Barrier {
             watermark = Math.min(watermark, emitted - delay);
         }
         return ends.isEmpty();
+    }
+
+    /** Streams commits a partition only after it has processed a record of it, so markers and aborted records may remain for ever. */
+    private void removeEndsWithoutRecords(PersistentQuery query, ToLongFunction<TopicPartition> committed) {
+        try (KafkaConsumer<byte[], byte[]> reader =
+                Connection.reader(clients.connection().ofJob(query.origin().login(), query.job()))) {
+            reader.assign(ends.keySet());
+            ends.keySet().forEach(partition -> reader.seek(partition, committed.applyAsLong(partition)));
+            Deadline deadline = Deadline.after(READ_TIMEOUT);
+            while (!ends.isEmpty()
+                    && !deadline.hasPassed()
+                    && reader.poll(POLL_TIMEOUT).isEmpty()) {
+                ends.entrySet().removeIf(end -> end.getValue() <= reader.position(end.getKey()));
+            }
+        }
     }
 }

@@ -47,7 +47,9 @@ public final class PersistentQueries {
         Set<Long> uncached = new Lineage(snapshot.catalog()).uncached();
         for (PersistentQuery query : wanted) {
             Run run = runs.computeIfAbsent(query.number(), number -> new Run(query, resources, catalog));
-            if (!closed && !run.isEnding()) {
+            // A statement may have ended the query since the snapshot, and found no run to wait for.
+            boolean isCurrent = query.equals(catalog.known().catalog().queries().get(query.id()));
+            if (isCurrent && !closed && !run.isEnding()) {
                 run.check(
                                 snapshot.topics().getOrDefault(query.job(), QueryTopics.NONE),
                                 !uncached.contains(query.number()))

@@ -8,8 +8,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -147,13 +151,17 @@ class StoredQueriesIT {
     @Test
     void aReplacedAggregateKeepsItsState() {
         // When
-        node.run("""
+        JsonNode results = node.run("""
+                SET 'max.task.idle.ms' = '0';
                 CREATE OR REPLACE TABLE replaced_sums AS SELECT id, SUM(n) AS total FROM visits WHERE n > 0 GROUP BY id;
                 INSERT INTO visits (ROWTIME, id, n) VALUES (11000, 'ann', -5), (11000, 'ann', 10), (11000, 'ben', 20);
                 """);
 
         // Then
         node.awaitRows("SELECT * FROM replaced_sums", "[ann,11] [ben,22]");
+        assertThat(results.toString().contains("max.task.idle.ms has no effect"))
+                .as("%s", results)
+                .isEqualTo(stored.equals("queries"));
     }
 
     @Test
@@ -167,5 +175,53 @@ class StoredQueriesIT {
 
         // Then
         node.awaitRows("SELECT * FROM replaced_join", "[ann,1,10,9] [ben,2,20,18]");
+    }
+
+    @Test
+    void aFilterOfATableCanBeRemovedAndAddedAgain() {
+        // Given
+        node.awaitRows("SELECT * FROM table_filter", "[cat,7] [dan,4]");
+        String replace = """
+                CREATE OR REPLACE TABLE table_filter AS SELECT id, balance FROM accounts %s;
+                INSERT INTO accounts (ROWTIME, id, bank, balance) VALUES (%d, 'dan', 'north', 4);
+                """;
+        String changes = "SELECT ROWTIME FROM table_filter_changes WHERE id = 'dan'";
+        node.run(replace.formatted("", 12_000));
+        node.awaitRows(changes, "[1000] [12000]");
+
+        // When
+        node.run(replace.formatted("WHERE balance < 10", 13_000));
+
+        // Then
+        node.awaitRows(changes, "[1000] [12000] [13000]");
+    }
+
+    @Test
+    void aJoinDoesNotWaitForAQueryThatHasOnlyAnAbortedTransactionLeft() {
+        // Given
+        Map<String, Object> settings =
+                Map.of("bootstrap.servers", node.node().bootstrap(), "transactional.id", "aborting");
+        try (KafkaProducer<String, String> producer =
+                new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>("customers", "ann", "{}"));
+            producer.flush();
+            producer.abortTransaction();
+        }
+
+        try {
+            // When
+            node.run("""
+                    CREATE STREAM calls (id STRING KEY, n INT) WITH (kafka_topic = 'calls', partitions = 2, value_format = 'JSON');
+                    CREATE STREAM located AS SELECT c.id, city FROM calls c JOIN table_join t ON c.id = t.id;
+                    INSERT INTO calls VALUES ('ann', 1);
+                    """);
+
+            // Then
+            node.awaitRows("SELECT * FROM located", "[ann,Bern]");
+        } finally {
+            node.run("DROP STREAM IF EXISTS located");
+        }
     }
 }
