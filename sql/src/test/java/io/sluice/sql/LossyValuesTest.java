@@ -133,8 +133,11 @@ class LossyValuesTest {
             AVRO | "long" | TIMESTAMP | d00f | 1970-01-01T00:00:01.000
             AVRO | "float" | DECIMAL(12, 10) | cdcccc3d | 0.1000000000
             AVRO | "double" | DECIMAL(2, 1) | 343333333333d33f | 0.3
-            AVRO | "double" | DECIMAL(2, 1) | 000000000000d03f | error
-            PROTOBUF | uint64 | BIGINT | 0008ffffffffffffffffff01 | error
+            AVRO | "double" | DECIMAL(2, 1) | 000000000000d03f | 0.3 (warning)
+            AVRO | "float" | DECIMAL(2, 1) | 0000803e | 0.3 (warning)
+            PROTOBUF | double | DECIMAL(2, 1) | 0009000000000000d03f | 0.3 (warning)
+            PROTOBUF | uint64 | BIGINT | 0008ffffffffffffffffff01 | -1 (warning)
+            PROTOBUF | uint64 | INT | 0008ffffffffffffffffff01 | error
             PROTOBUF | uint64 | DECIMAL(20, 0) | 0008ffffffffffffffffff01 | 18446744073709551615
             PROTOBUF | fixed64 | STRING | 0009ffffffffffffffff | 18446744073709551615
             PROTOBUF | UInt64Value | STRING | 000a0b08ffffffffffffffffff01 | 18446744073709551615
@@ -156,6 +159,18 @@ class LossyValuesTest {
         assertThat(read(format, field, type, data)).isEqualTo(expected);
     }
 
+    @ParameterizedTest
+    @CsvSource({"uint64", "fixed64"})
+    void aLargeUnsignedNumberPassesThroughABigint(String field) {
+        Source source = stream("PROTOBUF", "BIGINT");
+        RowWriter writer =
+                formats("PROTOBUF", field).of(source.value().format()).writer(source.valueLayout());
+
+        byte[] data = writer.write(new Object[] {-1L}, 0);
+
+        assertThat(read("PROTOBUF", field, "STRING", data)).isEqualTo("18446744073709551615");
+    }
+
     @Test
     void aKeyThatIsNotUtf8KeepsItsRowWithAWarning() {
         SourceReader reader = new SourceReader(stream("JSON", "INT"), formats("JSON", null), column -> true);
@@ -170,8 +185,7 @@ class LossyValuesTest {
             AVRO | "float" | DOUBLE | 1e39 | does not fit
             AVRO | {"type":"long","logicalType":"timestamp-micros"} | DATE | 1 | cannot be written as TIMESTAMP
             PROTOBUF | float | DOUBLE | 1e39 | does not fit
-            PROTOBUF | uint64 | BIGINT | -1 | does not fit
-            PROTOBUF | fixed64 | BIGINT | -1 | does not fit
+            PROTOBUF | uint32 | BIGINT | -1 | does not fit
             PROTOBUF | Struct | STRING | [] | must be an object
             PROTOBUF | Value | STRING | `` | is no JSON
             """)

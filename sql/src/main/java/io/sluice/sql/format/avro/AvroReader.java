@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
@@ -45,6 +46,7 @@ final class AvroReader implements RowReader {
         boolean read(AvroInput in, Object[] row, int offset);
     }
 
+    private final AtomicReference<String> warning = new AtomicReference<>();
     private final Limits limits;
     private final Steps steps;
     private final int start;
@@ -57,6 +59,11 @@ final class AvroReader implements RowReader {
         this.root = layout.encoding().bare()
                 ? bare(schema, layout.fields().get(0).type())
                 : fields(schema, layout.fields(), needed::get);
+    }
+
+    @Override
+    public String takeWarning() {
+        return warning.getAndSet(null);
     }
 
     @Override
@@ -147,8 +154,8 @@ final class AvroReader implements RowReader {
             case BOOLEAN -> convert(AvroInput::readBoolean, SqlType.BOOLEAN, type);
             case INT -> type.kind().isTime() ? time(schema, type) : convert(AvroInput::readInt, SqlType.INTEGER, type);
             case LONG -> type.kind().isTime() ? time(schema, type) : convert(AvroInput::readLong, SqlType.BIGINT, type);
-            case FLOAT -> single(type);
-            case DOUBLE -> convert(in -> Double.longBitsToDouble(in.readLittleEndian(8)), SqlType.DOUBLE, type);
+            case FLOAT -> singlePrecision(type);
+            case DOUBLE -> doublePrecision(type);
             case STRING -> convert(AvroInput::readString, SqlType.STRING, type);
             case ENUM -> {
                 List<String> symbols = schema.getEnumSymbols();
@@ -179,8 +186,13 @@ final class AvroReader implements RowReader {
                 in -> TopicText.time(Math.floorDiv(in.readLong(), time.factor()), time.type()), time.type(), type);
     }
 
-    private static Decoder single(SqlType type) {
-        UnaryOperator<Object> conversion = Conversions.readingFloat(type);
+    private Decoder doublePrecision(SqlType type) {
+        UnaryOperator<Object> conversion = Conversions.readingDouble(type, warning::set);
+        return in -> conversion.apply(Double.longBitsToDouble(in.readLittleEndian(8)));
+    }
+
+    private Decoder singlePrecision(SqlType type) {
+        UnaryOperator<Object> conversion = Conversions.readingFloat(type, warning::set);
         return in -> conversion.apply((double) Float.intBitsToFloat((int) in.readLittleEndian(4)));
     }
 

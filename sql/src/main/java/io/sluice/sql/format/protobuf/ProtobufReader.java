@@ -27,6 +27,7 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
@@ -49,6 +50,7 @@ final class ProtobufReader implements RowReader {
      */
     private record Slot(FieldDescriptor field, int place, int member, UnaryOperator<Object> value) {}
 
+    private final AtomicReference<String> warning = new AtomicReference<>();
     private final Limits limits;
     private final Steps steps;
     private final int start;
@@ -61,6 +63,11 @@ final class ProtobufReader implements RowReader {
         this.start = start;
         this.hasSchema = layout.encoding().format().hasSchemas();
         this.root = new Message(message, layout.fields(), needed::get);
+    }
+
+    @Override
+    public String takeWarning() {
+        return warning.getAndSet(null);
     }
 
     @Override
@@ -250,7 +257,7 @@ final class ProtobufReader implements RowReader {
 
     private UnaryOperator<Object> value(FieldDescriptor field, SqlType column) {
         if (field.getJavaType() != FieldDescriptor.JavaType.MESSAGE) {
-            return Scalars.conversion(field, column);
+            return Scalars.conversion(field, column, warning::set);
         }
         Descriptor type = field.getMessageType();
         WellKnown known = WellKnown.of(type);

@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
@@ -33,8 +34,7 @@ public final class Conversions {
     public static UnaryOperator<Object> reading(SqlType field, SqlType column) {
         if (column.is(Kind.STRING) && !field.is(Kind.STRING)) {
             return value -> Values.text(value, field);
-        } else if (field.is(Kind.DOUBLE) && column.is(Kind.DECIMAL)) {
-            return value -> toDecimal((double) value, column);
+
         } else if (field.is(Kind.DATE) && column.is(Kind.TIMESTAMP)) {
             return Casts.between(field, column);
         }
@@ -43,22 +43,30 @@ public final class Conversions {
         });
     }
 
+    public static UnaryOperator<Object> readingDouble(SqlType column, Consumer<String> warnings) {
+        return column.is(Kind.DECIMAL)
+                ? value -> toDecimal((double) value, column, warnings)
+                : reading(SqlType.DOUBLE, column);
+    }
+
     /** The float arrives as a double, in which 0.1 has more digits than its writer meant. */
-    public static UnaryOperator<Object> readingFloat(SqlType column) {
+    public static UnaryOperator<Object> readingFloat(SqlType column, Consumer<String> warnings) {
         if (column.is(Kind.STRING)) {
             return value -> Float.toString(((Double) value).floatValue());
         } else if (column.is(Kind.DECIMAL)) {
-            return value -> toDecimal(Double.parseDouble(Float.toString(((Double) value).floatValue())), column);
+            return value ->
+                    toDecimal(Double.parseDouble(Float.toString(((Double) value).floatValue())), column, warnings);
         }
         return reading(SqlType.DOUBLE, column);
     }
 
     /** The number arrives as a long, which is negative if its highest bit is set. */
-    public static UnaryOperator<Object> readingUnsigned(SqlType column) {
+    public static UnaryOperator<Object> readingUnsigned(SqlType column, Consumer<String> warnings) {
         UnaryOperator<Object> small = reading(SqlType.BIGINT, column);
-        UnaryOperator<Object> large = column.is(Kind.INTEGER) || column.is(Kind.BIGINT)
+        UnaryOperator<Object> large = column.is(Kind.BIGINT)
                 ? value -> {
-                    throw new RowException(value + " does not fit into " + column + ". Declare it as DECIMAL(20, 0)");
+                    warnings.accept(value + " has become negative in a BIGINT. Declare it as DECIMAL(20, 0)");
+                    return ((BigDecimal) value).longValue();
                 }
                 : reading(SqlType.decimal(20, 0), column);
         return value -> (long) value >= 0
@@ -66,10 +74,10 @@ public final class Conversions {
                 : large.apply(new BigDecimal(Long.toUnsignedString((long) value)));
     }
 
-    private static BigDecimal toDecimal(double value, SqlType column) {
+    private static BigDecimal toDecimal(double value, SqlType column, Consumer<String> warnings) {
         BigDecimal rounded = Decimals.fit(Decimals.of(value), column, RoundingMode.HALF_UP);
         if (Math.abs(rounded.doubleValue() - value) > ROUNDING_ERROR_ULPS * Math.ulp(value)) {
-            throw new RowException(RowException.quote(value) + " has more digits after the point than " + column);
+            warnings.accept(RowException.quote(value) + " was rounded in a column of the type " + column);
         }
         return rounded;
     }
