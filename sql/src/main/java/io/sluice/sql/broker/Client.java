@@ -16,6 +16,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.CreateTopicsOptions;
 import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
@@ -28,6 +30,7 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.InvalidTopicException;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
@@ -106,6 +109,16 @@ public final class Client {
                 .await(() -> topic(topic.name()).isPresent())) {
             throw new RequestException(
                     Reason.UNAVAILABLE, "The new topic " + topic.name() + " is not ready. Try again");
+        }
+    }
+
+    /** The settings that a topic would get. Empty if it exists, or if this login may not create it or see them. */
+    public Optional<Config> settingsOfNew(NewTopic topic) {
+        try {
+            return Optional.of(await(admin.createTopics(List.of(topic), new CreateTopicsOptions().validateOnly(true))
+                    .config(topic.name())));
+        } catch (TopicExistsException | TopicAuthorizationException unknown) {
+            return Optional.empty();
         }
     }
 

@@ -41,7 +41,6 @@ import org.apache.kafka.common.config.TopicConfig;
 /** Carries out one definition: it checks the rights, creates the topic, stores the catalog, and waits for the queries that end. */
 final class Changes {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
-    private static final Duration USUAL_RETENTION = Duration.ofDays(7);
 
     private final Services services;
     private final Caller caller;
@@ -178,14 +177,15 @@ final class Changes {
         change.started()
                 .ifPresent(query ->
                         settings.put(TopicConfig.MESSAGE_TIMESTAMP_AFTER_MAX_MS_CONFIG, Long.toString(Long.MAX_VALUE)));
+        NewTopic sink = new NewTopic(topic.name(), Optional.of(topic.numPartitions()), replicas);
         change.started()
-                .flatMap(query -> longRetention(query.plan().sources().get(0).topic()))
+                .flatMap(query -> longerRetention(query.plan().sources().get(0).topic(), sink))
                 .ifPresent(millis -> settings.putIfAbsent(TopicConfig.RETENTION_MS_CONFIG, millis.toString()));
-        caller.create(new NewTopic(topic.name(), Optional.of(topic.numPartitions()), replicas).configs(settings));
+        caller.create(sink.configs(settings));
     }
 
-    /** Results have the times of their rows, so the usual retention would delete those of a long history at once. */
-    private Optional<Long> longRetention(String source) {
+    /** Results have the times of their rows, so the default retention would delete those of a long history at once. */
+    private Optional<Long> longerRetention(String source, NewTopic sink) {
         ConfigResource topic = new ConfigResource(ConfigResource.Type.TOPIC, source);
         if (!caller.require(AclOperation.READ, source).authorizedOperations().contains(AclOperation.DESCRIBE_CONFIGS)) {
             return Optional.empty();
@@ -193,9 +193,16 @@ final class Changes {
         Config settings = Client.await(
                         caller.client().admin().describeConfigs(List.of(topic)).all())
                 .get(topic);
-        return Optional.of(Long.valueOf(
-                        settings.get(TopicConfig.RETENTION_MS_CONFIG).value()))
-                .filter(millis -> millis < 0 || millis > USUAL_RETENTION.toMillis());
+        long millis = retention(settings);
+        return caller.client()
+                .settingsOfNew(sink)
+                .map(Changes::retention)
+                .filter(standard -> standard >= 0 && (millis < 0 || millis > standard))
+                .map(standard -> millis);
+    }
+
+    private static long retention(Config settings) {
+        return Long.parseLong(settings.get(TopicConfig.RETENTION_MS_CONFIG).value());
     }
 
     /** The subjects go first, because their rights may depend on the topic. */

@@ -32,7 +32,9 @@ class EventTimeIT {
 
     @BeforeAll
     static void start() throws Exception {
-        cluster = CLUSTERS.start(1, builder -> builder.voters(1).set("sluice.sql.java.options", QuickJvm.OPTIONS));
+        cluster = CLUSTERS.start(1, builder -> builder.voters(1)
+                .set("log.retention.ms", "8888888888")
+                .set("sluice.sql.java.options", QuickJvm.OPTIONS));
         sql = new SqlNode(cluster.node(1));
         // A stall is reported after twenty seconds, which pass during the other tests.
         sql.run(stream("rates", 1) + stream("trades", 1) + """
@@ -158,12 +160,23 @@ class EventTimeIT {
     }
 
     @Test
+    void aResultIsKeptNoShorterThanOtherTopics() throws Exception {
+        sql.run("""
+                CREATE STREAM weeks (n INT) WITH (kafka_topic = 'weeks', partitions = 1, format = 'JSON', retention_ms = 7777777777);
+                CREATE STREAM archive AS SELECT * FROM weeks;
+                """);
+
+        assertThat(sql.node().get("/v1/topics/ARCHIVE").toString()).doesNotContain("7777777777");
+    }
+
+    /** A commit between the rows would write a subtotal, so the first one comes long after the start. */
+    @Test
     void aLiveQueryWithACacheGivesTotals() throws Exception {
         sql.run(stream("letters", 1) + "INSERT INTO letters VALUES ('a', 1), ('a', 1), ('a', 1), ('b', 1)");
 
         JsonNode rows = sql.node().post("/query", """
                 {"ksql": "SELECT k, COUNT(*) FROM letters GROUP BY k EMIT CHANGES LIMIT 2;",
-                 "streamsProperties": {"auto.offset.reset": "earliest", "cache.max.bytes.buffering": "10000000"}}""");
+                 "streamsProperties": {"auto.offset.reset": "earliest", "cache.max.bytes.buffering": "10000000", "commit.interval.ms": "10000"}}""");
 
         assertThat(rows.findValues("columns")).map(JsonNode::toString).containsExactly("[\"a\",3]", "[\"b\",1]");
     }
