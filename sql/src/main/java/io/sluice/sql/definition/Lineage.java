@@ -4,11 +4,13 @@ package io.sluice.sql.definition;
 import io.sluice.sql.plan.Plan;
 import io.sluice.sql.plan.Timing;
 import io.sluice.sql.source.Source;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Which queries write the topics that others read. No query reads its own result, so there are no circles. */
 public record Lineage(Catalog catalog) {
@@ -21,6 +23,15 @@ public record Lineage(Catalog catalog) {
         Map<Long, PersistentQuery> found = new LinkedHashMap<>();
         addAncestors(topic, found);
         return List.copyOf(found.values());
+    }
+
+    /** These topics, and all whose rows reach them. */
+    public Set<String> withUpstream(Collection<String> topics) {
+        Stream<String> upstream = topics.stream()
+                .flatMap(topic -> ancestors(topic).stream())
+                .flatMap(query -> query.plan().sources().stream())
+                .map(Source::topic);
+        return Stream.concat(topics.stream(), upstream).collect(Collectors.toSet());
     }
 
     private void addAncestors(String topic, Map<Long, PersistentQuery> found) {

@@ -4,6 +4,7 @@ package io.sluice.sql.errors;
 import io.sluice.sql.broker.Caller;
 import io.sluice.sql.broker.Clients;
 import io.sluice.sql.broker.RequestException;
+import io.sluice.sql.definition.Catalog;
 import io.sluice.sql.definition.PersistentQuery;
 import io.sluice.sql.source.Source;
 import java.time.Instant;
@@ -18,6 +19,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -66,7 +68,7 @@ public final class ErrorLog {
     }
 
     /** Writes to the query's error topic and its owner's processing log. A failure is only logged. */
-    public void write(PersistentQuery query, Clients clients) {
+    public void write(PersistentQuery query, Supplier<Catalog> catalog, Clients clients) {
         drain(query.id(), batch -> {
             String login = query.origin().login();
             ErrorTopics.write(
@@ -75,6 +77,7 @@ public final class ErrorLog {
                     .write(
                             query.id(),
                             query.plan().sources().stream().map(Source::topic).toList(),
+                            catalog.get(),
                             batch);
         });
     }
@@ -84,8 +87,10 @@ public final class ErrorLog {
      *
      * @param topics those that the query reads
      */
-    public void writeLive(String job, Caller caller, Collection<String> topics, Clients clients) {
-        drain(job, batch -> new ProcessingLog(caller.principal(), caller.login(), clients).write(job, topics, batch));
+    public void writeLive(
+            String job, Caller caller, Collection<String> topics, Supplier<Catalog> catalog, Clients clients) {
+        drain(job, batch -> new ProcessingLog(caller.principal(), caller.login(), clients)
+                .write(job, topics, catalog.get(), batch));
     }
 
     private void drain(String query, Consumer<List<RowError>> write) {

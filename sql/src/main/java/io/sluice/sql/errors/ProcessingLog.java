@@ -8,6 +8,7 @@ import io.sluice.sql.Name;
 import io.sluice.sql.broker.Clients;
 import io.sluice.sql.broker.Names;
 import io.sluice.sql.definition.Catalog;
+import io.sluice.sql.definition.Lineage;
 import io.sluice.sql.definition.Origin;
 import io.sluice.sql.format.Encoding;
 import io.sluice.sql.format.Format;
@@ -59,9 +60,9 @@ public record ProcessingLog(String owner, String login, Clients clients) {
         return new Catalog.Entry<>(stream, new Origin(text, owner, login));
     }
 
-    /** @param topics those that the query reads. If the log is one of them, each error could cause another, without end */
-    void write(String query, Collection<String> topics, List<RowError> errors) {
-        if (topics.stream().noneMatch(topic -> Names.isLog(topic, owner))) {
+    /** @param topics those that the query reads. If rows of the log reach them, each error could cause another, without end */
+    void write(String query, Collection<String> topics, Catalog catalog, List<RowError> errors) {
+        if (new Lineage(catalog).withUpstream(topics).stream().noneMatch(topic -> Names.isLog(topic, owner))) {
             ErrorTopics.write(
                     login,
                     Names.logJob(owner),

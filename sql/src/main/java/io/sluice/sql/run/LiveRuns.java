@@ -254,7 +254,12 @@ public final class LiveRuns {
                 }
                 run.errors
                         .log()
-                        .writeLive(run.job, run.caller, run.query.earliest().keySet(), resources.clients());
+                        .writeLive(
+                                run.job,
+                                run.caller,
+                                run.query.earliest().keySet(),
+                                resources.catalog(),
+                                resources.clients());
             });
         }
     }

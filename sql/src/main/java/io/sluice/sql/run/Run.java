@@ -199,7 +199,7 @@ public final class Run {
     }
 
     void writeErrors() {
-        errors.log().write(query, resources.clients());
+        errors.log().write(query, resources.catalog(), resources.clients());
     }
 
     void close(Duration timeout) {

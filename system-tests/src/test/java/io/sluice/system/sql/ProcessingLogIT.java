@@ -123,6 +123,22 @@ class ProcessingLogIT {
     }
 
     @Test
+    void itHasNoErrorsOfAQueryThatReadsItThroughAnother() {
+        String second = run(
+                        "ann",
+                        "CREATE STREAM ann_again WITH (kafka_topic = 'ann_again') AS SELECT CAST(level AS INT) AS n FROM ann_errors;")
+                .at("/query/id")
+                .asText();
+        await().untilAsserted(() -> assertThat(send("ann", "GET", "/v1/sql/queries/" + second + "/errors", null)
+                        .body())
+                .contains("\"kind\":\"error\""));
+
+        run("ann", "DROP STREAM ann_again;");
+
+        assertThat(run("ann", ERRORS).toString()).contains(query).doesNotContain(second);
+    }
+
+    @Test
     void aStreamOfThatNameComesFirstForThoseWhoSeeIt() {
         run("bob", stream("ksql_processing_log", "bob"));
         try {
