@@ -33,8 +33,8 @@ final class LiveResult implements AutoCloseable {
         this.lines = lines;
     }
 
-    static LiveResult follow(TestNode node, String sql) throws IOException, InterruptedException {
-        String body = JSON.writeValueAsString(Map.of("sql", sql, "settings", Map.of("auto.offset.reset", "earliest")));
+    static LiveResult follow(TestNode node, ScenarioScript script) throws IOException, InterruptedException {
+        String body = JSON.writeValueAsString(Map.of("sql", script.read(), "settings", script.settings()));
         HttpRequest request = HttpRequest.newBuilder(URI.create(node.http() + "/v1/sql/events"))
                 .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofString(body))

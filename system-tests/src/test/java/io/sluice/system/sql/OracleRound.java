@@ -63,6 +63,8 @@ final class OracleRound {
 
     /** Returns the reason for each seed that has failed. */
     Map<Long, String> run() throws Exception {
+        // This comes before the polls, whose number differs between runs of a seed.
+        TestNode victim = anyNode();
         try (ScenarioWriter writer = new ScenarioWriter(cluster)) {
             writer.createTopics(runs.stream().map(ScenarioRun::scenario).toList());
             step(0, writer);
@@ -75,7 +77,7 @@ final class OracleRound {
 
             step(2, writer);
             if (kill != Kill.NOTHING) {
-                killAndRestart(anyNode());
+                killAndRestart(victim);
             }
             each(ScenarioRun::resume);
             awaitNoBacklog();

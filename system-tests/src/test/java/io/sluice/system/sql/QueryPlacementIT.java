@@ -9,6 +9,7 @@ import io.sluice.system.cluster.Clusters;
 import io.sluice.system.cluster.TestCluster;
 import io.sluice.system.cluster.TestNode;
 import io.sluice.testing.QuickJvm;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import org.apache.kafka.clients.admin.Admin;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** A query runs on one node, and the other knows how it is doing. */
 @Tag("slow")
 class QueryPlacementIT {
+    private static final Duration HALF_A_SESSION = Duration.ofSeconds(5);
     private static final String PROCESSES = "sluice-sql";
 
     @RegisterExtension
@@ -53,10 +55,10 @@ class QueryPlacementIT {
             process.onExit().join();
 
             // Then
-            assertThat(members(admin, PROCESSES))
+            await().atMost(HALF_A_SESSION).untilAsserted(() -> assertThat(members(admin, PROCESSES))
                     .as("it has left, so nobody waits for its session")
                     .filteredOn(member -> before.contains(member.consumerId()))
-                    .hasSize(1);
+                    .hasSize(1));
             awaitDescribed(cluster);
         }
     }

@@ -11,9 +11,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -23,6 +25,10 @@ final class ScenarioRun {
     /** A result that was right only in passing changes within a wait for silent partitions and a commit. */
     private static final Duration CONFIRMATION = Duration.ofSeconds(3);
 
+    /** On a busy machine, one leader may show its part of a write more than the default wait after another. */
+    private static final Duration CLUSTER_WAIT = Duration.ofSeconds(5);
+
+    private final Duration confirmation;
     private final Scenario scenario;
     private final ScenarioScript script;
     private final ScenarioInput input;
@@ -36,7 +42,13 @@ final class ScenarioRun {
 
     private ScenarioRun(Scenario scenario, ScenarioInput input, ExpectedResult expected, TestCluster cluster) {
         this.scenario = scenario;
-        script = new ScenarioScript(scenario);
+        boolean isCluster = cluster.nodes().size() > 1;
+        Map<String, String> settings = new TreeMap<>(Map.of("auto.offset.reset", "earliest"));
+        if (isCluster) {
+            settings.put("max.task.idle.ms", Long.toString(CLUSTER_WAIT.toMillis()));
+        }
+        confirmation = isCluster ? CONFIRMATION.plus(CLUSTER_WAIT) : CONFIRMATION;
+        script = new ScenarioScript(scenario, settings);
         this.input = input;
         this.expected = expected;
         sql = new SqlNode(
@@ -70,7 +82,7 @@ final class ScenarioRun {
             sql.run(script.create());
             isStarted = true;
             if (scenario.has(Trait.LIVE_QUERY)) {
-                live = LiveResult.follow(sql.node(), script.read());
+                live = LiveResult.follow(sql.node(), script);
             }
         }
     }
@@ -98,7 +110,7 @@ final class ScenarioRun {
     void recoverFromKill(TestNode victim) throws IOException, InterruptedException {
         if (live != null && sql.node().equals(victim)) {
             live.close();
-            live = LiveResult.follow(sql.node(), script.read());
+            live = LiveResult.follow(sql.node(), script);
         }
     }
 
@@ -122,7 +134,7 @@ final class ScenarioRun {
 
     /** Empty once the result is right and has stayed so. */
     Optional<String> objection(JsonNode listing, Instant listed) throws IOException, InterruptedException {
-        if (rightSince == null || listed.isAfter(rightSince.plus(CONFIRMATION))) {
+        if (rightSince == null || listed.isAfter(rightSince.plus(confirmation))) {
             Optional<String> backlog = backlog(listing);
             Optional<String> objection = backlog.isPresent() ? backlog : difference(listing);
             if (objection.isPresent() || rightSince != null) {

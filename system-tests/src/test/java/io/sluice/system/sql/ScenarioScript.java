@@ -7,16 +7,18 @@ import io.sluice.testing.oracle.Data;
 import io.sluice.testing.oracle.Query.Kind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The statements of a scenario. */
-record ScenarioScript(Scenario scenario) {
+record ScenarioScript(Scenario scenario, Map<String, String> settings) {
     private static final String NO_CACHE = "SET 'cache.max.bytes.buffering' = '0'";
 
     String create() {
-        List<String> statements = new ArrayList<>(List.of("SET 'auto.offset.reset' = 'earliest'"));
+        List<String> statements = new ArrayList<>();
+        settings.forEach((name, value) -> statements.add("SET '%s' = '%s'".formatted(name, value)));
         scenario.topics().keySet().forEach(source -> statements.add(definition(source)));
         statements.addAll(chain());
         if (!scenario.has(Trait.LIVE_QUERY)) {
