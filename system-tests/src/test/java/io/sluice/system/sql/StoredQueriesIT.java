@@ -197,7 +197,7 @@ class StoredQueriesIT {
     }
 
     @Test
-    void aJoinDoesNotWaitForAQueryThatHasOnlyAnAbortedTransactionLeft() {
+    void aJoinDoesNotWaitForAQueryThatHasOnlyAnAbortedTransactionLeft() throws Exception {
         // Given
         Map<String, Object> settings =
                 Map.of("bootstrap.servers", node.node().bootstrap(), "transactional.id", "aborting");
@@ -205,8 +205,7 @@ class StoredQueriesIT {
                 new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
             producer.initTransactions();
             producer.beginTransaction();
-            producer.send(new ProducerRecord<>("customers", "ann", "{}"));
-            producer.flush();
+            producer.send(new ProducerRecord<>("customers", "ann", "{}")).get();
             producer.abortTransaction();
         }
 
