@@ -1,9 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.sql.run;
 
+import io.sluice.sql.broker.Deadline;
 import io.sluice.sql.broker.RequestException;
 import io.sluice.sql.input.MergedInput;
 import io.sluice.sql.input.TaskConsumer;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -14,6 +17,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.ProducerFencedException;
@@ -33,9 +37,14 @@ public final class QueryClients implements KafkaClientSupplier {
     /** One or two are part of a rebalance. */
     private static final int FAILED_TRANSACTIONS_MAX = 2;
 
+    /** After so long without a poll, the query would lose its task anyway. */
+    private static final int TIMEOUT_MS_MAX = 300_000;
+
     private final Optional<MergedInput> input;
     private final AtomicInteger begunSinceCommit = new AtomicInteger();
     private volatile String lastFailure = "See logs/sql.log";
+    private volatile int timeoutMs;
+    private volatile Deadline transactionEnd;
 
     /** For a topology that reads its topics itself. */
     public QueryClients() {
@@ -50,7 +59,7 @@ public final class QueryClients implements KafkaClientSupplier {
     Optional<String> aborts() {
         return begunSinceCommit.get() > FAILED_TRANSACTIONS_MAX + 1
                 ? Optional.of(
-                        "Its transactions keep aborting, so it repeats its work. If they time out, raise commit.interval.ms. "
+                        "Its transactions keep aborting, so it repeats its work. If they time out, it gives them more time, up to five minutes. "
                                 + lastFailure)
                 : Optional.empty();
     }
@@ -74,6 +83,7 @@ public final class QueryClients implements KafkaClientSupplier {
                 throw new ProducerFencedException("A transaction was aborted, so all tasks must start again");
             }
             super.beginTransaction();
+            transactionEnd = Deadline.after(Duration.ofMillis(timeoutMs));
             begunSinceCommit.incrementAndGet();
         }
 
@@ -100,9 +110,21 @@ public final class QueryClients implements KafkaClientSupplier {
         }
     }
 
+    /**
+     * All results of one row share a transaction, and a row can have millions of matches. So the timeout grows if the work
+     * fails again for lack of time. It begins short, because readers wait for it after a crash.
+     */
     @Override
     public Producer<byte[], byte[]> getProducer(Map<String, Object> settings) {
-        return new FencedByAbort(settings);
+        if (begunSinceCommit.get() > 1 && transactionEnd.hasPassed()) {
+            timeoutMs = (int) Math.min(TIMEOUT_MS_MAX, 4L * timeoutMs);
+        }
+        Map<String, Object> adjusted = new HashMap<>(settings);
+        if (settings.get(ProducerConfig.TRANSACTION_TIMEOUT_CONFIG) instanceof Integer configured) {
+            timeoutMs = Math.max(timeoutMs, configured);
+            adjusted.put(ProducerConfig.TRANSACTION_TIMEOUT_CONFIG, timeoutMs);
+        }
+        return new FencedByAbort(adjusted);
     }
 
     @Override

@@ -19,10 +19,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class AbortedTransactionIT {
     @Test
-    void aTaskWhoseTransactionAnotherHasAbortedStartsAgain(@TempDir Path folder) throws Exception {
+    void aTaskGetsPastATransactionThatIsAbortedOrTimesOut(@TempDir Path folder) throws Exception {
         try (ConnectNode node = ConnectNode.start(folder.resolve("node"))) {
             // Given
-            for (String topic : List.of("in", "plain", "fenced")) {
+            for (String topic : List.of("in", "plain", "fenced", "slow")) {
                 node.send("POST", "/v1/topics", Map.of("name", topic, "partitions", 1))
                         .ok();
             }
@@ -47,6 +47,7 @@ class AbortedTransactionIT {
             try {
                 assertThat(committed(node, "plain")).containsExactly("last");
                 assertThat(committed(node, "fenced")).containsExactly("first", "last");
+                assertThat(committed(node, "slow")).containsExactly("first", "last");
             } finally {
                 copies.destroyForcibly().waitFor();
             }
