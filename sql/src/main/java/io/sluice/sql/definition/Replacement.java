@@ -122,6 +122,18 @@ final class Replacement {
         }
     }
 
+    /** A filter writes a deletion only if the stored row passes it, and that row was judged by the old one. */
+    static boolean changesFilterOfTable(Plan old, Plan next) {
+        return !filtersOfTables(old).equals(filtersOfTables(next));
+    }
+
+    private static List<Expression> filtersOfTables(Plan plan) {
+        return plan.root().all().stream()
+                .filter(step -> step instanceof Step.Filter && step.shape().isTable())
+                .flatMap(step -> step.expressions().stream())
+                .toList();
+    }
+
     private static boolean isStateless(Step step) {
         return step instanceof Step.Rekey
                 || (step instanceof Step.Scan && !step.shape().isTable());

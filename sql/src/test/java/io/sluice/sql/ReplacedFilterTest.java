@@ -1,0 +1,29 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.sql;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ReplacedFilterTest {
+    @ParameterizedTest
+    @CsvSource({
+        "'', WHERE n > 1, true",
+        "WHERE n > 1, '', true",
+        "WHERE n > 1, WHERE n > 2, true",
+        "WHERE n > 1, WHERE n>1, false"
+    })
+    void aNewFilterOfATableWarnsOfTheRowsSoFar(String before, String after, boolean warns) {
+        Planning planning = new Planning(Limits.DEFAULT);
+
+        planning.run("""
+                CREATE TABLE t (k STRING PRIMARY KEY, n INT) WITH (kafka_topic = 't1', value_format = 'JSON');
+                CREATE TABLE o AS SELECT * FROM t %s;
+                CREATE OR REPLACE TABLE o AS SELECT * FROM t %s;
+                """.formatted(before, after));
+
+        assertThat(planning.warnings().toString().contains("only to later changes"))
+                .isEqualTo(warns);
+    }
+}
