@@ -78,6 +78,10 @@ public final class StateFolder {
         // The whole index or filter of a large file would not fit into a shard of the cache, and be read for each key.
         table.setIndexType(IndexType.kTwoLevelIndexSearch).setPartitionFilters(true);
         options.setTableFormatConfig(table);
+        // Each new key of an aggregate is a miss, which would search the write buffer and read the largest file.
+        options.setOptimizeFiltersForHits(false);
+        options.setMemtableWholeKeyFiltering(true);
+        options.setMemtablePrefixBloomSizeRatio(0.01);
         options.setArenaBlockSize(ARENA_BLOCK_BYTES);
         options.setWriteBufferManager(buffers);
         options.setWriteBufferSize(WRITE_BUFFER_BYTES);
