@@ -10,4 +10,11 @@ package io.sluice.sql.merge;
  */
 public record Watermark(long closed, long expired, long versions) {
     public static final Watermark NONE = new Watermark(-1, -1, -1);
+
+    /** Rows that an earlier operator holds back stay there while the streams are silent, and still need their versions. */
+    public Watermark delayedBy(long millis) {
+        return millis == 0
+                ? this
+                : new Watermark(closed - millis, expired - millis, Math.min(versions, closed) - millis);
+    }
 }

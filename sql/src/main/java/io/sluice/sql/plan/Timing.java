@@ -44,6 +44,11 @@ public final class Timing {
         return step instanceof Step.Over || step instanceof Step.FinalWindows;
     }
 
+    /** Whether its result depends on where the rows that a watermark releases come among the others. */
+    public static boolean needsOrderOfDelayedRows(Step step) {
+        return needsOrder(step) && step.inputs().stream().anyMatch(input -> delay(input) > 0);
+    }
+
     /** By how much the rows of a step can be older than the watermark, because they have waited for it. */
     public static long delay(Step last) {
         return last.all().stream().mapToLong(Timing::ownDelay).sum();

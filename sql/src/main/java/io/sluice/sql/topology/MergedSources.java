@@ -4,7 +4,9 @@ package io.sluice.sql.topology;
 import io.sluice.sql.input.Input;
 import io.sluice.sql.merge.PartitionQueue;
 import io.sluice.sql.merge.Watermark;
+import io.sluice.sql.plan.Plan;
 import io.sluice.sql.plan.Step;
+import io.sluice.sql.plan.Timing;
 import io.sluice.sql.source.Key;
 import io.sluice.sql.source.SourceReader;
 import io.sluice.sql.source.SourceRow;
@@ -37,6 +39,7 @@ final class MergedSources {
     private static final int BATCH = 1_000;
 
     private final Input input;
+    private final int rowsPerWatermark;
     private final KStream<Key, Object[]> all;
     private final Map<String, PartitionQueue.Reader> readers = new HashMap<>();
     private final Map<String, Branch> branches = new HashMap<>();
@@ -51,8 +54,9 @@ final class MergedSources {
 
     private record Branch(String name, Admission admission) {}
 
-    MergedSources(StreamsBuilder builder, Input input) {
+    MergedSources(StreamsBuilder builder, Plan plan, Input input) {
         this.input = input;
+        rowsPerWatermark = plan.has(Timing::needsOrderOfDelayedRows) ? 1 : BATCH;
         // After `process`, Streams would repartition each table, although all keys are in this task.
         all = builder.stream(
                         input.taskTopic(),
@@ -148,15 +152,14 @@ final class MergedSources {
                 }
                 current = null;
                 input.remove();
-            } while (++rows < BATCH && hasTime() && input.peek() != null);
+            } while (++rows < rowsPerWatermark && hasTime() && input.peek() != null);
         }
 
         /** @return false if the turn has ended before all operators were done */
         private boolean passWatermark() {
             Watermark next = input.watermark();
             for (OperatorClock clock : next.equals(emitted) ? List.<OperatorClock>of() : clocks) {
-                clock.watermark = new Watermark(
-                        next.closed() - clock.delay, next.expired() - clock.delay, next.versions() - clock.delay);
+                clock.watermark = next.delayedBy(clock.delay);
                 do {
                     entriesLeft = BATCH;
                     forward(new Record<>(null, Clock.ADVANCED, Math.max(0, next.closed())), clock.name);

@@ -16,7 +16,7 @@ final class MergedSteps extends Steps {
 
     MergedSteps(Plan plan, Input input, Environment environment) {
         super(plan, environment);
-        sources = new MergedSources(builder, input);
+        sources = new MergedSources(builder, plan, input);
     }
 
     @Override
