@@ -14,8 +14,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
@@ -33,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("sql")
 @ParameterizedClass
 @ValueSource(strings = {"queries", "merged-queries"})
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class StoredQueriesIT {
     @TempDir
     static Path folder;
@@ -222,5 +226,26 @@ class StoredQueriesIT {
         } finally {
             node.run("DROP STREAM IF EXISTS located");
         }
+    }
+
+    /** It comes last, because its rows change the results of other queries. */
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void aRestartDoesNotReopenAStoredWindow() {
+        // Given
+        String insert = "INSERT INTO orders (ROWTIME, id, shop, amount) VALUES (%d, 'ann', 'south', 1);";
+        String totals = "SELECT WINDOWSTART, total FROM tumbled WHERE shop = 'south'";
+        node.run(insert.formatted(600_000));
+        node.awaitRows(totals, "[0,11] [600000,1]");
+        String id = node.node().get("/v1/sql/queries").ok().findValuesAsText("id").stream()
+                .filter(name -> name.startsWith("CTAS_TUMBLED_"))
+                .findAny()
+                .orElseThrow();
+
+        // When
+        node.run("PAUSE %1$s; RESUME %1$s;".formatted(id) + insert.formatted(3) + insert.formatted(600_001));
+
+        // Then
+        node.awaitRows(totals, "[0,11] [600000,2]");
     }
 }
