@@ -32,6 +32,7 @@ public final class Limits {
         LOOKUP_TIMEOUT_MS("sluice.sql.lookup.timeout.ms", 30_000),
         RESULT_BYTES("sluice.sql.result.bytes.max", 16 << 20),
         STATE_BYTES("sluice.sql.state.bytes.max", 10L << 30),
+        FETCH_BYTES("sluice.sql.fetch.bytes.max", 128 << 20),
         CACHE_BYTES("sluice.sql.cache.bytes", 160 << 20);
 
         private final String setting;

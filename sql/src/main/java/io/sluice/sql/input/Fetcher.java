@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.sql.input;
 
+import io.sluice.sql.Limits.Limit;
 import io.sluice.sql.SqlException;
 import io.sluice.sql.broker.Client;
 import io.sluice.sql.evaluation.Drop;
@@ -17,10 +18,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.CloseOptions;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -35,12 +38,16 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 /**
  * Fills the queues of a {@link Merge}, and pauses a partition whose queue is full. The metadata of a committed offset is
  * stored data: the topic's id, a space, and the latest time among the rows before it.
+ *
+ * <p>The consumer keeps the rest of a paused partition's batch, which is too much with hundreds of partitions. Their
+ * queues overflow instead: the rest is discarded, and fetched again when there is room.
  */
 final class Fetcher {
     /** For all queues of a query. The consumer holds as much again. */
     private static final int BUFFER_BYTES = 4 << 20;
 
     private static final int PARTITION_BYTES_MIN = 16 << 10;
+    private static final int LARGE_BATCH_BYTES = 1 << 20;
     private static final Pattern METADATA = Pattern.compile("(\\S+) (-?\\d{1,18})");
 
     private final Job job;
@@ -49,6 +56,7 @@ final class Fetcher {
     private final Problems problems;
     private final Map<String, Uuid> topicIds = new HashMap<>();
     private final Map<TopicPartition, PartitionQueue> queues = new HashMap<>();
+    private final Set<TopicPartition> overflowed = new HashSet<>();
     private final KafkaConsumer<byte[], byte[]> consumer;
     private boolean hasNewMetadata;
 
@@ -72,7 +80,7 @@ final class Fetcher {
         settings.put("allow.auto.create.topics", false);
         settings.put("max.poll.records", 500);
         settings.put("fetch.max.bytes", BUFFER_BYTES);
-        settings.put("max.partition.fetch.bytes", Math.min(1 << 20, share(partitions)));
+        settings.put("max.partition.fetch.bytes", Math.min(LARGE_BATCH_BYTES, share(partitions)));
         // A partition that is resumed must wait for the fetch that is under way.
         settings.put("fetch.max.wait.ms", 250);
         consumer = new KafkaConsumer<>(settings, new MetadataListener(), new ByteArrayDeserializer());
@@ -97,9 +105,21 @@ final class Fetcher {
         if (!added.isEmpty()) {
             added.forEach(merge::add);
             added.forEach(queue -> queues.put(queue.partition(), queue));
-            consumer.assign(queues.keySet());
-            added.forEach(queue -> consumer.seek(queue.partition(), queue.offset()));
+            assign(added);
         }
+    }
+
+    /** Only a partition that is taken away loses its buffer. The first stays, or the topic's metadata would go too. */
+    private void assign(List<PartitionQueue> resumed) {
+        consumer.assign(queues.keySet().stream()
+                .filter(partition -> partition.partition() == 0 || !overflowed.contains(partition))
+                .toList());
+        resumed.forEach(queue -> consumer.seek(queue.partition(), queue.fetched()));
+    }
+
+    /** The rest of the limit is for single records that are larger than this. */
+    private long capacity() {
+        return job.limits().getLong(Limit.FETCH_BYTES) / 4 / queues.size();
     }
 
     private PartitionQueue queue(TopicPartition partition, OffsetAndMetadata committed, long now) {
@@ -127,6 +147,7 @@ final class Fetcher {
     }
 
     void fetch(Duration timeout, LongSupplier clock) {
+        refill();
         Set<TopicPartition> paused = pause();
         try {
             ConsumerRecords<byte[], byte[]> records = consumer.poll(timeout);
@@ -135,28 +156,63 @@ final class Fetcher {
                 follow(job.describeSources(), Map.of(), clock.getAsLong());
             }
             long now = clock.getAsLong();
-            records.nextOffsets().forEach((partition, next) -> queues.get(partition)
-                    .add(records.records(partition), next.offset(), now));
+            records.nextOffsets()
+                    .forEach((partition, next) ->
+                            add(queues.get(partition), records.records(partition), next.offset(), now));
+            job.limits()
+                    .require(
+                            Limit.FETCH_BYTES,
+                            queues.values().stream()
+                                    .mapToLong(PartitionQueue::bytes)
+                                    .sum(),
+                            "A query must hold the next record of each partition. Their size in bytes");
         } catch (OffsetOutOfRangeException outside) {
             follow(job.describeSources(), Map.of(), clock.getAsLong());
             outside.offsetOutOfRangePartitions()
                     .forEach((partition, offset) -> skipDeleted(queues.get(partition), offset, clock.getAsLong()));
         }
-        queues.forEach((partition, queue) -> queue.fetchedAll(
-                !paused.contains(partition) && consumer.currentLag(partition).orElse(1) <= 0));
+        queues.forEach((partition, queue) -> queue.fetchedAll(!paused.contains(partition) && isAtEnd(partition)));
+    }
+
+    private boolean isAtEnd(TopicPartition partition) {
+        return !overflowed.contains(partition) && consumer.currentLag(partition).orElse(1) <= 0;
+    }
+
+    private void add(PartitionQueue queue, List<ConsumerRecord<byte[], byte[]>> batch, long next, long now) {
+        int count = queue.fitting(batch, capacity());
+        if (count == batch.size()) {
+            queue.add(batch, next, now);
+        } else {
+            queue.add(batch.subList(0, count), batch.get(count).offset(), now);
+            overflowed.add(queue.partition());
+            assign(List.of());
+        }
+    }
+
+    /** Each refill reads a whole batch again, so it waits until a queue is empty, and takes the low ones along. */
+    private void refill() {
+        List<PartitionQueue> drained = overflowed.stream()
+                .map(queues::get)
+                .filter(queue -> queue.bytes() <= capacity() / 4)
+                .toList();
+        if (drained.stream().anyMatch(queue -> queue.bytes() == 0)) {
+            drained.forEach(queue -> overflowed.remove(queue.partition()));
+            assign(drained);
+        }
     }
 
     /** A fetch of only partitions at their end would wait at the broker, and hold up the full ones when they need more. */
     private Set<TopicPartition> pause() {
-        int full = share(queues.size());
+        long full = capacity() < LARGE_BATCH_BYTES ? Long.MAX_VALUE : share(queues.size());
+        Predicate<PartitionQueue> isFull = queue -> queue.bytes() >= full || overflowed.contains(queue.partition());
         Set<TopicPartition> paused = new HashSet<>();
-        if (queues.values().stream().anyMatch(queue -> queue.bytes() >= full)) {
-            queues.forEach((partition, queue) -> {
-                if (queue.bytes() >= full
-                        || (!queue.isBehind() && consumer.currentLag(partition).orElse(1) <= 0)) {
+        if (queues.values().stream().anyMatch(isFull)) {
+            for (TopicPartition partition : consumer.assignment()) {
+                PartitionQueue queue = queues.get(partition);
+                if (isFull.test(queue) || (!queue.isBehind() && isAtEnd(partition))) {
                     paused.add(partition);
                 }
-            });
+            }
         }
         consumer.resume(consumer.paused());
         consumer.pause(paused);

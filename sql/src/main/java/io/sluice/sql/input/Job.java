@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.sql.input;
 
+import io.sluice.sql.Limits;
 import io.sluice.sql.Settings;
 import io.sluice.sql.broker.Client;
 import io.sluice.sql.broker.Clients;
@@ -28,6 +29,7 @@ public record Job(
         String login,
         Plan plan,
         boolean isLive,
+        Limits limits,
         Clients clients,
         Supplier<Catalog> catalog,
         Executor threads) {

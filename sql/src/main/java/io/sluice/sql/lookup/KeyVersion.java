@@ -55,8 +55,12 @@ final class KeyVersion {
         return ByteBuffer.wrap(value).getLong(Long.BYTES);
     }
 
-    boolean isDeletion() {
-        return value.length == ROW_START;
+    /** A deletion also hides itself. */
+    boolean deletes(KeyVersion other) {
+        return value.length == ROW_START
+                && (timestamp() == other.timestamp()
+                        ? partition() >= other.partition()
+                        : timestamp() > other.timestamp());
     }
 
     byte[] row() {

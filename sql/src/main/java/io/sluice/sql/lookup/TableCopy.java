@@ -14,6 +14,7 @@ import io.sluice.sql.syntax.ColumnDefinition;
 import io.sluice.sql.type.Field;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -197,8 +198,8 @@ final class TableCopy {
             for (byte[] prefix : prefixes) {
                 cursor.seek(prefix);
                 while (cursor.isValid() && startsWith(cursor.key(), prefix)) {
-                    KeyVersion newest = newest(cursor, start);
-                    if (newest != null && !newest.isDeletion() && !each.test(rows.read(newest.row()))) {
+                    Object[] row = newest(versions(cursor, start));
+                    if (row != null && !each.test(row)) {
                         return;
                     }
                 }
@@ -209,22 +210,29 @@ final class TableCopy {
         }
     }
 
-    /**
-     * Moves past the versions of one key. The later timestamp wins, and then the higher partition.
-     *
-     * @return null if retention has deleted them all
-     */
-    private static KeyVersion newest(RocksIterator cursor, long[] starts) {
-        KeyVersion newest = null;
+    /** Moves past the versions of one key, and leaves out those that retention has deleted. */
+    private static List<KeyVersion> versions(RocksIterator cursor, long[] starts) {
+        List<KeyVersion> versions = new ArrayList<>(1);
         KeyVersion version;
         do {
             version = new KeyVersion(cursor.key(), cursor.value());
-            if (version.offset() >= starts[version.partition()]
-                    && (newest == null || version.timestamp() >= newest.timestamp())) {
-                newest = version;
+            if (version.offset() >= starts[version.partition()]) {
+                versions.add(version);
             }
             cursor.next();
         } while (cursor.isValid() && version.isOfSameRow(cursor.key()));
+        return versions;
+    }
+
+    /** As in a query, the later ROWTIME wins, and then the higher partition. It returns null if all are deleted. */
+    private Object[] newest(List<KeyVersion> versions) {
+        Object[] newest = null;
+        for (KeyVersion version : versions) {
+            if (versions.stream().noneMatch(other -> other.deletes(version))) {
+                Object[] row = rows.read(version.row());
+                newest = newest == null || (long) row[0] >= (long) newest[0] ? row : newest;
+            }
+        }
         return newest;
     }
 

@@ -3,6 +3,7 @@ package io.sluice.sql.merge;
 
 import io.sluice.sql.source.SourceRow;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.PriorityQueue;
@@ -102,12 +103,12 @@ public final class Merge {
         if (first == null || askedAt == PartitionQueue.NEVER) {
             return null;
         }
-        boolean needsNoWait = first.head().validTime() < 0
+        boolean needsNoWait = (first.head().validTime() < 0 && !first.hasUntimedDeletion())
                 || (isReadFirst(first) && !isFetchingTable)
                 || (waitOf(first) == Waits.NONE && fetchedAll && askedAt >= first.arrival() - FETCH_TRUST_MS);
         long known = leastComplete == null ? askedAt : completeAt(leastComplete);
         if (needsNoWait || known >= awaitedMoment()) {
-            return first;
+            return first.hasUntimedDeletion() ? writtenBefore(first) : first;
         }
         // A join keeps the versions of a table, so its rows may always pass those of a stream.
         return heads.stream()
@@ -116,6 +117,19 @@ public final class Merge {
                 .filter(queue -> queue.arrival() + HELD_MS + waits.oldMs() < Math.min(known, first.arrival()))
                 .min(this::compare)
                 .orElse(null);
+    }
+
+    /** The deleted row may lie in another partition, so the table's records with earlier timestamps pass first. */
+    private PartitionQueue writtenBefore(PartitionQueue deleting) {
+        PartitionQueue earliest = heads.stream()
+                .filter(queue -> queue.reader().equals(deleting.reader()) && queue.hasUntimedDeletion())
+                .min(Comparator.comparingLong(queue -> queue.head().time()))
+                .orElseThrow();
+        return heads.stream()
+                .filter(queue -> queue.reader().equals(deleting.reader())
+                        && queue.head().record().timestamp() < earliest.head().time())
+                .min(this::compare)
+                .orElse(earliest);
     }
 
     /** A partition whose first row has let older ones pass, although they arrived this much later. */

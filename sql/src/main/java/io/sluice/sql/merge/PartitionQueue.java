@@ -57,6 +57,18 @@ public final class PartitionQueue {
         arrivals.add(next, now);
     }
 
+    /** Counts the first records of a batch that keep it within this size. An empty queue takes one of any size. */
+    public int fitting(List<ConsumerRecord<byte[], byte[]>> batch, long capacity) {
+        long total = bytes;
+        for (int count = 0; count < batch.size(); count++) {
+            total += bytes(batch.get(count));
+            if (total > capacity) {
+                return records.isEmpty() ? Math.max(1, count) : count;
+            }
+        }
+        return batch.size();
+    }
+
     public void endsAt(End told, long now) {
         end = told;
         arrivals.add(told.offset(), now);
@@ -76,9 +88,18 @@ public final class PartitionQueue {
         if (head == null && !records.isEmpty()) {
             head = reader.decoder().apply(records.getFirst());
             long at = arrivals.of(head.record().offset());
-            arrival = head.validTime() < 0 ? arrival : at;
+            arrival = head.validTime() < 0 && !hasUntimedDeletion() ? arrival : at;
         }
         return head;
+    }
+
+    /** The head may delete a row of a table whose times are in the values, and then has only its record's timestamp. */
+    boolean hasUntimedDeletion() {
+        return head.validTime() < 0
+                && reader.isTable()
+                && head.key() != null
+                && head.values() == null
+                && !head.isFuture();
     }
 
     void remove() {
@@ -146,6 +167,11 @@ public final class PartitionQueue {
     /** Where reading goes on after a restart. */
     public long offset() {
         return records.isEmpty() ? fetched : records.getFirst().offset();
+    }
+
+    /** Fetching goes on at this offset. */
+    public long fetched() {
+        return fetched;
     }
 
     public long newest() {

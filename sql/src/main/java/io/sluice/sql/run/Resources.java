@@ -22,7 +22,7 @@ public record Resources(
         Supplier<Catalog> catalog,
         Executor threads) {
     Job job(String name, String login, Plan plan, boolean isLive) {
-        return new Job(name, login, plan, isLive, clients, catalog, threads);
+        return new Job(name, login, plan, isLive, limits, clients, catalog, threads);
     }
 
     /** With the schemas that a user may see. */

@@ -9,11 +9,19 @@ import io.sluice.system.cluster.Clusters;
 import io.sluice.system.cluster.TestCluster;
 import io.sluice.testing.QuickJvm;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.TransactionListing;
 import org.apache.kafka.clients.admin.TransactionState;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,6 +42,7 @@ class EventTimeIT {
     static void start() throws Exception {
         cluster = CLUSTERS.start(1, builder -> builder.voters(1)
                 .set("log.retention.ms", "8888888888")
+                .set("sluice.sql.fetch.bytes.max", 2 << 20)
                 .set("sluice.sql.java.options", QuickJvm.OPTIONS));
         sql = new SqlNode(cluster.node(1));
         // A stall is reported after twenty seconds, which pass during the other tests.
@@ -179,5 +188,92 @@ class EventTimeIT {
                  "streamsProperties": {"auto.offset.reset": "earliest", "cache.max.bytes.buffering": "10000000", "commit.interval.ms": "10000"}}""");
 
         assertThat(rows.findValues("columns")).map(JsonNode::toString).containsExactly("[\"a\",3]", "[\"b\",1]");
+    }
+
+    @Test
+    void anUnmatchedRowOfHistoryComesBeforeLaterMatches() throws Exception {
+        sql.run(stream("asks", 1) + stream("bids", 1) + EARLIEST + """
+                INSERT INTO asks (ROWTIME, k, n) VALUES (%1$d, 'a', 1), (%1$d + 60000, 'a', 2);
+                INSERT INTO bids (ROWTIME, k, n) VALUES (%1$d + 60000, 'a', 0);
+                CREATE TABLE asked AS SELECT a.k, COLLECT_LIST(a.n) AS ns
+                  FROM asks a LEFT JOIN bids b WITHIN 1 SECOND GRACE PERIOD 0 SECONDS ON a.k = b.k GROUP BY a.k;
+                """.formatted(System.currentTimeMillis() - 600_000));
+
+        sql.awaitRows("SELECT ns FROM asked", "[[1,2]]");
+    }
+
+    @Test
+    void aQueryAndALookupAgreeOnKeysThatLieInSeveralPartitions() throws Exception {
+        // Given
+        sql.run("""
+                CREATE TABLE moved (k STRING PRIMARY KEY, at BIGINT)
+                  WITH (kafka_topic = 'moved', partitions = 2, format = 'DELIMITED', timestamp = 'at')
+                """);
+        long now = System.currentTimeMillis();
+        write(Stream.of(
+                new ProducerRecord<>("moved", 0, now - 9, "gone", "10"),
+                new ProducerRecord<>("moved", 0, now - 8, "back", "20"),
+                new ProducerRecord<>("moved", 1, now - 7, "gone", (String) null),
+                new ProducerRecord<>("moved", 1, now - 6, "back", (String) null),
+                new ProducerRecord<>("moved", 0, now - 5, "back", "30"),
+                new ProducerRecord<>("moved", 0, now - 4, "twice", "50"),
+                new ProducerRecord<>("moved", 1, now - 3, "twice", "40")));
+
+        // When
+        sql.run("CREATE TABLE copied AS SELECT * FROM moved");
+
+        // Then
+        sql.awaitRows("SELECT * FROM copied", "['back',30]", "['twice',50]");
+        sql.awaitRows("SELECT * FROM moved", "['back',30]", "['twice',50]");
+    }
+
+    @Test
+    void batchesBeyondTheFetchLimitAreMergedInOrder() throws Exception {
+        // Given
+        writePadded("wide", 4_000, 1_000);
+
+        // When
+        sql.run(EARLIEST + "CREATE TABLE widened AS SELECT k, COLLECT_LIST(n) AS ns FROM wide GROUP BY k");
+
+        // Then
+        sql.awaitRows(
+                "SELECT ns FROM widened",
+                IntStream.range(0, 40)
+                        .mapToObj(key -> IntStream.range(100 * key, 100 * key + 100)
+                                .mapToObj(Integer::toString)
+                                .collect(Collectors.joining(",", "[[", "]]")))
+                        .toArray(String[]::new));
+    }
+
+    @Test
+    void aQueryFailsIfOneRecordOfEachPartitionExceedsTheFetchLimit() throws Exception {
+        writePadded("huge", 8, 400_000);
+
+        sql.run(EARLIEST + "CREATE STREAM refused AS SELECT * FROM huge");
+
+        await().untilAsserted(() ->
+                assertThat(sql.query("REFUSED").path("reason").asText()).contains("sluice.sql.fetch.bytes.max"));
+        sql.run("DROP STREAM refused");
+    }
+
+    /** The rows take turns among eight partitions, and each hundred has one key. */
+    private static void writePadded(String name, int rows, int padding) throws Exception {
+        sql.run(stream(name, 8));
+        long first = System.currentTimeMillis() - 600_000;
+        write(IntStream.range(0, rows)
+                .mapToObj(i -> new ProducerRecord<>(
+                        name, i % 8, first + i, "k" + i / 100, "{\"n\":" + " ".repeat(padding) + i + "}")));
+    }
+
+    private static void write(Stream<ProducerRecord<String, String>> records) throws Exception {
+        Map<String, Object> settings =
+                Map.of("bootstrap.servers", cluster.bootstrap(), "batch.size", 900_000, "linger.ms", 10_000);
+        try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+            List<Future<RecordMetadata>> results = records.map(producer::send).toList();
+            producer.flush();
+            for (Future<RecordMetadata> result : results) {
+                result.get();
+            }
+        }
     }
 }
