@@ -27,7 +27,7 @@ out=${out:-$here/target/connect/$(date +%Y%m%d-%H%M%S)}
 mkdir -p "$out"; out=$(cd "$out" && pwd)
 
 "$here/setup.sh" >&2
-"$here/../system-tests/install-clients.sh" >/dev/null
+"$here/../testing/system/install-clients.sh" >/dev/null
 export BENCH_LIBS=$here/target/tools LIBS=$here/target/kafka
 . "$here/lib.sh"
 find_distribution
@@ -49,7 +49,7 @@ await() { # COMMAND..
 
 start() { # BROKER
   data=$(mktemp -d)
-  "$here/../system-tests/postgres.sh" "$data/postgres" -p $PGPORT -c wal_level=logical -c autovacuum=off >"$data/postgres.log" 2>&1 &
+  "$here/../testing/system/postgres.sh" "$data/postgres" -p $PGPORT -c wal_level=logical -c autovacuum=off >"$data/postgres.log" 2>&1 &
   database=$!
   await psql -h "$data/postgres" -U postgres -c "CREATE ROLE bench SUPERUSER LOGIN PASSWORD '$PGPASSWORD'"
   psql -q -f "$here/connect/tables.sql"
@@ -67,7 +67,7 @@ start() { # BROKER
     } >"$data/worker.properties"
     # the options of Kafka's own connect-distributed.sh
     "$JAVA" -Xms256M -Xmx2G -XX:+UseG1GC -XX:MaxGCPauseMillis=20 -XX:InitiatingHeapOccupancyPercent=35 -XX:+ExplicitGCInvokesConcurrent \
-      -Dlog4j2.configurationFile="$here/log4j2.properties" -cp "$here/../system-tests/target/clients/kafka-connect-4.3.1/*" \
+      -Dlog4j2.configurationFile="$here/log4j2.properties" -cp "$here/../testing/system/target/clients/kafka-connect-4.3.1/*" \
       org.apache.kafka.connect.cli.ConnectDistributed "$data/worker.properties" >"$data/worker.log" 2>&1 &
     worker=$!
     await curl -sf "$api/health"

@@ -67,7 +67,7 @@ start() { # SCRIPT FOLDER SETTING..
 
 start_store() { # FOLDER LATENCY_MS
   mkdir -p "$data"; : >"$data/requests"
-  "$JAVA" -Xmx256M -XX:+UseSerialGC "$here/../testing/java/io/sluice/testing/FaultyS3.java" "$store_port" "$1" "$2" >>"$data/requests" &
+  "$JAVA" -Xmx256M -XX:+UseSerialGC "$here/../testing/fixtures/java/io/sluice/testing/FaultyS3.java" "$store_port" "$1" "$2" >>"$data/requests" &
   store_pid=$!
   disown
   until grep -q ready "$data/requests"; do kill -0 "$store_pid"; sleep 0.1; done

@@ -18,5 +18,5 @@ module.exports = [
     },
   },
   // what these hand to a page runs there
-  { files: ['system-tests/clients/browser/**'], languageOptions: { globals: globals.browser } },
+  { files: ['testing/system/clients/browser/**'], languageOptions: { globals: globals.browser } },
 ];

@@ -7,13 +7,14 @@
     <groupId>io.sluice</groupId>
     <artifactId>sluice</artifactId>
     <version>0.1.0</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>sluice-s3</artifactId>
   <name>Sluice S3</name>
   <description>A bucket as the store of tiered topics</description>
 
   <properties>
-    <sluice.clients>${maven.multiModuleProjectDirectory}/system-tests/target/clients</sluice.clients>
+    <sluice.clients>${maven.multiModuleProjectDirectory}/testing/system/target/clients</sluice.clients>
     <sluice.test.stores>store</sluice.test.stores>
   </properties>
 

@@ -7,6 +7,7 @@
     <groupId>io.sluice</groupId>
     <artifactId>sluice</artifactId>
     <version>0.1.0</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>sluice-engine</artifactId>
   <name>Sluice engine</name>

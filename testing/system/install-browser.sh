@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
 # Installs what the profile `browser` needs: Debian's chromium and nginx, and playwright-core (which drives it and brings no browser of its own) from npm.
-# Usage: system-tests/install-browser.sh [DIR]     DIR (default system-tests/target/clients) gets what is not a Debian package
+# Usage: testing/system/install-browser.sh [DIR]     DIR (default testing/system/target/clients) gets what is not a Debian package
 # Needs apt (as root, or with sudo) and npm.
 set -euo pipefail
 case " $* " in *" -h "* | *" --help "*) exec sed -n '1d; /SPDX/d; /^#/!q; s/^# \{0,1\}//p' "$0" ;; esac

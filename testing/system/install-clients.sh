@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Installs the clients of the matrix (profile `clients`): Debian packages, npm modules, librdkafka and its Python client from conda-forge, and from Maven Kafka's clients, tools, Streams and Connect, and Debezium.
-# Usage: system-tests/install-clients.sh [DIR]     DIR (default system-tests/target/clients) gets what is not a Debian package
+# Usage: testing/system/install-clients.sh [DIR]     DIR (default testing/system/target/clients) gets what is not a Debian package
 # Needs apt (as root), npm, micromamba and Maven. Anything that can't be installed fails the script: the matrix has no optional client.
 set -euo pipefail
 case " $* " in *" -h "* | *" --help "*) exec sed -n '1d; /SPDX/d; /^#/!q; s/^# \{0,1\}//p' "$0" ;; esac
@@ -45,7 +45,7 @@ for project in kafka-tools kafka-streams kafka-connect; do
   jars "$project-4.3.1" "$project" -Dkafka.version=4.3.1
 done
 jars connect-plugins/debezium-3.7.1 debezium -Ddebezium.version=3.7.1.Final
-compile kafka-streams-4.3.1 "$here/../examples/streams/WordCount.java"
+compile kafka-streams-4.3.1 "$here/../../examples/streams/WordCount.java"
 node_modules() { # NAME
   cp "$here/clients/$1"/{package.json,package-lock.json,.npmrc} "$dir/$1/"
   (cd "$dir/$1" && npm ci --silent)

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Installs the servers that the tests of connectors and of S3 start: mysql, mongodb and seaweedfs from conda-forge, opensearch from Maven.
-# Usage: system-tests/install-servers.sh NAME...     They go to system-tests/target/clients.
+# Usage: testing/system/install-servers.sh NAME...     They go to testing/system/target/clients.
 # Needs micromamba and Maven. install-clients.sh installs PostgreSQL.
 # shellcheck disable=SC2317 # servers are installed by name
 set -euo pipefail

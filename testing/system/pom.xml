@@ -7,6 +7,7 @@
     <groupId>io.sluice</groupId>
     <artifactId>sluice</artifactId>
     <version>0.1.0</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>sluice-system-tests</artifactId>
   <name>Sluice system tests</name>
@@ -22,7 +23,7 @@
     <sluice.test.forks>${sluice.system.forks}</sluice.test.forks>
     <sluice.test.fixture>oracle</sluice.test.fixture>
     <sluice.bootstrap/>
-    <sluice.distribution>${project.basedir}/../deploy/target</sluice.distribution>
+    <sluice.distribution>${maven.multiModuleProjectDirectory}/deploy/target</sluice.distribution>
     <sluice.clients>${project.build.directory}/clients</sluice.clients>
     <sluice.test.excluded>clients,slow,browser,connect,soak</sluice.test.excluded>
     <sluice.faults>2</sluice.faults>
@@ -42,7 +43,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- Never runs. Its dependency makes a parallel build wait for the distribution; a dependency of the module would break "-pl system-tests". -->
+        <!-- Never runs. Its dependency makes a parallel build wait for the distribution; a dependency of the module would break "-pl testing/system". -->
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId>
         <dependencies>
           <dependency><groupId>io.sluice</groupId><artifactId>sluice-deploy</artifactId><version>${project.version}</version></dependency>

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
-# Runs a new server of Debian's PostgreSQL on 127.0.0.1 until it is ended: system-tests/postgres.sh FOLDER [OPTION...]
+# Runs a new server of Debian's PostgreSQL on 127.0.0.1 until it is ended: testing/system/postgres.sh FOLDER [OPTION...]
 # FOLDER gets its data and its socket, where the user postgres needs no password. The options are those of the program postgres.
 set -euo pipefail
 case " $* " in *" -h "* | *" --help "*) exec sed -n '1d; /SPDX/d; /^#/!q; s/^# \{0,1\}//p' "$0" ;; esac

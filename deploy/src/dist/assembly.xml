@@ -15,22 +15,22 @@
       <destName>sluice.jar</destName>
     </file>
     <file>
-      <source>${maven.multiModuleProjectDirectory}/connect-worker/target/sluice-connect-worker-${project.version}.jar</source>
+      <source>${maven.multiModuleProjectDirectory}/extensions/connect/worker/target/sluice-connect-worker-${project.version}.jar</source>
       <outputDirectory>lib/connect</outputDirectory>
       <destName>sluice-connect-worker.jar</destName>
     </file>
     <file>
-      <source>${maven.multiModuleProjectDirectory}/connect-install/target/sluice-connect-install-${project.version}.jar</source>
+      <source>${maven.multiModuleProjectDirectory}/extensions/connect/install/target/sluice-connect-install-${project.version}.jar</source>
       <outputDirectory>lib/connect</outputDirectory>
       <destName>sluice-connect-install.jar</destName>
     </file>
     <file>
-      <source>${maven.multiModuleProjectDirectory}/connectors/target/sluice-connectors-${project.version}.jar</source>
+      <source>${maven.multiModuleProjectDirectory}/extensions/connect/connectors/target/sluice-connectors-${project.version}.jar</source>
       <outputDirectory>lib/connect</outputDirectory>
       <destName>sluice-connectors.jar</destName>
     </file>
     <file>
-      <source>${maven.multiModuleProjectDirectory}/sql/target/sluice-sql-${project.version}.jar</source>
+      <source>${maven.multiModuleProjectDirectory}/extensions/sql/runtime/target/sluice-sql-${project.version}.jar</source>
       <outputDirectory>lib/sql</outputDirectory>
       <destName>sluice-sql.jar</destName>
     </file>
@@ -52,15 +52,15 @@
       <outputDirectory>docs</outputDirectory>
     </fileSet>
     <fileSet>
-      <directory>${maven.multiModuleProjectDirectory}/connect-worker/target/dependency</directory>
+      <directory>${maven.multiModuleProjectDirectory}/extensions/connect/worker/target/dependency</directory>
       <outputDirectory>lib/connect</outputDirectory>
     </fileSet>
     <fileSet>
-      <directory>${maven.multiModuleProjectDirectory}/connect-install/target/dependency</directory>
+      <directory>${maven.multiModuleProjectDirectory}/extensions/connect/install/target/dependency</directory>
       <outputDirectory>lib/connect</outputDirectory>
     </fileSet>
     <fileSet>
-      <directory>${maven.multiModuleProjectDirectory}/sql/target/dependency</directory>
+      <directory>${maven.multiModuleProjectDirectory}/extensions/sql/runtime/target/dependency</directory>
       <outputDirectory>lib/sql</outputDirectory>
     </fileSet>
   </fileSets>

@@ -7,6 +7,7 @@
     <groupId>io.sluice</groupId>
     <artifactId>sluice</artifactId>
     <version>0.1.0</version>
+    <relativePath>../../../pom.xml</relativePath>
   </parent>
   <artifactId>sluice-connect-install</artifactId>
   <name>Sluice connect-install</name>

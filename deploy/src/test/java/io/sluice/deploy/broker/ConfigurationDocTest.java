@@ -7,6 +7,7 @@ import io.sluice.cluster.config.ConfigCatalog;
 import io.sluice.cluster.config.ConfigKey;
 import io.sluice.cluster.config.ConfigKeys;
 import io.sluice.cluster.config.Effect;
+import io.sluice.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** Keeps {@code docs/reference/configuration.md} true. {@code -Dsluice.docs.write=true} writes its tables anew. */
 class ConfigurationDocTest {
-    private static final Path PAGE = Path.of("..", "docs", "reference", "configuration.md");
+    private static final Path PAGE = Checkout.file("docs/reference/configuration.md");
 
     @Test
     void thePageSaysWhatTheCatalogSays() throws IOException {

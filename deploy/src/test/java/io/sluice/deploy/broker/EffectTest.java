@@ -26,12 +26,12 @@ class EffectTest {
             "../cluster/src/main/java",
             "../kafka-api/src/main/java",
             "../http-api/src/main/java",
-            "../schemas/src/main/java",
-            "../registry/src/main/java",
-            "../connect/src/main/java",
-            "../sql-api/src/main/java",
-            "../sql/src/main/java/io/sluice/sql/Limits.java",
-            "../sql/src/main/java/io/sluice/sql/process",
+            "../extensions/schemas/formats/src/main/java",
+            "../extensions/schemas/registry/src/main/java",
+            "../extensions/connect/api/src/main/java",
+            "../extensions/sql/api/src/main/java",
+            "../extensions/sql/runtime/src/main/java/io/sluice/sql/Limits.java",
+            "../extensions/sql/runtime/src/main/java/io/sluice/sql/process",
             "../deploy/src/main/java/io/sluice/deploy/broker");
 
     private static final Pattern NAME = Pattern.compile("\"([a-z][a-z0-9.]+)\"");

@@ -11,6 +11,7 @@ import io.sluice.actors.group.GroupResponse.Committed;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.log.ErrorCode;
+import io.sluice.testing.Checkout;
 import io.sluice.testing.NodeSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code docs/reference/metrics.md} names the metrics of a node with all its services, and no others. */
 @Tag("slow")
 class MetricsDocIT {
-    private static final Path PAGE = Path.of("..", "docs", "reference", "metrics.md");
+    private static final Path PAGE = Checkout.file("docs/reference/metrics.md");
     private static final Pattern ROW = Pattern.compile("^\\| `(sluice\\.[a-z.]+)` \\|", Pattern.MULTILINE);
 
     /** These appear with their first use. */

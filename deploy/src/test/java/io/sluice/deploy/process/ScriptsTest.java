@@ -4,6 +4,7 @@ package io.sluice.deploy.process;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.testing.Checkout;
 import io.sluice.testing.Requirement;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -121,12 +122,12 @@ class ScriptsTest {
                 "deploy/local-cluster.sh",
                 "http-api/npm/pack.sh",
                 "bench/setup.sh",
-                "system-tests/install-clients.sh",
-                "system-tests/install-browser.sh"
+                "testing/system/install-clients.sh",
+                "testing/system/install-browser.sh"
             })
     void aScriptOnlyExplainsItself(String name) throws Exception {
         Requirement.BASH.check();
-        Path script = Files.copy(Path.of("..", name), home.resolve("bin/script"));
+        Path script = Files.copy(Checkout.file(name), home.resolve("bin/script"));
         List<Path> before = filesIn(home);
 
         Result result = run(0, "bash", script, "--help");

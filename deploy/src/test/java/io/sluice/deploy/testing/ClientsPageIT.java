@@ -11,6 +11,7 @@ import io.sluice.client.SluiceClient;
 import io.sluice.client.StartFrom;
 import io.sluice.client.Subscribe;
 import io.sluice.client.TransactionalWriter;
+import io.sluice.testing.Checkout;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.net.URL;
@@ -42,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The marked examples of {@code docs/guides/clients.md} and {@code docs/guides/transactions.md}, as they stand there. */
 @Timeout(300)
 class ClientsPageIT {
-    private static final Path DOCS = Path.of("..", "docs");
+    private static final Path DOCS = Checkout.file("docs");
     private static final String PROGRAM = """
             import akka.stream.javadsl.Source;
             import io.sluice.client.*;

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The console as a browser gets it; what it does there, system-tests try in a real one. */
+/** The console as a browser gets it; what it does there, testing/system try in a real one. */
 class ConsoleIT {
     @TempDir
     static Path data;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sluice.sql.aggregate.Aggregates;
 import io.sluice.sql.function.Documentation;
 import io.sluice.sql.function.Functions;
+import io.sluice.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** Keeps {@code docs/reference/sql-functions.md} true. {@code -Dsluice.docs.write=true} writes it anew. */
 class FunctionsPageTest {
-    private static final Path PAGE = Path.of("../docs/reference/sql-functions.md");
+    private static final Path PAGE = Checkout.file("docs/reference/sql-functions.md");
     private static final String MARK = "<!-- The rest is generated from the declarations of the functions. -->\n";
 
     @Test

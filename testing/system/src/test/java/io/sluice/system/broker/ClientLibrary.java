@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.system.broker;
 
+import io.sluice.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +13,7 @@ public final class ClientLibrary {
 
     /** A class path: the jar below {@code -Dsluice.client}, by default as {@code client/} has built it, and reactive-streams. */
     public static String classPath() throws IOException {
-        Path built = Path.of(System.getProperty("sluice.client", "../client/target"));
+        Path built = Checkout.file(System.getProperty("sluice.client", "client/target"));
         Path libraries = SluiceProcess.launcher().getParent().resolveSibling("lib");
         return jar(built, "sluice-client-")
                 + System.getProperty("path.separator")

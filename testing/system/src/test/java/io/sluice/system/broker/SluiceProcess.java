@@ -3,6 +3,7 @@ package io.sluice.system.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.testing.Checkout;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -161,7 +162,7 @@ public final class SluiceProcess implements Broker {
 
     /** {@code bin/sluice} of the distribution: the folder {@code -Dsluice.distribution}, or the one below it. */
     public static Path launcher() throws IOException {
-        return launcherIn(Path.of(System.getProperty("sluice.distribution", "../deploy/target")));
+        return launcherIn(Checkout.file(System.getProperty("sluice.distribution", "deploy/target")));
     }
 
     /** {@code bin/sluice} of the distribution that is in a folder, or directly below it. */

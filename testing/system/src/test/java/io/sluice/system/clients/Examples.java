@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.system.clients;
 
+import io.sluice.testing.Checkout;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.Writer;
@@ -14,7 +15,7 @@ final class Examples {
     private Examples() {}
 
     static Path file(String name) {
-        return Installed.program("../../examples").resolve(name).normalize();
+        return Checkout.file("examples").resolve(name).normalize();
     }
 
     /** Copies an example's properties into a folder, with some of them changed, and returns the path of the copy. */

@@ -15,12 +15,12 @@ public final class Installed {
         Path folder = Path.of(System.getProperty("sluice.clients", "target/clients"), name)
                 .toAbsolutePath();
         assertThat(Files.isDirectory(folder))
-                .as("%s is there (system-tests/install-clients.sh makes it)", folder)
+                .as("%s is there (testing/system/install-clients.sh makes it)", folder)
                 .isTrue();
         return folder;
     }
 
-    /** A file below {@code system-tests/clients}. */
+    /** A file below {@code testing/system/clients}. */
     public static Path program(String name) {
         return Path.of(System.getProperty("sluice.client.programs", "clients"), name)
                 .toAbsolutePath();

@@ -3,6 +3,7 @@ package io.sluice.system.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.testing.Checkout;
 import io.sluice.testing.ReservedPorts;
 import io.sluice.testing.TestCertificate;
 import java.io.IOException;
@@ -15,7 +16,7 @@ import java.util.regex.Pattern;
 
 /** Debian's nginx with the configuration of the manual, in which only addresses and the paths of files are replaced. */
 final class Nginx implements AutoCloseable {
-    private static final Path MANUAL = Path.of("../docs/reference/proxy.md");
+    private static final Path MANUAL = Checkout.file("docs/reference/proxy.md");
 
     /** What Debian's main file and its service would provide, but in one process and one folder. */
     private static final String MAIN_FILE = """

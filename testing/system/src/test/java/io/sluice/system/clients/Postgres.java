@@ -31,7 +31,7 @@ public final class Postgres implements AutoCloseable {
                     .filter(bin -> Files.exists(bin.resolve("initdb")))
                     .max(Comparator.naturalOrder())
                     .orElseThrow(() ->
-                            new IOException("no server in " + VERSIONS + "; run system-tests/install-clients.sh"));
+                            new IOException("no server in " + VERSIONS + "; run testing/system/install-clients.sh"));
         }
         if (ROOT) {
             Files.setOwner(

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.assertj.core.api.Assertions;
 
-/** A client library, driven by its small program below {@code system-tests/clients}: JSON lines in, JSON lines out. */
+/** A client library, driven by its small program below {@code testing/system/clients}: JSON lines in, JSON lines out. */
 record ProgramClient(String name, Command program, List<Codec> codecs, Set<Trait> traits) implements ClientDriver {
     private static final ObjectMapper JSON = new ObjectMapper();
 

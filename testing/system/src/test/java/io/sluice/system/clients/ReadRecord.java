@@ -27,7 +27,7 @@ record ReadRecord(
         return new Place(partition, offset);
     }
 
-    /** Reads the line that the programs of {@code system-tests/clients} print. */
+    /** Reads the line that the programs of {@code testing/system/clients} print. */
     static ReadRecord fromJson(JsonNode line) {
         Map<String, String> headers = new LinkedHashMap<>();
         line.get("h")

@@ -2,6 +2,7 @@
 package io.sluice.system.cluster;
 
 import io.sluice.system.broker.SluiceProcess;
+import io.sluice.testing.Checkout;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -35,7 +36,7 @@ final class EarlierVersion {
             Folders.delete(folder);
             Files.createDirectories(folder);
             String sources = folder.resolve("sources.tar").toString();
-            Shell.run("git", "-C", "..", "archive", "--output", sources, commit);
+            Shell.run("git", "-C", Checkout.file("").toString(), "archive", "--output", sources, commit);
             Shell.run("tar", "-xf", sources, "-C", folder.toString());
             // Without the class archive, which takes longer to make than it saves here.
             Shell.run(

@@ -4,6 +4,7 @@ package io.sluice.system.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.system.broker.SluiceProcess;
+import io.sluice.testing.Checkout;
 import japicmp.cmp.JApiCmpArchive;
 import japicmp.cmp.JarArchiveComparator;
 import japicmp.cmp.JarArchiveComparatorOptions;
@@ -56,7 +57,7 @@ class JavaApiIT {
 
     @Test
     void contributingNamesEveryTypeOutsideTheTwoPackages() throws Exception {
-        String page = Files.readString(Path.of("..", "CONTRIBUTING.md"));
+        String page = Files.readString(Checkout.file("CONTRIBUTING.md"));
 
         assertThat(ApiTypes.in(now))
                 .filteredOn(type -> !ApiTypes.isInApiPackage(type) && !type.contains("$"))

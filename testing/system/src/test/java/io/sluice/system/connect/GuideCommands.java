@@ -4,6 +4,7 @@ package io.sluice.system.connect;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.system.clients.Command;
+import io.sluice.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +26,7 @@ final class GuideCommands {
     /** @param words what stands in the test for the guide's addresses and files */
     GuideCommands(String guide, Map<String, String> words) throws IOException {
         this.words = words;
-        lines = BLOCK.matcher(Files.readString(Path.of("..", "docs", "guides", guide)))
+        lines = BLOCK.matcher(Files.readString(Checkout.file("docs/guides/" + guide)))
                 .results()
                 .flatMap(block -> block.group(1).lines())
                 .toList();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.system.clients.Command;
+import io.sluice.testing.Checkout;
 import io.sluice.testing.NodeSettings;
 import io.sluice.testing.Patience;
 import io.sluice.testing.ReservedPorts;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("connect")
 @Tag("soak")
 class KafkaMigrationIT {
-    private static final Path LIBS = Path.of(System.getProperty("sluice.kafka.libs", "../bench/target/kafka"));
+    private static final Path LIBS = Checkout.file(System.getProperty("sluice.kafka.libs", "bench/target/kafka"));
 
     @TempDir
     private Path folder;
@@ -129,7 +130,7 @@ class KafkaMigrationIT {
         settings.put("controller.quorum.voters", "1@127.0.0.1:" + controllerPort);
         // Kafka's broker does not log in at its controller.
         settings.put("super.users", "User:root;User:ANONYMOUS");
-        List<String> pid = Command.of("../bench/kafka-peer/start.sh", "" + port, folder.resolve("kafka") + "")
+        List<String> pid = Command.of(Checkout.file("bench/kafka-peer/start.sh").toString(), "" + port, folder.resolve("kafka") + "")
                 .with(settings.entrySet().stream().map(Object::toString).toArray(String[]::new))
                 .withEnvironment("LIBS", LIBS.toString())
                 .withEnvironment("JAVA_TOOL_OPTIONS", ConnectNode.QUICK_JVM)

@@ -4,6 +4,7 @@ package io.sluice.system.readme;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.system.broker.SluiceProcess;
+import io.sluice.testing.Checkout;
 import io.sluice.testing.ReservedPorts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -91,14 +92,14 @@ class BackupIT {
 
     private static String page(String name) throws IOException {
         Matcher block = Pattern.compile("<!-- test: " + name + " -->\n```sh\n(.*?)```", Pattern.DOTALL)
-                .matcher(Files.readString(Path.of("..", "docs", "guides", "operations.md")));
+                .matcher(Files.readString(Checkout.file("docs/guides/operations.md")));
         assertThat(block.find()).as("the page says how to %s", name).isTrue();
         return block.group(1);
     }
 
     /** On a busy machine, three nodes need more than the minute that the script gives them. */
     private static String inCheckout(String script) throws IOException {
-        Path program = Path.of("..", "deploy", "local-cluster.sh").toRealPath();
+        Path program = Checkout.file("deploy/local-cluster.sh").toRealPath();
         return script.replace("deploy/local-cluster.sh", "'" + program + "' --timeout 300");
     }
 

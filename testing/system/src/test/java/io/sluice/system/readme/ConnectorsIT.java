@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.sluice.system.clients.Installed;
 import io.sluice.system.connect.ConnectNode;
+import io.sluice.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,10 +44,10 @@ class ConnectorsIT {
 
     @BeforeAll
     static void start() throws Exception {
-        Matcher section = SECTION.matcher(Files.readString(Path.of("..", "README.md")));
+        Matcher section = SECTION.matcher(Files.readString(Checkout.file("README.md")));
         assertThat(section.find()).isTrue();
         readme = section.group();
-        guide = Step.of(Files.readString(Path.of("..", "docs", "guides", "connectors.md")));
+        guide = Step.of(Files.readString(Checkout.file("docs/guides/connectors.md")));
         user = new NewUser(folder);
         user.export("PGHOST", folder.resolve("postgres").toString());
         user.export("PGUSER", "postgres");
@@ -94,7 +95,7 @@ class ConnectorsIT {
         page.awaitOutput(Pattern.compile("\"apples\",\"quantity\":9}"));
         sql("INSERT INTO stock VALUES ('plums', 3)");
         page.awaitOutput(Pattern.compile("(?s)\"pears\",\"quantity\":20}.*\"plums\",\"quantity\":3}"));
-        String example = Files.readString(Path.of("..", "examples", "stock.html"));
+        String example = Files.readString(Checkout.file("examples/stock.html"));
         assertThat(readme).contains(example.substring(example.indexOf("<ol")));
     }
 
@@ -106,7 +107,7 @@ class ConnectorsIT {
         user.type("psql -q -h \"$PWD/replica\" -p 5433 -f examples/connect/shop.sql")
                 .awaitEnd();
         sql("CREATE TABLE notes (line text)");
-        String file = Files.readString(Path.of("..", "examples", "connect", "shop.json"));
+        String file = Files.readString(Checkout.file("examples/connect/shop.json"));
         Files.writeString(
                 folder.resolve("windows.json"),
                 "\uFEFF" + file.replace("5432", "5433").replace("\n", "\r\n"),

@@ -4,6 +4,7 @@ package io.sluice.system.readme;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.system.connect.ConnectNode;
+import io.sluice.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +38,7 @@ class GuidesIT {
 
     @Test
     void theGuidesThatNeedARunningBroker() throws Exception {
-        String queues = Files.readString(Path.of("..", "docs", "guides", "queues.md"));
+        String queues = Files.readString(Checkout.file("docs/guides/queues.md"));
         user.follow(new Step("./sluice start", true, "Sluice ... ready"));
 
         follow(steps("consumer-groups.md"));
@@ -51,7 +52,7 @@ class GuidesIT {
 
     @Test
     void sqlIsTestedWithoutABroker() throws Exception {
-        follow(Step.of(Files.readString(Path.of("..", "docs", "reference", "sql-tests.md"))));
+        follow(Step.of(Files.readString(Checkout.file("docs/reference/sql-tests.md"))));
     }
 
     @Test
@@ -68,7 +69,7 @@ class GuidesIT {
     }
 
     private static List<Step> steps(String guide) throws IOException {
-        List<Step> steps = Step.of(Files.readString(Path.of("..", "docs", "guides", guide)));
+        List<Step> steps = Step.of(Files.readString(Checkout.file("docs/guides/" + guide)));
         assertThat(steps).as(guide).isNotEmpty();
         return steps;
     }

@@ -3,6 +3,7 @@ package io.sluice.system.readme;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +28,7 @@ final class NewUser {
     NewUser(Path folder) throws IOException {
         this.folder = folder;
         for (String name : CHECKOUT) {
-            Files.createSymbolicLink(folder.resolve(name), Path.of("..", name).toRealPath());
+            Files.createSymbolicLink(folder.resolve(name), Checkout.file(name).toRealPath());
         }
     }
 

@@ -3,6 +3,7 @@ package io.sluice.system.readme;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +36,7 @@ class ReadmeIT {
     void open() throws Exception {
         // ConnectorsIT runs the part that needs PostgreSQL.
         readme = ConnectorsIT.SECTION
-                .matcher(Files.readString(Path.of("..", "README.md")))
+                .matcher(Files.readString(Checkout.file("README.md")))
                 .replaceFirst("");
         user = new NewUser(folder);
     }
@@ -95,7 +96,7 @@ class ReadmeIT {
     }
 
     private void assertShown(String example, String from) throws IOException {
-        String code = Files.readString(Path.of("..", "examples", example));
+        String code = Files.readString(Checkout.file("examples/" + example));
         assertThat(readme).contains(code.substring(code.indexOf(from)));
     }
 

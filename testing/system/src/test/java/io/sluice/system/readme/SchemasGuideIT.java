@@ -4,6 +4,7 @@ package io.sluice.system.readme;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.system.connect.ConnectNode;
+import io.sluice.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +28,7 @@ class SchemasGuideIT {
 
     /** @param until empty for the end of the page */
     static String part(String from, String until) throws IOException {
-        String page = Files.readString(Path.of("..", "docs", "guides", "schemas.md"));
+        String page = Files.readString(Checkout.file("docs/guides/schemas.md"));
         return page.substring(page.indexOf(from), page.lastIndexOf(until));
     }
 

@@ -3,6 +3,7 @@ package io.sluice.system.readme;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.testing.Checkout;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,7 +16,7 @@ class SecurityPageIT {
     @Test
     @Tag("slow")
     void itsCommandsDoWhatItShows(@TempDir Path folder) throws Exception {
-        List<Step> steps = Step.of(Files.readString(Path.of("..", "docs", "guides", "security.md")));
+        List<Step> steps = Step.of(Files.readString(Checkout.file("docs/guides/security.md")));
         assertThat(steps).isNotEmpty();
         NewUser user = new NewUser(folder);
         try {

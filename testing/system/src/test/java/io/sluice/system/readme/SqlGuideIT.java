@@ -3,6 +3,7 @@ package io.sluice.system.readme;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.testing.Checkout;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SqlGuideIT {
     @Test
     void itsCommandsDoWhatItShows(@TempDir Path folder) throws Exception {
-        List<Step> steps = Step.of(Files.readString(Path.of("..", "docs", "guides", "sql.md")));
+        List<Step> steps = Step.of(Files.readString(Checkout.file("docs/guides/sql.md")));
         assertThat(steps).isNotEmpty();
         NewUser user = new NewUser(folder);
         try {
@@ -25,7 +26,7 @@ class SqlGuideIT {
                 user.follow(step);
             }
 
-            user.follow(Step.of(Files.readString(Path.of("..", "docs", "reference", "sql-tests.md")))
+            user.follow(Step.of(Files.readString(Checkout.file("docs/reference/sql-tests.md")))
                     .get(0));
             String test = "./sluice sql test sales.json --bootstrap 127.0.0.1:9092";
             user.follow(new Step(

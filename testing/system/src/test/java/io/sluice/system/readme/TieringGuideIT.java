@@ -4,6 +4,7 @@ package io.sluice.system.readme;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.sluice.testing.Checkout;
 import io.sluice.testing.QuickJvm;
 import io.sluice.testing.ReservedPorts;
 import io.sluice.testing.SeaweedFs;
@@ -25,7 +26,7 @@ class TieringGuideIT {
         String addresses = " --kafka 127.0.0.1:" + ports.get(0) + " --http 127.0.0.1:" + ports.get(1);
         NewUser user = new NewUser(folder);
         try (SeaweedFs s3 = new SeaweedFs(storage)) {
-            String guide = Files.readString(Path.of("..", "docs", "guides", "tiering.md"))
+            String guide = Files.readString(Checkout.file("docs/guides/tiering.md"))
                     .replace("s3://archive/", "s3://" + SeaweedFs.BUCKET + "/")
                     .replace("https://s3.example.com", s3.endpoint())
                     .replace("ACCESS_KEY", SeaweedFs.ACCESS_KEY)

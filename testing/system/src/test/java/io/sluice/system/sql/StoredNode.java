@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.system.connect.ConnectNode;
+import io.sluice.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +17,7 @@ import java.util.zip.ZipInputStream;
 
 /** A node on a copy of the data that an earlier version has written. */
 record StoredNode(ConnectNode node) implements AutoCloseable {
-    private static final Path STORED = Path.of("../deploy/src/test/resources/stored");
+    private static final Path STORED = Checkout.file("deploy/src/test/resources/stored");
 
     static StoredNode start(String zip, Path data) throws IOException {
         unpack(STORED.resolve(zip), data);

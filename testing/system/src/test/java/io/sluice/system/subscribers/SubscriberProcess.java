@@ -24,7 +24,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Readers of {@link NumberedRecords} in a process of their own, which ends with a code and a line if a record does not come exactly once and in order. The programs
- * are in {@code system-tests/clients/subscribers}.
+ * are in {@code testing/system/clients/subscribers}.
  *
  * <pre>
  *   to it      50000              read on until there were so many records

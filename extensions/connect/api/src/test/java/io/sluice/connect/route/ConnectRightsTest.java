@@ -17,6 +17,7 @@ import io.sluice.http.route.Caller;
 import io.sluice.http.route.Exchange;
 import io.sluice.http.route.Right;
 import io.sluice.http.service.HttpServices;
+import io.sluice.testing.Checkout;
 import io.sluice.testing.Stubs;
 import io.sluice.testing.node.OpenSecurity;
 import java.net.InetAddress;
@@ -101,7 +102,7 @@ class ConnectRightsTest {
                                 + endpoint.right().description() + " |\n")
                         .collect(Collectors.joining("", "| route | needs |\n|---|---|\n", "\n"));
 
-        assertThat(Files.readString(Path.of("..", "docs", "reference", "connect-api.md")))
+        assertThat(Files.readString(Checkout.file("docs/reference/connect-api.md")))
                 .withFailMessage("Replace the table of routes in docs/reference/connect-api.md with:%n%s", table)
                 .contains(table);
     }
