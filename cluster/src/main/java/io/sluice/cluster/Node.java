@@ -8,12 +8,10 @@ import io.sluice.actors.replication.ReplicaSource;
 import io.sluice.actors.subscription.Subscriptions;
 import io.sluice.actors.transaction.TransactionAccess;
 import io.sluice.actors.transaction.TransactionCoordinators;
-import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.directory.DiskSpace;
 import io.sluice.cluster.group.Backlogs;
+import io.sluice.cluster.leadership.ClusterView;
 import io.sluice.cluster.metadata.Controller;
-import io.sluice.cluster.metadata.InternalTopics;
-import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.produce.RecordProducer;
 import io.sluice.cluster.quota.Quotas;
@@ -38,19 +36,9 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** What a running node offers to the protocols on top of it. Every method may be called from any thread and none blocks. */
-public interface Node {
-    int id();
-
+public interface Node extends ClusterView {
     /** Whether clients are to be served: not before this node has the metadata of its cluster, and what it keeps is open. */
     boolean isReady();
-
-    BrokerSettings settings();
-
-    /** The newest image that was replayed on this node. */
-    MetadataImage metadata();
-
-    /** The leader on this node, or null if the partition is not led (or does not serve yet) here. */
-    PartitionHandle leader(UUID topicId, int partition);
 
     /** The follower on this node, to be read up to its high watermark, or null if the partition is not followed here. */
     PartitionHandle follower(UUID topicId, int partition);
@@ -68,9 +56,6 @@ public interface Node {
     default Optional<Tier> tier() {
         return Optional.empty();
     }
-
-    /** Who leads the partition, as far as this node knows; a leader is named only once it serves. */
-    Leadership leadership(UUID topicId, int partition);
 
     /** Completes when somebody is known to lead the partition, or after a moment in which nobody was: there may be an election. */
     CompletionStage<Void> leaderKnown(UUID topicId, int partition);
@@ -142,8 +127,6 @@ public interface Node {
     /** The first part of a running service that has this type. */
     <T> Optional<T> findService(Class<T> type);
 
-    InternalTopics internalTopics();
-
     /** The keys with which this node and the other members prove themselves to each other. */
     LinkKeys linkKeys();
 
@@ -206,9 +189,4 @@ public interface Node {
      * @param lastCaughtUpMs when it last had everything; -1 if unknown
      */
     record QuorumReplica(int broker, long logEnd, long lastFetchMs, long lastCaughtUpMs) {}
-
-    /** @param brokerId -1 if nobody serves */
-    record Leadership(int brokerId, int leaderEpoch) {
-        public static final Leadership NONE = new Leadership(-1, -1);
-    }
 }

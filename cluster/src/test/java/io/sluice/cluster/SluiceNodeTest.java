@@ -9,6 +9,7 @@ import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.actors.partition.TopicPartition;
 import io.sluice.actors.replication.ReplicaFetches;
 import io.sluice.cluster.config.BrokerSettings;
+import io.sluice.cluster.leadership.Leadership;
 import io.sluice.cluster.metadata.Controller.ConfigChange;
 import io.sluice.cluster.metadata.Controller.ConfigOp;
 import io.sluice.cluster.metadata.Controller.ConfigResult;
@@ -183,7 +184,7 @@ class SluiceNodeTest {
 
         // Then
         assertThat(again.leader(topic.id(), 0)).isNull();
-        assertThat(again.leadership(topic.id(), 0)).isEqualTo(Node.Leadership.NONE);
+        assertThat(again.leadership(topic.id(), 0)).isEqualTo(Leadership.NONE);
         assertThat(values(again.leader(topic.id(), 1))).containsExactly("d");
         await(again.stop());
     }

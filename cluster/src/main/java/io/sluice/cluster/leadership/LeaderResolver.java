@@ -2,7 +2,6 @@
 package io.sluice.cluster.leadership;
 
 import io.sluice.actors.partition.PartitionHandle;
-import io.sluice.cluster.Node;
 import io.sluice.cluster.membership.Leaderships;
 
 /**
@@ -18,15 +17,15 @@ public final class LeaderResolver {
      * @param followed what it follows, null if nothing: after a start it is all that is known of the epoch, until the others have told who leads
      * @param known what was heard
      */
-    public static Node.Leadership of(
+    public static Leadership of(
             int self, PartitionHandle led, PartitionHandle followed, Leaderships.Leader known) {
         if (led != null && !led.isClosed() && led.leaderEpoch() >= known.epoch()) {
-            return new Node.Leadership(self, led.leaderEpoch());
+            return new Leadership(self, led.leaderEpoch());
         }
         if (known.broker() != -1 && known.broker() != self) {
-            return new Node.Leadership(known.broker(), known.epoch());
+            return new Leadership(known.broker(), known.epoch());
         }
-        return new Node.Leadership(-1, Math.max(known.epoch(), Math.max(epoch(led), epoch(followed))));
+        return new Leadership(-1, Math.max(known.epoch(), Math.max(epoch(led), epoch(followed))));
     }
 
     private static int epoch(PartitionHandle handle) {

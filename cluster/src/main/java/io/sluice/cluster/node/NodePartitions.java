@@ -4,6 +4,7 @@ package io.sluice.cluster.node;
 import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.actors.subscription.PartitionDirectory;
 import io.sluice.cluster.Node;
+import io.sluice.cluster.leadership.Leadership;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.cluster.metadata.MetadataPublisher;
 import java.util.UUID;
@@ -58,7 +59,7 @@ final class NodePartitions implements PartitionDirectory {
 
     @Override
     public Leader leader(UUID topicId, int partition) {
-        Node.Leadership leader = node.leadership(topicId, partition);
+        Leadership leader = node.leadership(topicId, partition);
         return leader.brokerId() < 0 ? Leader.NONE : new Leader(leader.brokerId(), leader.leaderEpoch());
     }
 }

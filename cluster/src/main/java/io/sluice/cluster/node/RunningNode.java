@@ -16,7 +16,6 @@ import io.sluice.actors.subscription.Subscriptions;
 import io.sluice.actors.transaction.TransactionAccess;
 import io.sluice.actors.transaction.TransactionCoordinators;
 import io.sluice.cluster.Health;
-import io.sluice.cluster.Node.Leadership;
 import io.sluice.cluster.Node.Quorum;
 import io.sluice.cluster.SluiceNode;
 import io.sluice.cluster.config.BrokerSettings;
@@ -25,6 +24,7 @@ import io.sluice.cluster.controller.QuorumDescription;
 import io.sluice.cluster.directory.DiskSpace;
 import io.sluice.cluster.group.Backlogs;
 import io.sluice.cluster.leadership.LeaderResolver;
+import io.sluice.cluster.leadership.Leadership;
 import io.sluice.cluster.membership.ReplicaRouter;
 import io.sluice.cluster.metadata.Controller;
 import io.sluice.cluster.metadata.InternalTopics;
@@ -89,16 +89,17 @@ final class RunningNode implements SluiceNode {
         this.directory = new NodePartitions(this, parts.images);
         this.subscriptions = parts.subscriptions(directory);
         this.backlogs = new Backlogs(directory, parts.replicas.logs(), parts.background);
-        this.leaders = new Leaders(
-                this,
-                parts.replicas.appends(),
-                parts.peers::predatesAppends,
-                parts.peers::anyPredatesAppends,
-                parts.system.executionContext());
         // Producers that repeat much must leave threads for retention and compaction.
         Executor repeats = new BoundedExecutor(parts.background, 2);
         ProducerLookups lookups =
                 new ProducerLookups(repeats, parts.logs.limits().maxDecompressedBytes(), parts.options.metrics());
+        this.leaders = new Leaders(
+                this,
+                lookups,
+                parts.replicas.appends(),
+                parts.peers::predatesAppends,
+                parts.peers::anyPredatesAppends,
+                parts.system.executionContext());
         this.producer = new RecordProducer(this, leaders, lookups, repeats, parts.options.clock());
         this.registration = new BrokerRegistration(parts, stopping::get);
         this.tasks = new PeriodicTasks(parts, registration, backlogs);

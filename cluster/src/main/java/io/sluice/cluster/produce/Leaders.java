@@ -3,7 +3,7 @@ package io.sluice.cluster.produce;
 
 import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.actors.replication.ReplicaKey;
-import io.sluice.cluster.Node;
+import io.sluice.cluster.leadership.ClusterView;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.log.AppendResult;
 import io.sluice.log.ErrorCode;
@@ -28,7 +28,8 @@ public final class Leaders {
             Function<RemoteAppends.Append, CompletionStage<AppendResult>> appends,
             Function<ProducerLookup, CompletionStage<ProducerLookup.Result>> lookups) {}
 
-    private final Node node;
+    private final ClusterView node;
+    private final ProducerLookups lookups;
     private final RemoteAppends link;
     private final IntPredicate isOlder;
     private final BooleanSupplier anyOlder;
@@ -36,8 +37,9 @@ public final class Leaders {
     private volatile Older older = (broker, topic, partition) -> Optional.empty();
 
     /** @param executor continues after the link's results: the link's one thread also carries the replication */
-    public Leaders(Node node, RemoteAppends link, IntPredicate isOlder, BooleanSupplier anyOlder, Executor executor) {
+    public Leaders(ClusterView node, ProducerLookups lookups, RemoteAppends link, IntPredicate isOlder, BooleanSupplier anyOlder, Executor executor) {
         this.node = node;
+        this.lookups = lookups;
         this.link = link;
         this.isOlder = isOlder;
         this.anyOlder = anyOlder;
@@ -70,7 +72,7 @@ public final class Leaders {
         PartitionHandle here = node.leader(topic.id(), partition);
         if (here != null) {
             return Optional.of(new Leader(
-                    append -> append.to(here), lookup -> node.producer().lookUp(here, lookup)));
+                    append -> append.to(here), lookup -> lookups.answer(here, lookup)));
         }
         int broker = otherLeader(topic, partition);
         if (isOlder.test(broker)) {

@@ -2,8 +2,8 @@
 package io.sluice.cluster.produce;
 
 import io.sluice.actors.partition.PartitionHandle;
-import io.sluice.cluster.Node;
 import io.sluice.cluster.config.TopicConfigs;
+import io.sluice.cluster.leadership.ClusterView;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
@@ -26,7 +26,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** Puts records into the partitions of topics, wherever those are led and however the records came. Any thread. */
 public final class RecordProducer {
-    private final Node node;
+    private final ClusterView node;
     private final Leaders leaders;
     private final ProducerLookups lookups;
     private final RestartChecks restarts;
@@ -53,7 +53,7 @@ public final class RecordProducer {
 
     /** @param background for work that takes long */
     public RecordProducer(
-            Node node, Leaders leaders, ProducerLookups lookups, Executor background, InstantSource clock) {
+            ClusterView node, Leaders leaders, ProducerLookups lookups, Executor background, InstantSource clock) {
         this.node = node;
         this.leaders = leaders;
         this.lookups = lookups;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.produce;
 
-import io.sluice.cluster.Node;
+import io.sluice.cluster.leadership.ClusterView;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import java.util.HashMap;
 import java.util.List;
@@ -24,12 +24,12 @@ final class RestartChecks {
     /** @param leaderEpochs their sum, which every failover raises */
     private record Checked(int partitions, long leaderEpochs, long newFrom) {}
 
-    private final Node node;
+    private final ClusterView node;
     private final Leaders leaders;
     private final Executor executor;
     private final Map<Key, Checked> cache = new ConcurrentHashMap<>();
 
-    RestartChecks(Node node, Leaders leaders, Executor executor) {
+    RestartChecks(ClusterView node, Leaders leaders, Executor executor) {
         this.node = node;
         this.leaders = leaders;
         this.executor = executor;

@@ -6,6 +6,7 @@ import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.actors.subscription.TopicIds;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.config.ConfigResolver;
+import io.sluice.cluster.leadership.Leadership;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
@@ -89,7 +90,7 @@ final class TopicDescriptions {
     }
 
     private Map<String, Object> describe(TopicInfo topic, PartitionInfo partition, Set<Integer> live) {
-        Node.Leadership leadership = node.leadership(topic.id(), partition.partition());
+        Leadership leadership = node.leadership(topic.id(), partition.partition());
         List<Integer> replicas = partition.shown();
         Map<String, Object> description = new LinkedHashMap<>();
         description.put("partition", partition.partition());

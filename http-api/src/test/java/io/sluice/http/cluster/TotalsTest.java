@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.cluster.Node;
+import io.sluice.cluster.leadership.Leadership;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
@@ -62,7 +63,7 @@ class TotalsTest {
                 (self, method, with) -> switch (method.getName()) {
                     case "metadata" -> stub(MetadataImage.class, Map.of("topics", topics));
                     case "liveBrokers" -> Set.of(1, 2);
-                    case "leadership" -> new Node.Leadership(inSync.get(with[0]).get(0), 0);
+                    case "leadership" -> new Leadership(inSync.get(with[0]).get(0), 0);
                     case "leader" -> inSync.get(with[0]).get(0) == id ? handle : null;
                     case "inSync" -> inSync.get(with[0]);
                     default -> null;

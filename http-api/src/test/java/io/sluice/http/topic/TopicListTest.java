@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.http.javadsl.model.HttpRequest;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.config.BrokerSettings;
+import io.sluice.cluster.leadership.Leadership;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
@@ -31,7 +32,7 @@ class TopicListTest {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (self, method, with) -> {
             return switch (method.getName()) {
                 case "metadata" -> fake(MetadataImage.class, Map.of("topics", topics));
-                case "leadership" -> new Node.Leadership(-1, -1);
+                case "leadership" -> new Leadership(-1, -1);
                 default -> answers.get(method.getName());
             };
         }));

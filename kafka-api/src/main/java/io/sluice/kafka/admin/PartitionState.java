@@ -2,6 +2,7 @@
 package io.sluice.kafka.admin;
 
 import io.sluice.cluster.Node;
+import io.sluice.cluster.leadership.Leadership;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
@@ -28,7 +29,7 @@ record PartitionState(
         List<Integer> offline) {
 
     static PartitionState of(Node node, MetadataImage image, TopicInfo topic, PartitionInfo partition) {
-        Node.Leadership leadership = node.leadership(topic.id(), partition.partition());
+        Leadership leadership = node.leadership(topic.id(), partition.partition());
         boolean led = leadership.brokerId() >= 0;
         List<Integer> replicas = partition.shown();
         Set<Integer> live = node.liveBrokers();

@@ -2,7 +2,7 @@
 package io.sluice.kafka.api;
 
 import io.netty.buffer.ByteBuf;
-import io.sluice.cluster.Node.Leadership;
+import io.sluice.cluster.leadership.Leadership;
 import io.sluice.kafka.api.AdvertisedAddress.HostPort;
 import io.sluice.kafka.wire.WireWriter;
 import java.util.Map;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.fetch;
 
-import io.sluice.cluster.Node.Leadership;
+import io.sluice.cluster.leadership.Leadership;
 import io.sluice.log.AbortedTransaction;
 import io.sluice.log.ErrorCode;
 import io.sluice.log.LogSlice;

@@ -4,7 +4,7 @@ package io.sluice.kafka.fetch;
 import io.sluice.actors.download.Downloads;
 import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.cluster.Node;
-import io.sluice.cluster.Node.Leadership;
+import io.sluice.cluster.leadership.Leadership;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.cluster.security.acl.Access;

@@ -2,7 +2,7 @@
 package io.sluice.kafka.produce;
 
 import io.sluice.actors.partition.AppendReply;
-import io.sluice.cluster.Node.Leadership;
+import io.sluice.cluster.leadership.Leadership;
 import io.sluice.log.AppendResult;
 import io.sluice.log.AppendResult.RecordError;
 import io.sluice.log.ErrorCode;

@@ -4,7 +4,7 @@ package io.sluice.kafka.share;
 import io.sluice.actors.share.ShareKey;
 import io.sluice.actors.share.ShareResponse;
 import io.sluice.actors.share.leader.Fetched;
-import io.sluice.cluster.Node;
+import io.sluice.cluster.leadership.Leadership;
 import io.sluice.log.ErrorCode;
 
 /** What a response says about one partition. */
@@ -15,7 +15,7 @@ final class PartitionOutcome {
     volatile ShareResponse acknowledged = ShareResponse.Done.OK;
 
     Fetched fetched = Fetched.NOTHING;
-    Node.Leadership newLeader = Node.Leadership.NONE;
+    Leadership newLeader = Leadership.NONE;
 
     PartitionOutcome(ShareKey key) {
         this.key = key;

@@ -4,7 +4,7 @@ package io.sluice.kafka.share;
 import io.sluice.actors.share.ShareKey;
 import io.sluice.actors.share.ShareRequest;
 import io.sluice.actors.share.ShareResponse;
-import io.sluice.cluster.Node;
+import io.sluice.cluster.leadership.Leadership;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.security.acl.Operation;
 import io.sluice.cluster.security.acl.Resource;
@@ -123,7 +123,7 @@ final class ShareExchange {
     }
 
     private void redirect(PartitionOutcome outcome, Set<Endpoint> endpoints) {
-        Node.Leadership leader = services.node().leadership(outcome.key.topicId(), outcome.key.partition());
+        Leadership leader = services.node().leadership(outcome.key.topicId(), outcome.key.partition());
         MetadataImage.BrokerInfo broker = image.brokers().get(leader.brokerId());
         if (broker != null) {
             services.advertised().find(broker, context).ifPresent(address -> {

@@ -4,7 +4,7 @@ package io.sluice.kafka.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.actors.partition.TopicPartition;
-import io.sluice.cluster.Node.Leadership;
+import io.sluice.cluster.leadership.Leadership;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.kafka.testing.Batches;
 import io.sluice.kafka.testing.FakeNode;

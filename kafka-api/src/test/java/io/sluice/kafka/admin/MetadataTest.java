@@ -3,6 +3,7 @@ package io.sluice.kafka.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.cluster.leadership.Leadership;
 import io.sluice.cluster.metadata.MetadataImage.BrokerInfo;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.kafka.api.TopicIds;
@@ -63,7 +64,7 @@ class MetadataTest {
     void everyVersionTellsBrokersTopicsAndLeaders(short version) throws Exception {
         // Given
         TopicInfo topic = fixture.node.topic("orders", 3);
-        fixture.node.leaderships.put(topic.id() + "-1", new io.sluice.cluster.Node.Leadership(FakeNode.ID, 4));
+        fixture.node.leaderships.put(topic.id() + "-1", new Leadership(FakeNode.ID, 4));
         fixture.node.image.brokers.put(2, new BrokerInfo(2, "other", 9093, "rack-b", 1));
 
         // When

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.Node.Quorum;
 import io.sluice.cluster.Node.QuorumReplica;
+import io.sluice.cluster.leadership.Leadership;
 import io.sluice.cluster.metadata.MetadataImage.BrokerInfo;
 import io.sluice.cluster.metadata.MetadataImage.Endpoint;
 import io.sluice.kafka.testing.FakeNode;
@@ -44,7 +45,7 @@ class MissingListenerTest {
         try (AdminFixture fixture = new AdminFixture()) {
             FakeNode node = fixture.node;
             node.image.brokers.put(2, OTHER);
-            node.leaderships.put(node.topic("orders", 1).id() + "-0", new Node.Leadership(2, 1));
+            node.leaderships.put(node.topic("orders", 1).id() + "-0", new Leadership(2, 1));
 
             var metadata = fixture.call(new MetadataRequestData().setTopics(null), new MetadataResponseData(), version);
 
@@ -67,7 +68,7 @@ class MissingListenerTest {
             // Given
             FakeNode node = fixture.node;
             node.image.brokers.put(2, OTHER);
-            node.leaderships.put(node.topic("__consumer_offsets", 1).id() + "-0", new Node.Leadership(2, 1));
+            node.leaderships.put(node.topic("__consumer_offsets", 1).id() + "-0", new Leadership(2, 1));
             var request = new FindCoordinatorRequestData().setCoordinatorKeys(List.of("g"));
             long startNs = System.nanoTime();
 

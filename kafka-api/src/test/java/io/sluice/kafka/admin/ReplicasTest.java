@@ -3,9 +3,9 @@ package io.sluice.kafka.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.cluster.Node.Leadership;
 import io.sluice.cluster.Node.Quorum;
 import io.sluice.cluster.Node.QuorumReplica;
+import io.sluice.cluster.leadership.Leadership;
 import io.sluice.cluster.metadata.Controller.ReassignmentChange;
 import io.sluice.cluster.metadata.MetadataImage.BrokerInfo;
 import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;

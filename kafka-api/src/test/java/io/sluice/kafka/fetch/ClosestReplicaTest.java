@@ -3,8 +3,8 @@ package io.sluice.kafka.fetch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.cluster.Node.Leadership;
 import io.sluice.cluster.config.BrokerSettings;
+import io.sluice.cluster.leadership.Leadership;
 import io.sluice.cluster.metadata.MetadataImage.BrokerInfo;
 import io.sluice.kafka.testing.Batches;
 import io.sluice.kafka.testing.Broker;

@@ -8,7 +8,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.DefaultFileRegion;
 import io.netty.channel.FileRegion;
-import io.sluice.cluster.Node.Leadership;
+import io.sluice.cluster.leadership.Leadership;
 import io.sluice.kafka.api.AdvertisedAddress;
 import io.sluice.kafka.api.AdvertisedAddress.HostPort;
 import io.sluice.kafka.api.HandlerServices;

@@ -3,7 +3,7 @@ package io.sluice.kafka.fetch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.cluster.Node.Leadership;
+import io.sluice.cluster.leadership.Leadership;
 import io.sluice.cluster.metadata.MetadataImage.BrokerInfo;
 import io.sluice.kafka.testing.Batches;
 import io.sluice.log.ErrorCode;

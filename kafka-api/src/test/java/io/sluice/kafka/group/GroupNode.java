@@ -9,7 +9,7 @@ import io.sluice.actors.group.GroupResponse;
 import io.sluice.actors.group.GroupSettings;
 import io.sluice.actors.group.core.GroupShard;
 import io.sluice.actors.partition.TransactionMarker;
-import io.sluice.cluster.Node;
+import io.sluice.cluster.leadership.Leadership;
 import io.sluice.cluster.metadata.Controller;
 import io.sluice.cluster.metadata.MetadataImage.BrokerInfo;
 import io.sluice.kafka.testing.FakeNode;
@@ -53,7 +53,7 @@ final class GroupNode implements GroupCoordinators {
     Uuid topic(String name, int partitions) {
         UUID id = node.topic(name, partitions).id();
         for (int i = 0; i < partitions; i++) {
-            node.leaderships.put(id + "-" + i, new Node.Leadership(FakeNode.ID, 1));
+            node.leaderships.put(id + "-" + i, new Leadership(FakeNode.ID, 1));
         }
         return TopicNames.kafka(id);
     }

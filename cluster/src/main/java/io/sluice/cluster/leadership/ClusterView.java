@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.cluster.leadership;
+
+import io.sluice.actors.partition.PartitionHandle;
+import io.sluice.cluster.config.BrokerSettings;
+import io.sluice.cluster.metadata.InternalTopics;
+import io.sluice.cluster.metadata.MetadataImage;
+import java.util.UUID;
+
+/** A node's view of topics and their leaders, for those of its parts that must not depend on the whole node. Thread-safe. */
+public interface ClusterView {
+    int id();
+
+    BrokerSettings settings();
+
+    /** The newest image that was replayed on this node. */
+    MetadataImage metadata();
+
+    /** The leader on this node, or null if the partition is not led (or does not serve yet) here. */
+    PartitionHandle leader(UUID topicId, int partition);
+
+    /** Who leads the partition, as far as this node knows; a leader is named only once it serves. */
+    Leadership leadership(UUID topicId, int partition);
+
+    InternalTopics internalTopics();
+}
