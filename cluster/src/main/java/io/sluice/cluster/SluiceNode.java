@@ -3,37 +3,13 @@ package io.sluice.cluster;
 
 import akka.actor.typed.ActorSystem;
 import io.sluice.cluster.metadata.MetadataImage.Endpoint;
-import io.sluice.cluster.node.NodeStart;
 import io.sluice.cluster.produce.Leaders;
 import io.sluice.log.file.DiskReserve;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** A running node: what protocols see ({@link Node}), and its life. */
 public interface SluiceNode extends Node {
-    /**
-     * Opens a node: its data directory and its actor system. It is in no cluster yet, and serves nobody but other nodes' replicas, from its
-     * {@link #enter} on.
-     *
-     * @throws StartupException in one line: what is in the way and what to do
-     */
-    static SluiceNode open(NodeOptions options) {
-        return NodeStart.open(options);
-    }
-
-    /** Opens a node, and has it enter under the addresses that the options tell. */
-    static CompletionStage<SluiceNode> start(NodeOptions options) {
-        SluiceNode node;
-        try {
-            node = open(options);
-        } catch (StartupException refused) {
-            return CompletableFuture.failedFuture(refused);
-        }
-        Address address = new Address(options.advertisedHost(), options.advertisedPort());
-        return node.enter(address, address).thenApply(nothing -> node);
-    }
-
     /** A host and a port. */
     record Address(String host, int port) {}
 

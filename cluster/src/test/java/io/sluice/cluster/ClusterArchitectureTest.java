@@ -29,6 +29,14 @@ class ClusterArchitectureTest {
             .resideInAPackage("io.sluice.cluster.share..");
 
     @ArchTest
+    static final ArchRule INTERFACES_DO_NOT_KNOW_HOW_A_NODE_IS_BUILT = noClasses()
+            .that()
+            .resideInAPackage("io.sluice.cluster")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("io.sluice.cluster.node..");
+
+    @ArchTest
     static final ArchRule CONFIGURATION_IS_PURE = noClasses()
             .that()
             .resideInAPackage("io.sluice.cluster.config..")

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.cluster.config.BrokerSettings;
+import io.sluice.cluster.node.NodeStart;
 import io.sluice.testing.TestCertificate;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -55,7 +56,7 @@ class ClusterPortIT {
         settings.put("sluice.cluster.tls", Boolean.toString(tls));
         settings.put("sluice.cluster.connections.max", Integer.toString(CONNECTIONS_MAX));
         settings.put("sluice.cluster.handshake.timeout.ms", Integer.toString(handshakeMs));
-        return SluiceNode.open(
+        return NodeStart.open(
                 NodeOptions.of(BrokerSettings.parse(settings), folder).withMetrics(metrics));
     }
 
@@ -159,7 +160,7 @@ class ClusterPortIT {
                 "ssl.keystore.location",
                 other.resolve("missing.pem").toString()));
 
-        assertThatThrownBy(() -> SluiceNode.open(NodeOptions.of(settings, other)))
+        assertThatThrownBy(() -> NodeStart.open(NodeOptions.of(settings, other)))
                 .isInstanceOf(StartupException.class)
                 .hasMessageContaining("missing.pem");
     }

@@ -10,6 +10,7 @@ import io.sluice.cluster.metadata.Controller.Outcome;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.Endpoint;
 import io.sluice.cluster.metadata.MetadataLevels;
+import io.sluice.cluster.node.NodeStart;
 import io.sluice.cluster.sharding.EntityIds;
 import io.sluice.log.AppendOrigin;
 import io.sluice.log.AppendResult;
@@ -34,7 +35,7 @@ class LevelsIT {
     Path data;
 
     private SluiceNode start(int min, int max) throws Exception {
-        return await(SluiceNode.start(
+        return await(NodeStart.start(
                 NodeOptions.of(BrokerSettings.defaults(), data).withLevels(new MetadataLevels(min, max))));
     }
 

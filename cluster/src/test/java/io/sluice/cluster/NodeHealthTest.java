@@ -4,6 +4,7 @@ package io.sluice.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.cluster.config.BrokerSettings;
+import io.sluice.cluster.node.NodeStart;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
@@ -18,7 +19,7 @@ class NodeHealthTest {
 
     @Test
     void aNodeIsReadyFromItsStartToItsStop() throws Exception {
-        SluiceNode node = SluiceNode.open(options(Map.of()));
+        SluiceNode node = NodeStart.open(options(Map.of()));
         assertThat(node.health())
                 .isEqualTo(
                         Health.notYet("not in the cluster: waiting to join it, or for a majority of the voters [1]"));
@@ -37,7 +38,7 @@ class NodeHealthTest {
 
     @Test
     void aNodeThatNobodyLetsInIsNotReady() throws Exception {
-        SluiceNode node = SluiceNode.open(
+        SluiceNode node = NodeStart.open(
                 options(Map.of("sluice.cluster.seeds", "127.0.0.1:1", "sluice.cluster.voters", "1,2,3")));
         try {
             SluiceNode.Address address = new SluiceNode.Address("127.0.0.1", 9092);

@@ -25,6 +25,7 @@ import io.sluice.actors.subscription.SubscriptionRequest;
 import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.metadata.Controller.NewPartitions;
 import io.sluice.cluster.metadata.Controller.TopicResult;
+import io.sluice.cluster.node.NodeStart;
 import io.sluice.testing.NodeSettings;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -53,7 +54,7 @@ class NodeSubscriptionsTest {
     }
 
     private static SluiceNode start(Path folder, Map<String, String> settings) throws Exception {
-        return await(SluiceNode.start(NodeOptions.of(BrokerSettings.parse(NodeSettings.of(settings)), folder)));
+        return await(NodeStart.start(NodeOptions.of(BrokerSettings.parse(NodeSettings.of(settings)), folder)));
     }
 
     @AfterAll

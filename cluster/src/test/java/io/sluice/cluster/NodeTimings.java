@@ -5,6 +5,7 @@ import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.metadata.Controller.NewTopic;
 import io.sluice.cluster.metadata.Controller.TopicResult;
+import io.sluice.cluster.node.NodeStart;
 import io.sluice.log.AppendOrigin;
 import io.sluice.log.batch.BatchBuilder;
 import java.lang.management.ManagementFactory;
@@ -45,7 +46,7 @@ public final class NodeTimings {
     private void run(int round, int partitions, int appends) throws Exception {
         System.out.println("round " + round);
         begin();
-        SluiceNode node = SluiceNode.start(NodeOptions.of(BrokerSettings.defaults(), data))
+        SluiceNode node = NodeStart.start(NodeOptions.of(BrokerSettings.defaults(), data))
                 .toCompletableFuture()
                 .get(10, TimeUnit.MINUTES);
         end("start");
@@ -66,7 +67,7 @@ public final class NodeTimings {
         end("an append to each partition");
         stop(node);
         begin();
-        SluiceNode again = SluiceNode.start(NodeOptions.of(BrokerSettings.defaults(), data))
+        SluiceNode again = NodeStart.start(NodeOptions.of(BrokerSettings.defaults(), data))
                 .toCompletableFuture()
                 .get(10, TimeUnit.MINUTES);
         end("start with " + partitions + " partitions");

@@ -21,6 +21,7 @@ import io.sluice.cluster.metadata.Controller.TopicResult;
 import io.sluice.cluster.metadata.MetadataCodec;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataRecord;
+import io.sluice.cluster.node.NodeStart;
 import io.sluice.cluster.sharding.EntityIds;
 import io.sluice.cluster.sharding.PartitionFolders;
 import io.sluice.log.AppendOrigin;
@@ -210,7 +211,7 @@ class SluiceNodeTest {
                     NodeOptions.of(BrokerSettings.defaults(), data).withAkka("127.0.0.1", taken.getLocalPort());
 
             // When, then
-            assertThatThrownBy(() -> await(SluiceNode.start(options)))
+            assertThatThrownBy(() -> await(NodeStart.start(options)))
                     .cause()
                     .isInstanceOf(StartupException.class)
                     .hasMessageContaining("127.0.0.1:" + taken.getLocalPort())
@@ -313,7 +314,7 @@ class SluiceNodeTest {
         // Given
         AtomicReference<ReplicaFetches.Peers> asked = new AtomicReference<>();
         SluiceNode node = await(
-                SluiceNode.start(NodeOptions.of(BrokerSettings.defaults(), data).withReplicaFetches((peers, sink) -> {
+                NodeStart.start(NodeOptions.of(BrokerSettings.defaults(), data).withReplicaFetches((peers, sink) -> {
                     asked.set(peers);
                     return ReplicaFetches.ALONE.open(peers, sink);
                 })));
@@ -381,7 +382,7 @@ class SluiceNodeTest {
     void requestsAtOnceDoNotMakeMorePartitionsThanThereMayBe() throws Exception {
         // Given
         BrokerSettings settings = BrokerSettings.parse(Map.of("sluice.partitions.max", "10"));
-        SluiceNode node = await(SluiceNode.start(NodeOptions.of(settings, data)));
+        SluiceNode node = await(NodeStart.start(NodeOptions.of(settings, data)));
 
         // When
         List<CompletionStage<List<TopicResult>>> answers = new ArrayList<>();
@@ -408,7 +409,7 @@ class SluiceNodeTest {
         // Given
         SimpleMeterRegistry meters = new SimpleMeterRegistry();
         BrokerSettings settings = BrokerSettings.parse(Map.of("log.flush", "always"));
-        SluiceNode node = await(SluiceNode.start(NodeOptions.of(settings, data).withMetrics(meters)));
+        SluiceNode node = await(NodeStart.start(NodeOptions.of(settings, data).withMetrics(meters)));
         PartitionHandle orders = node.leader(create(node, "orders", 1).id(), 0);
         double writesBefore = count(meters, "sluice.partition.writes");
         double forcesBefore = count(meters, "sluice.log.forces");
@@ -439,7 +440,7 @@ class SluiceNodeTest {
     }
 
     static SluiceNode start(Path data) throws Exception {
-        return await(SluiceNode.start(NodeOptions.of(BrokerSettings.defaults(), data)));
+        return await(NodeStart.start(NodeOptions.of(BrokerSettings.defaults(), data)));
     }
 
     static TopicResult create(SluiceNode node, String name, int partitions) throws Exception {

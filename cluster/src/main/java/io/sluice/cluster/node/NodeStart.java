@@ -58,6 +58,23 @@ public final class NodeStart {
         this.restore = new Restore(parts.context, parts.tier::get, parts.groups.access, parts.controllers::isHere);
     }
 
+    /** Opens a node, and has it enter its cluster under the address in the options. */
+    public static CompletionStage<SluiceNode> start(NodeOptions options) {
+        SluiceNode node;
+        try {
+            node = open(options);
+        } catch (StartupException refused) {
+            return CompletableFuture.failedFuture(refused);
+        }
+        SluiceNode.Address address = new SluiceNode.Address(options.advertisedHost(), options.advertisedPort());
+        return node.enter(address, address).thenApply(nothing -> node);
+    }
+
+    /**
+     * Opens a node's data directory and actor system. It is in no cluster until {@link SluiceNode#enter}.
+     *
+     * @throws StartupException in one line: what is in the way and what to do
+     */
     public static SluiceNode open(NodeOptions options) {
         DataDirectory directory = null;
         ActorSystem<Void> system = null;

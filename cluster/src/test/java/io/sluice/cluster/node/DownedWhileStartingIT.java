@@ -54,7 +54,7 @@ class DownedWhileStartingIT {
 
     private RunningNode open(int id, List<Integer> ports) {
         Map<String, String> settings = NodeSettings.ofMember(id, ports, Map.of("sluice.cluster.voters", "1,2,3"));
-        return (RunningNode) SluiceNode.open(Nodes.options(folder.resolve("node-" + id), settings));
+        return (RunningNode) NodeStart.open(Nodes.options(folder.resolve("node-" + id), settings));
     }
 
     @AfterEach

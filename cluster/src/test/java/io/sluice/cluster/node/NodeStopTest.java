@@ -3,7 +3,6 @@ package io.sluice.cluster.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.cluster.SluiceNode;
 import io.sluice.testing.node.Nodes;
 import java.nio.file.Path;
 import java.util.Map;
@@ -36,7 +35,7 @@ class NodeStopTest {
     @MethodSource("threadsThatWriteFiles")
     void aStopWaitsForTheTaskThatIsUnderWay(Function<NodeParts, Executor> threads) {
         // Given
-        RunningNode node = (RunningNode) Nodes.await(SluiceNode.start(Nodes.options(data, Map.of())));
+        RunningNode node = (RunningNode) Nodes.await(NodeStart.start(Nodes.options(data, Map.of())));
         CompletableFuture<Void> began = new CompletableFuture<>();
         CompletableFuture<Boolean> outlivedTheNode = CompletableFuture.supplyAsync(
                 () -> {

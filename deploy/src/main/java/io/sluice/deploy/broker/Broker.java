@@ -12,6 +12,7 @@ import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.config.KafkaQuorum;
 import io.sluice.cluster.config.Listener;
 import io.sluice.cluster.metadata.MetadataImage.Endpoint;
+import io.sluice.cluster.node.NodeStart;
 import io.sluice.cluster.service.Protocol;
 import io.sluice.http.server.HttpProtocol;
 import io.sluice.kafka.server.KafkaListener;
@@ -86,7 +87,7 @@ public final class Broker implements AutoCloseable {
     private static Broker startOnce(BrokerSettings settings, Wiring wiring) {
         PrometheusMeterRegistry metrics = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         Broker broker =
-                new Broker(SluiceNode.open(wiring.node(settings, metrics, InstantSource.system())), settings, metrics);
+                new Broker(NodeStart.open(wiring.node(settings, metrics, InstantSource.system())), settings, metrics);
         try {
             rememberQuorum(settings);
             broker.listen(settings);

@@ -9,6 +9,7 @@ import akka.cluster.Member;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.cluster.SluiceNode;
 import io.sluice.cluster.config.BrokerSettings;
+import io.sluice.cluster.node.NodeStart;
 import io.sluice.kafka.server.KafkaListener;
 import io.sluice.testing.NodeSettings;
 import io.sluice.testing.ReservedPorts;
@@ -43,7 +44,7 @@ class DeclaredDeadIT {
         List<Integer> ports = ReservedPorts.next(NODES);
         BrokerSettings first = settings(1, ports);
         SimpleMeterRegistry meters = new SimpleMeterRegistry();
-        SluiceNode one = SluiceNode.open(Wiring.STANDARD.node(first, meters, InstantSource.system()));
+        SluiceNode one = NodeStart.open(Wiring.STANDARD.node(first, meters, InstantSource.system()));
         try (KafkaListener listener =
                 KafkaListener.start(one, Wiring.listeners(first, meters, InstantSource.system()))) {
             SluiceNode.Address address =

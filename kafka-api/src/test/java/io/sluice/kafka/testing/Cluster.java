@@ -6,6 +6,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.cluster.NodeOptions;
 import io.sluice.cluster.SluiceNode;
 import io.sluice.cluster.config.Listener;
+import io.sluice.cluster.node.NodeStart;
 import io.sluice.kafka.replica.ReplicaFetchLimits;
 import io.sluice.kafka.replica.ReplicaFetcher;
 import io.sluice.kafka.server.KafkaListener;
@@ -90,7 +91,7 @@ public final class Cluster implements AutoCloseable {
                     members.size() == 1 ? folder : folder.resolve("node-" + id),
                     members.size() == 1 ? own : NodeSettings.ofMember(id, ports, own));
             meters = new SimpleMeterRegistry();
-            node = SluiceNode.open(nodeOptions.apply(options.withReplicaFetches(
+            node = NodeStart.open(nodeOptions.apply(options.withReplicaFetches(
                             ReplicaFetcher.factory(ReplicaFetchLimits.of(options.settings()), meters))
                     .withMetrics(meters)));
             listen(0);

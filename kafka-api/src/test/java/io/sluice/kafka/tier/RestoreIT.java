@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.sluice.actors.group.GroupCoordinators;
 import io.sluice.cluster.SluiceNode;
+import io.sluice.cluster.node.NodeStart;
 import io.sluice.kafka.testing.Cluster;
 import io.sluice.log.tier.FolderStore;
 import io.sluice.log.tier.ObjectStore;
@@ -159,7 +160,7 @@ class RestoreIT {
                         throw thrown.getCause();
                     }
                 });
-        SluiceNode node = SluiceNode.open(Nodes.options(
+        SluiceNode node = NodeStart.open(Nodes.options(
                         folder.resolve(name), settings("sluice.tier.store=s3://unused", "sluice.tier.restore=true"))
                 .withBuckets(settings -> withoutTopics));
         try {
