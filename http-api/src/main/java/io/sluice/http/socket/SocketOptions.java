@@ -92,21 +92,6 @@ public record SocketOptions(
                 Duration.ofMillis(settings.longValue("sluice.websocket.reauthentication.grace.ms")));
     }
 
-    public SocketOptions withAllowedOrigins(Set<String> origins) {
-        return new SocketOptions(
-                maxConnections,
-                maxConnectionsPerAddress,
-                maxSubscriptions,
-                maxFrameBytes,
-                maxRecordsBytes,
-                maxProduceBytes,
-                maxPendingBytes,
-                keepAlive,
-                progressInterval,
-                origins,
-                grace);
-    }
-
     public SocketOptions withMaxConnections(int all, int perAddress) {
         return new SocketOptions(
                 all,

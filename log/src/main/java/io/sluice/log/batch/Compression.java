@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.log.batch;
 
-import java.util.Locale;
-
 /** The codecs of a record batch, by their number in the attributes (bits 0-2). */
 public enum Compression {
     NONE(0),
@@ -30,19 +28,5 @@ public enum Compression {
     /** @return null if no codec has that number */
     public static Compression ofId(int id) {
         return id >= 0 && id < BY_ID.length ? BY_ID[id] : null;
-    }
-
-    /**
-     * The codec by its name in {@code compression.type}.
-     *
-     * @return null for {@code producer}: batches stay as they are
-     * @throws IllegalArgumentException for a name that no codec has
-     */
-    public static Compression ofConfig(String name) {
-        return switch (name) {
-            case "producer" -> null;
-            case "uncompressed", "none" -> NONE;
-            default -> valueOf(name.toUpperCase(Locale.ROOT));
-        };
     }
 }

@@ -38,9 +38,4 @@ final class ByteSink extends OutputStream {
     ByteString toByteString() {
         return ByteString.fromArrayUnsafe(bytes, 0, size);
     }
-
-    /** The same without unused memory behind it: for what is kept. */
-    ByteString toCompactByteString() {
-        return ByteString.fromArrayUnsafe(bytes.length - size > size / 8 ? Arrays.copyOf(bytes, size) : bytes, 0, size);
-    }
 }
