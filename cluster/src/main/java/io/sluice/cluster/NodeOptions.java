@@ -12,6 +12,7 @@ import io.sluice.cluster.tier.Buckets;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * How to start a node. Start from {@link #of} and change what is needed.
@@ -59,136 +60,77 @@ public record NodeOptions(
     }
 
     public NodeOptions withAkka(String host, int port) {
-        return new NodeOptions(
-                settings,
-                dataDirectory,
-                host,
-                port,
-                advertisedHost,
-                advertisedPort,
-                replicaFetches,
-                metrics,
-                clock,
-                levels,
-                services,
-                buckets);
+        return with(copy -> {
+            copy.akkaHost = host;
+            copy.akkaPort = port;
+        });
     }
 
     public NodeOptions withAdvertised(String host, int port) {
-        return new NodeOptions(
-                settings,
-                dataDirectory,
-                akkaHost,
-                akkaPort,
-                host,
-                port,
-                replicaFetches,
-                metrics,
-                clock,
-                levels,
-                services,
-                buckets);
+        return with(copy -> {
+            copy.advertisedHost = host;
+            copy.advertisedPort = port;
+        });
     }
 
     public NodeOptions withReplicaFetches(ReplicaFetches.Factory factory) {
-        return new NodeOptions(
-                settings,
-                dataDirectory,
-                akkaHost,
-                akkaPort,
-                advertisedHost,
-                advertisedPort,
-                factory,
-                metrics,
-                clock,
-                levels,
-                services,
-                buckets);
+        return with(copy -> copy.replicaFetches = factory);
     }
 
     public NodeOptions withMetrics(MeterRegistry registry) {
-        return new NodeOptions(
-                settings,
-                dataDirectory,
-                akkaHost,
-                akkaPort,
-                advertisedHost,
-                advertisedPort,
-                replicaFetches,
-                registry,
-                clock,
-                levels,
-                services,
-                buckets);
+        return with(copy -> copy.metrics = registry);
     }
 
     public NodeOptions withClock(InstantSource source) {
-        return new NodeOptions(
-                settings,
-                dataDirectory,
-                akkaHost,
-                akkaPort,
-                advertisedHost,
-                advertisedPort,
-                replicaFetches,
-                metrics,
-                source,
-                levels,
-                services,
-                buckets);
+        return with(copy -> copy.clock = source);
     }
 
-    /** A node of another program, as it were. */
+    /** Lets a test run a node with the metadata levels of another release. */
     public NodeOptions withLevels(MetadataLevels known) {
-        return new NodeOptions(
-                settings,
-                dataDirectory,
-                akkaHost,
-                akkaPort,
-                advertisedHost,
-                advertisedPort,
-                replicaFetches,
-                metrics,
-                clock,
-                known,
-                services,
-                buckets);
+        return with(copy -> copy.levels = known);
     }
 
     public NodeOptions withServices(List<Service> all) {
-        return new NodeOptions(
-                settings,
-                dataDirectory,
-                akkaHost,
-                akkaPort,
-                advertisedHost,
-                advertisedPort,
-                replicaFetches,
-                metrics,
-                clock,
-                levels,
-                all,
-                buckets);
+        return with(copy -> copy.services = all);
     }
 
     public NodeOptions withBuckets(Buckets opener) {
-        return new NodeOptions(
-                settings,
-                dataDirectory,
-                akkaHost,
-                akkaPort,
-                advertisedHost,
-                advertisedPort,
-                replicaFetches,
-                metrics,
-                clock,
-                levels,
-                services,
-                opener);
+        return with(copy -> copy.buckets = opener);
     }
 
     public InternalTopics internalTopics() {
         return InternalTopics.with(
                 services.stream().flatMap(service -> service.topics().stream()).toList());
+    }
+
+    private NodeOptions with(Consumer<Builder> change) {
+        Builder copy = new Builder();
+        change.accept(copy);
+        return new NodeOptions(
+                settings,
+                dataDirectory,
+                copy.akkaHost,
+                copy.akkaPort,
+                copy.advertisedHost,
+                copy.advertisedPort,
+                copy.replicaFetches,
+                copy.metrics,
+                copy.clock,
+                copy.levels,
+                copy.services,
+                copy.buckets);
+    }
+
+    private final class Builder {
+        String akkaHost = akkaHost();
+        int akkaPort = akkaPort();
+        String advertisedHost = advertisedHost();
+        int advertisedPort = advertisedPort();
+        ReplicaFetches.Factory replicaFetches = replicaFetches();
+        MeterRegistry metrics = metrics();
+        InstantSource clock = clock();
+        MetadataLevels levels = levels();
+        List<Service> services = services();
+        Buckets buckets = buckets();
     }
 }

@@ -50,32 +50,6 @@ public record SocketOptions(
         allowedOrigins = Set.copyOf(allowedOrigins);
     }
 
-    /** Options with the default grace for expired sessions. */
-    public SocketOptions(
-            int maxConnections,
-            int maxConnectionsPerAddress,
-            int maxSubscriptions,
-            int maxFrameBytes,
-            int maxRecordsBytes,
-            int maxProduceBytes,
-            int maxPendingBytes,
-            Duration keepAlive,
-            Duration progressInterval,
-            Set<String> allowedOrigins) {
-        this(
-                maxConnections,
-                maxConnectionsPerAddress,
-                maxSubscriptions,
-                maxFrameBytes,
-                maxRecordsBytes,
-                maxProduceBytes,
-                maxPendingBytes,
-                keepAlive,
-                progressInterval,
-                allowedOrigins,
-                DEFAULTS.grace());
-    }
-
     /** As the settings say. */
     public static SocketOptions of(BrokerSettings settings) {
         return new SocketOptions(

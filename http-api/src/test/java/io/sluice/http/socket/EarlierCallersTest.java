@@ -21,7 +21,6 @@ import io.sluice.http.route.Exchange;
 import io.sluice.http.route.ProblemException;
 import io.sluice.http.testing.OpenCaller;
 import java.net.InetAddress;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Set;
@@ -56,14 +55,5 @@ class EarlierCallersTest {
         MetricsRoutes routes = new MetricsRoutes(new PrometheusMeterRegistry(PrometheusConfig.DEFAULT), Runnable::run);
 
         assertGuarded(routes.endpoints().get(0), "DESCRIBE");
-    }
-
-    @Test
-    void socketOptionsHaveTheDefaultGrace() {
-        Duration second = Duration.ofSeconds(1);
-
-        assertThat(new SocketOptions(1, 2, 3, 4, 5, 6, 7, second, Duration.ZERO, Set.of("*")))
-                .isEqualTo(new SocketOptions(
-                        1, 2, 3, 4, 5, 6, 7, second, Duration.ZERO, Set.of("*"), Duration.ofMinutes(1)));
     }
 }
