@@ -16,12 +16,14 @@ import io.sluice.actors.replication.ReplicaMessage;
 import io.sluice.cluster.produce.ProducerLookup;
 import io.sluice.cluster.produce.RemoteAppends;
 import io.sluice.cluster.relay.RemoteCalls;
+import io.sluice.kafka.api.NetworkThread;
 import io.sluice.log.AppendResult;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -46,10 +48,10 @@ public final class ReplicaFetcher implements ReplicaFetches, RemoteAppends, Remo
     public ReplicaFetcher(Peers peers, Sink sink, ReplicaFetchLimits limits, MeterRegistry meters) {
         group = new MultiThreadIoEventLoopGroup(
                 1,
-                new FetchThread.Factory("sluice-replica-io"),
+                new NetworkThread.Factory("sluice-replica-io"),
                 Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
         for (EventExecutor loop : group) {
-            loop.execute(() -> ((FetchThread) Thread.currentThread()).runs((EventLoop) loop));
+            loop.execute(() -> NetworkThread.attach(mailbox -> runLater(loop, mailbox)));
         }
         // Names are looked up here: that may take seconds, and nothing else waits for it.
         resolver = new ThreadPoolExecutor(
@@ -68,6 +70,15 @@ public final class ReplicaFetcher implements ReplicaFetches, RemoteAppends, Remo
         logs = new LogReader(context, meters);
         appends = new LinkAppends(context, meters);
         calls = new LinksByBroker<>(context, broker -> new ForwardedCalls(broker, context), ForwardedCalls::close);
+    }
+
+    private static boolean runLater(EventExecutor loop, Runnable mailbox) {
+        try {
+            loop.execute(mailbox);
+            return true;
+        } catch (RejectedExecutionException closing) {
+            return false;
+        }
     }
 
     /** One with these limits and metrics for whatever node asks for it. */

@@ -20,6 +20,7 @@ import io.sluice.cluster.config.Listener;
 import io.sluice.kafka.api.AdvertisedAddress;
 import io.sluice.kafka.api.ApiRegistry;
 import io.sluice.kafka.api.HandlerServices;
+import io.sluice.kafka.api.NetworkThread;
 import io.sluice.kafka.tls.ServerHandshake;
 import io.sluice.kafka.wire.FrameReceiveAllocator;
 import java.io.IOException;
@@ -70,7 +71,7 @@ public final class KafkaListener implements AutoCloseable {
         for (EventExecutor loop : group) {
             LoopContext context = new LoopContext((EventLoop) loop, allocator);
             loops.put(loop, context);
-            loop.execute(() -> ((NetworkThread) Thread.currentThread()).runs(context));
+            loop.execute(() -> NetworkThread.attach(context::runLater));
         }
         workers = new RequestWorkers(options.meters());
         blocking = pool("sluice-kafka-blocking", options.blockingThreads(), BLOCKING_QUEUE_MAX);

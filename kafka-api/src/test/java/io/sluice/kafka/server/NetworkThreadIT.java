@@ -8,6 +8,7 @@ import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.DefaultEventLoop;
 import io.netty.channel.EventLoop;
 import io.sluice.actors.partition.PartitionHandle;
+import io.sluice.kafka.api.NetworkThread;
 import io.sluice.kafka.testing.Cluster;
 import io.sluice.kafka.testing.RawClient;
 import io.sluice.log.AppendOrigin;
@@ -56,7 +57,7 @@ class NetworkThreadIT {
         cluster.create(new NewTopic("zstd", 1, (short) 1).configs(Map.of("compression.type", "zstd")));
         loop = new DefaultEventLoop(new NetworkThread.Factory("network"));
         context = new LoopContext(loop, UnpooledByteBufAllocator.DEFAULT);
-        loop.execute(() -> ((NetworkThread) Thread.currentThread()).runs(context));
+        loop.execute(() -> NetworkThread.attach(context::runLater));
     }
 
     @AfterAll

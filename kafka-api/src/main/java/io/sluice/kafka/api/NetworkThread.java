@@ -1,15 +1,16 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.kafka.server;
+package io.sluice.kafka.api;
 
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.FastThreadLocalThread;
 import io.sluice.actors.dispatch.PartitionCaller;
+import java.util.function.Predicate;
 
-/** The thread of an event loop. It runs partitions for small requests, at the end of the round that read them. */
-final class NetworkThread extends FastThreadLocalThread implements PartitionCaller {
+/** The thread of an event loop. It runs partitions for small work after reading it, so that no other thread has to wake up. */
+public final class NetworkThread extends FastThreadLocalThread implements PartitionCaller {
     /** Makes them, named and numbered, as daemons. */
-    static final class Factory extends DefaultThreadFactory {
-        Factory(String name) {
+    public static final class Factory extends DefaultThreadFactory {
+        public Factory(String name) {
             super(name, true);
         }
 
@@ -19,16 +20,20 @@ final class NetworkThread extends FastThreadLocalThread implements PartitionCall
         }
     }
 
-    private LoopContext loop;
+    private Predicate<Runnable> runLater = mailbox -> false;
     private boolean lends;
 
     private NetworkThread(ThreadGroup group, Runnable task, String name) {
         super(group, task, name);
     }
 
-    /** The loop that this thread runs; on this thread. */
-    void runs(LoopContext context) {
-        loop = context;
+    /**
+     * Connects the current thread to its event loop.
+     *
+     * @param runLater queues a mailbox on that loop, or returns false if the loop has ended
+     */
+    public static void attach(Predicate<Runnable> runLater) {
+        ((NetworkThread) Thread.currentThread()).runLater = runLater;
     }
 
     @Override
@@ -43,6 +48,6 @@ final class NetworkThread extends FastThreadLocalThread implements PartitionCall
 
     @Override
     public boolean runHere(Runnable mailbox) {
-        return loop != null && loop.runLater(mailbox);
+        return runLater.test(mailbox);
     }
 }
