@@ -5,82 +5,38 @@ import io.netty.buffer.ByteBuf;
 import io.sluice.cluster.relay.RemoteCalls.Result;
 import io.sluice.kafka.wire.WireReader;
 import io.sluice.log.ErrorCode;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * This broker's calls to one other broker. Nothing is sent twice: when the link breaks, all calls fail. The relays limit their number. All
- * but {@link #call} and {@link #close} on the link's event loop.
- */
-final class ForwardedCalls implements LinkTraffic<CallAnswer> {
+/** This broker's calls to one other broker. The relays limit their number. */
+final class ForwardedCalls extends ForwardedRequests<CallRequest.Entry, CallAnswer, Result> {
     static final Result NOT_SENT = Result.failed(ErrorCode.COORDINATOR_NOT_AVAILABLE);
 
     private static final Logger LOG = LoggerFactory.getLogger(ForwardedCalls.class);
     private static final Result UNANSWERED = Result.failed(ErrorCode.NOT_COORDINATOR);
-
-    private final int entriesMaxBytes;
-    private final BrokerLink<CallAnswer> link;
-    private final Map<Long, CompletableFuture<Result>> pending = new HashMap<>();
-    private final Map<Long, CallRequest.Entry> unsent = new LinkedHashMap<>();
-    private long lastNumber;
+    private static final int SHARED_BYTES = LinkRequest.WAITING_BYTES_MAX - LinkRequest.HEAD_BYTES_MAX;
 
     ForwardedCalls(int broker, LinkContext context) {
-        this.entriesMaxBytes = context.limits().requestMaxBytes() - LinkRequest.HEAD_BYTES_MAX;
-        this.link = new BrokerLink<>(broker, context, this);
+        super(broker, context);
     }
 
     CompletableFuture<Result> call(String relay, byte[] request) {
-        CompletableFuture<Result> result = new CompletableFuture<>();
-        if (!link.run(() -> enqueue(new CallRequest.Entry(++lastNumber, relay, request), result))) {
-            result.complete(NOT_SENT);
-        }
-        return result;
+        return submit(NOT_SENT, (result, number) -> admit(new CallRequest.Entry(number, relay, request), result));
     }
 
-    void close() {
-        link.close();
-    }
-
-    private void enqueue(CallRequest.Entry entry, CompletableFuture<Result> result) {
+    private void admit(CallRequest.Entry entry, CompletableFuture<Result> result) {
         long number = entry.number();
-        if (link.isClosed()) {
-            result.complete(NOT_SENT);
-        } else if (entry.sizeInBytes() > entriesMaxBytes) {
-            // The other broker would close the connection, and with it fail all other calls.
+        if (entry.sizeInBytes() > entriesMaxBytes) {
             result.complete(Result.failed(ErrorCode.MESSAGE_TOO_LARGE));
         } else if (!result.isCancelled()) {
-            pending.put(number, result);
-            unsent.put(number, entry);
+            enqueue(number, entry, entry.sizeInBytes(), result);
             CompletableFuture<Result> unused = result.exceptionally(cancelled -> {
                 link.run(() -> complete(number, UNANSWERED));
                 return UNANSWERED;
             });
         }
-    }
-
-    private void complete(long number, Result result) {
-        unsent.remove(number);
-        CompletableFuture<Result> call = pending.remove(number);
-        if (call != null) {
-            call.complete(result);
-        }
-    }
-
-    @Override
-    public boolean isAsking() {
-        return !pending.isEmpty();
-    }
-
-    @Override
-    public boolean hasNews() {
-        return !unsent.isEmpty();
     }
 
     @Override
@@ -90,17 +46,9 @@ final class ForwardedCalls implements LinkTraffic<CallAnswer> {
 
     @Override
     public CallRequest request(LinkRequest head) {
-        List<CallRequest.Entry> entries = new ArrayList<>();
-        int room = Math.min(LinkRequest.WAITING_BYTES_MAX - LinkRequest.HEAD_BYTES_MAX, entriesMaxBytes);
-        for (Iterator<CallRequest.Entry> all = unsent.values().iterator(); all.hasNext(); all.remove()) {
-            CallRequest.Entry entry = all.next();
-            if (!entries.isEmpty() && entry.sizeInBytes() > room) {
-                break;
-            }
-            room -= entry.sizeInBytes();
-            entries.add(entry);
-        }
-        return new CallRequest(room < 0 ? head.withoutWait() : head, entries);
+        List<CallRequest.Entry> entries = take(SHARED_BYTES);
+        boolean large = !entries.isEmpty() && entries.get(0).sizeInBytes() > SHARED_BYTES;
+        return new CallRequest(large ? head.withoutWait() : head, entries);
     }
 
     @Override
@@ -118,7 +66,7 @@ final class ForwardedCalls implements LinkTraffic<CallAnswer> {
         if (outageBegins) {
             LOG.warn("sending requests of transactions to broker {} was interrupted: {}", link.broker(), reason);
         }
-        closed();
+        failAll();
         return false;
     }
 
@@ -128,13 +76,7 @@ final class ForwardedCalls implements LinkTraffic<CallAnswer> {
     }
 
     @Override
-    public void ended() {
-        // There is nothing to cancel, and interrupted or closed fails what is left.
-    }
-
-    @Override
-    public void closed() {
-        List.copyOf(pending.keySet())
-                .forEach(number -> complete(number, unsent.containsKey(number) ? NOT_SENT : UNANSWERED));
+    Result failure(long number, boolean sent) {
+        return sent ? UNANSWERED : NOT_SENT;
     }
 }

@@ -6,8 +6,8 @@ import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.produce.ProducerLookup;
 import io.sluice.cluster.produce.RemoteAppends.Append;
-import io.sluice.kafka.api.ConnectionStates;
 import io.sluice.kafka.api.Reply;
+import io.sluice.kafka.wire.WireReader;
 import io.sluice.log.AppendResult;
 import io.sluice.log.ErrorCode;
 import java.util.ArrayDeque;
@@ -18,7 +18,7 @@ import java.util.List;
  * The appends of another broker, on its connection. Each is answered when its partition has answered, so a partition without a quorum delays no other.
  * The partitions' mailboxes bound the memory. On the connection's event loop.
  */
-final class ServedAppends implements ConnectionStates.State, ServedLink.Answers {
+final class ServedAppends implements ForwardHandler.Served, ServedLink.Answers {
     private final Node node;
     private final LinkMetrics metrics;
     private final ServedLink link;
@@ -30,7 +30,9 @@ final class ServedAppends implements ConnectionStates.State, ServedLink.Answers 
         this.link = new ServedLink(loop, limits, metrics, this);
     }
 
-    void take(int correlationId, AppendRequest request, Reply reply) {
+    @Override
+    public void take(int correlationId, LinkRequest head, WireReader body, Reply reply) {
+        AppendRequest request = AppendRequest.read(head, body);
         link.endWait();
         request.entries().forEach(this::append);
         link.answer(correlationId, request.link(), reply);

@@ -3,8 +3,8 @@ package io.sluice.kafka.replica;
 
 import io.netty.channel.EventLoop;
 import io.sluice.cluster.Node;
-import io.sluice.kafka.api.ConnectionStates;
 import io.sluice.kafka.api.Reply;
+import io.sluice.kafka.wire.WireReader;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -14,7 +14,7 @@ import java.util.List;
  * The calls of another broker, on its connection. Each is answered when its service has answered, so a slow one delays no other. On the
  * connection's event loop.
  */
-final class ServedCalls implements ConnectionStates.State, ServedLink.Answers {
+final class ServedCalls implements ForwardHandler.Served, ServedLink.Answers {
     private final Node node;
     private final ServedLink link;
     private final Deque<CallAnswer> ready = new ArrayDeque<>();
@@ -24,7 +24,9 @@ final class ServedCalls implements ConnectionStates.State, ServedLink.Answers {
         this.link = new ServedLink(loop, limits, metrics, this);
     }
 
-    void take(int correlationId, CallRequest request, Reply reply) {
+    @Override
+    public void take(int correlationId, LinkRequest head, WireReader body, Reply reply) {
+        CallRequest request = CallRequest.read(head, body);
         link.endWait();
         for (CallRequest.Entry entry : request.entries()) {
             long number = entry.number();

@@ -13,8 +13,7 @@ import io.sluice.kafka.offset.OffsetHandlers;
 import io.sluice.kafka.produce.ProduceHandler;
 import io.sluice.kafka.producer.ProducerHandlers;
 import io.sluice.kafka.quota.QuotaHandlers;
-import io.sluice.kafka.replica.AppendHandler;
-import io.sluice.kafka.replica.CallHandler;
+import io.sluice.kafka.replica.ForwardHandler;
 import io.sluice.kafka.replica.HelloHandler;
 import io.sluice.kafka.replica.LogReadHandler;
 import io.sluice.kafka.replica.ReplicaFetchHandler;
@@ -41,9 +40,9 @@ final class KafkaApis {
                 services, ReplicaFetchLimits.of(services.node().settings())));
         all.add(new LogReadHandler(
                 services, ReplicaFetchLimits.of(services.node().settings())));
-        all.add(new AppendHandler(
+        all.add(ForwardHandler.ofAppends(
                 services, ReplicaFetchLimits.of(services.node().settings())));
-        all.add(new CallHandler(services, ReplicaFetchLimits.of(services.node().settings())));
+        all.add(ForwardHandler.ofCalls(services, ReplicaFetchLimits.of(services.node().settings())));
         all.addAll(OffsetHandlers.of(services));
         all.addAll(ProducerHandlers.of(services));
         all.addAll(AdminHandlers.of(services));
