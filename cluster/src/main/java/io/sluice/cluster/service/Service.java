@@ -19,7 +19,9 @@ import java.util.concurrent.CompletionStage;
  */
 public interface Service {
     /** The controller creates them on first use, and reserves their names unless they have an owner setting. */
-    List<InternalTopic> topics();
+    default List<InternalTopic> topics() {
+        return List.of();
+    }
 
     /** Builds the service for one node. The node is complete, but has not entered its cluster yet. */
     Instance open(Node node, ServiceContext context);

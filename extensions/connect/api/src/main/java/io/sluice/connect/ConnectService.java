@@ -2,8 +2,6 @@
 package io.sluice.connect;
 
 import io.sluice.cluster.Node;
-import io.sluice.cluster.metadata.InternalTopic;
-import io.sluice.cluster.security.EngineResources;
 import io.sluice.cluster.service.Service;
 import io.sluice.cluster.service.ServiceContext;
 import io.sluice.connect.service.MirrorAges;
@@ -16,53 +14,34 @@ import io.sluice.engine.proxy.EngineProxy;
 import io.sluice.engine.supervisor.Engine;
 import io.sluice.engine.supervisor.Timing;
 import io.sluice.http.route.Json;
-import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Kafka Connect on one node. It keeps a worker running while the cluster has a connector. Until the first worker of a
  * cluster has created Connect's topics, it has no timer, no subscription and no file. Thread-safe.
  */
 public final class ConnectService implements Service.Instance {
-    public static final Service SERVICE = new Service() {
-        /** An engine claims its topics when it first starts; see {@link EngineResources}. */
-        @Override
-        public List<InternalTopic> topics() {
-            return List.of();
-        }
-
-        @Override
-        public Instance open(Node node, ServiceContext context) {
-            return new ConnectService(node, context);
-        }
-    };
-
-    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
+    public static final Service SERVICE = ConnectService::new;
 
     private final Node node;
-    private final ServiceContext context;
     private final PluginFolder plugins;
     private final Engine engine;
     private final EngineProxy proxy;
     private final StoredConnectors stored;
     private final TaskRestarter restarter;
     private final MirrorAges mirrorAges;
-    private final AtomicBoolean following = new AtomicBoolean();
 
     private ConnectService(Node node, ServiceContext context) {
         this.node = node;
-        this.context = context;
         this.plugins = PluginFolder.of(node.settings(), context.options().dataDirectory());
         this.engine = Engine.open(
                 new WorkerProgram(node, context.options().dataDirectory(), plugins),
                 Timing.standard(node.settings().longValue("sluice.connect.idle.ms")),
                 context);
         this.proxy = new EngineProxy(engine, context.system(), Json.MAPPER);
-        this.stored = new StoredConnectors(node, context.system());
+        this.stored = new StoredConnectors(node, context);
         this.restarter = new TaskRestarter(node, proxy, context);
         this.mirrorAges = new MirrorAges(proxy, context);
     }
@@ -102,23 +81,13 @@ public final class ConnectService implements Service.Instance {
 
     @Override
     public void started(Service.Scheduler scheduler) {
-        if (node.settings().http().isPresent()) {
-            context.images().subscribe(image -> followIfClaimed(scheduler));
-            followIfClaimed(scheduler);
-        }
+        stored.start(scheduler, this::check);
     }
 
     @Override
     public CompletionStage<Void> drain() {
         stored.close();
         return engine.close();
-    }
-
-    private void followIfClaimed(Service.Scheduler scheduler) {
-        if (!following.get() && stored.hasTopic() && following.compareAndSet(false, true)) {
-            stored.follow();
-            scheduler.every(CHECK_INTERVAL, this::check);
-        }
     }
 
     /** Not at each record: the topic also has connectors that were deleted long ago, and they must start no worker. */

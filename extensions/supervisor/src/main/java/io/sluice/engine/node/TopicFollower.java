@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.engine.node;
 
-import akka.actor.typed.ActorSystem;
 import akka.stream.KillSwitches;
 import akka.stream.RestartSettings;
 import akka.stream.SharedKillSwitch;
@@ -12,19 +11,25 @@ import io.sluice.actors.subscription.SubscriptionEvent;
 import io.sluice.actors.subscription.SubscriptionRequest;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.security.EngineResources;
+import io.sluice.cluster.service.Service;
+import io.sluice.cluster.service.ServiceContext;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /** Reads what is committed in a topic of an engine, so that the node knows without the engine whether it is needed. */
 public final class TopicFollower {
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
+
     private final Node node;
-    private final ActorSystem<?> system;
+    private final ServiceContext context;
     private final String topic;
     private final SharedKillSwitch stop;
+    private final AtomicBoolean following = new AtomicBoolean();
 
-    public TopicFollower(Node node, ActorSystem<?> system, String topic) {
+    public TopicFollower(Node node, ServiceContext context, String topic) {
         this.node = node;
-        this.system = system;
+        this.context = context;
         this.topic = topic;
         this.stop = KillSwitches.shared(topic);
     }
@@ -34,14 +39,28 @@ public final class TopicFollower {
         return node.metadata().topic(topic).filter(EngineResources::owns).isPresent();
     }
 
-    /** Call it once, when the topic exists. After a failure it begins again with the first record. */
-    public void follow(Consumer<SubscriptionEvent> reader) {
+    /** As soon as the engine has claimed the topic, reads it and repeats {@code check}. A node without HTTP runs no engine, and does neither. */
+    public void start(Service.Scheduler scheduler, Consumer<SubscriptionEvent> reader, Runnable check) {
+        Runnable followIfClaimed = () -> {
+            if (!following.get() && hasTopic() && following.compareAndSet(false, true)) {
+                follow(reader);
+                scheduler.every(CHECK_INTERVAL, check);
+            }
+        };
+        if (node.settings().http().isPresent()) {
+            context.images().subscribe(image -> followIfClaimed.run());
+            followIfClaimed.run();
+        }
+    }
+
+    /** After a failure it begins again with the first record. */
+    private void follow(Consumer<SubscriptionEvent> reader) {
         SubscriptionRequest all = SubscriptionRequest.of(StartPosition.earliest(), topic);
         RestartSettings backoff = RestartSettings.create(Duration.ofSeconds(1), Duration.ofSeconds(30), 0);
         RestartSource.withBackoff(backoff, () -> node.subscriptions().internal().subscribe(all))
                 .via(stop.flow())
                 .to(Sink.foreach(reader::accept))
-                .run(system);
+                .run(context.system());
     }
 
     public void close() {

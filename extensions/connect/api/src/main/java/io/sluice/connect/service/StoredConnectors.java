@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.connect.service;
 
-import akka.actor.typed.ActorSystem;
 import io.sluice.actors.subscription.SubscriptionEvent;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.security.EngineResources;
+import io.sluice.cluster.service.Service;
+import io.sluice.cluster.service.ServiceContext;
 import io.sluice.engine.node.TopicFollower;
 import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemKind;
@@ -30,9 +31,9 @@ public final class StoredConnectors {
     private volatile SortedMap<String, StoredConnector> known = Collections.emptySortedMap();
     private volatile long nextOffset;
 
-    public StoredConnectors(Node node, ActorSystem<?> system) {
+    public StoredConnectors(Node node, ServiceContext context) {
         this.node = node;
-        this.follower = new TopicFollower(node, system, TOPIC);
+        this.follower = new TopicFollower(node, context, TOPIC);
     }
 
     /** What this node has read so far. It may be a moment behind. */
@@ -45,7 +46,7 @@ public final class StoredConnectors {
      * transaction, it is what the node has read so far. If that is nothing, the stage fails with {@code no-leader}.
      */
     public CompletionStage<SortedMap<String, StoredConnector>> latest() {
-        if (!hasTopic()) {
+        if (!follower.hasTopic()) {
             return CompletableFuture.completedFuture(known);
         }
         return node.backlogs()
@@ -60,14 +61,9 @@ public final class StoredConnectors {
                 });
     }
 
-    /** Whether a worker has ever started in this cluster. */
-    public boolean hasTopic() {
-        return follower.hasTopic();
-    }
-
-    /** Call it once, when the topic exists. */
-    public void follow() {
-        follower.follow(this::apply);
+    /** See {@link TopicFollower#start}. */
+    public void start(Service.Scheduler scheduler, Runnable check) {
+        follower.start(scheduler, this::apply, check);
     }
 
     public void close() {
