@@ -24,6 +24,7 @@ class PackagesTest {
         "..fetch..",
         "..offset..",
         "..producer..",
+        "..link..",
         "..replica..",
         "..transaction.."
     };
@@ -41,6 +42,14 @@ class PackagesTest {
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("io.sluice.kafka.api..", "io.sluice.kafka.server..");
+
+    @ArchTest
+    static final ArchRule THE_LINK_DOES_NOT_KNOW_WHAT_IT_CARRIES = noClasses()
+            .that()
+            .resideInAPackage("io.sluice.kafka.link..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("io.sluice.kafka.replica..");
 
     @ArchTest
     static final ArchRule HANDLERS_DO_NOT_KNOW_THE_SOCKETS = noClasses()

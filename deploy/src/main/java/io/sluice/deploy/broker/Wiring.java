@@ -14,7 +14,7 @@ import io.sluice.connect.route.ConnectApi;
 import io.sluice.http.queue.QueueApi;
 import io.sluice.http.server.HttpProtocol;
 import io.sluice.http.service.HttpApi;
-import io.sluice.kafka.replica.ReplicaFetchLimits;
+import io.sluice.kafka.link.ReplicaFetchLimits;
 import io.sluice.kafka.replica.ReplicaFetcher;
 import io.sluice.kafka.server.ListenerOptions;
 import io.sluice.registry.Registry;

@@ -5,6 +5,8 @@ import io.netty.buffer.ByteBuf;
 import io.sluice.cluster.produce.AppendOutcome;
 import io.sluice.cluster.produce.ProduceException;
 import io.sluice.cluster.produce.ProducerLookup;
+import io.sluice.kafka.link.LinkAnswer;
+import io.sluice.kafka.link.LinkRequest;
 import io.sluice.kafka.wire.WireReader;
 import io.sluice.kafka.wire.WireWriter;
 import io.sluice.log.AppendResult;

@@ -9,6 +9,8 @@ import io.sluice.cluster.produce.ProducerLookup;
 import io.sluice.cluster.produce.ProducerLookup.Kind;
 import io.sluice.cluster.produce.RemoteAppends.Append;
 import io.sluice.cluster.produce.RemoteAppends.Call;
+import io.sluice.kafka.link.LinkRequest;
+import io.sluice.kafka.link.LinkTraffic;
 import io.sluice.kafka.wire.MalformedRequestException;
 import io.sluice.kafka.wire.WireReader;
 import io.sluice.kafka.wire.WireWriter;

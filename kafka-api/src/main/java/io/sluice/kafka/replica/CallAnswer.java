@@ -3,6 +3,7 @@ package io.sluice.kafka.replica;
 
 import io.netty.buffer.ByteBuf;
 import io.sluice.cluster.relay.RemoteCalls.Result;
+import io.sluice.kafka.link.LinkAnswer;
 import io.sluice.kafka.wire.WireReader;
 import io.sluice.log.ErrorCode;
 import io.sluice.log.LogSlice;

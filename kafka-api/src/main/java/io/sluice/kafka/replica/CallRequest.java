@@ -2,6 +2,8 @@
 package io.sluice.kafka.replica;
 
 import io.netty.buffer.ByteBuf;
+import io.sluice.kafka.link.LinkRequest;
+import io.sluice.kafka.link.LinkTraffic;
 import io.sluice.kafka.wire.MalformedRequestException;
 import io.sluice.kafka.wire.WireReader;
 import io.sluice.kafka.wire.WireWriter;

@@ -3,6 +3,7 @@ package io.sluice.kafka.replica;
 
 import io.sluice.actors.replication.ReplicaKey;
 import io.sluice.actors.replication.ReplicaMessage;
+import io.sluice.kafka.link.LinkAnswer;
 import io.sluice.kafka.wire.MalformedRequestException;
 import io.sluice.kafka.wire.WireReader;
 

@@ -8,6 +8,10 @@ import io.sluice.kafka.api.ConnectionStates;
 import io.sluice.kafka.api.HandlerServices;
 import io.sluice.kafka.api.Reply;
 import io.sluice.kafka.api.RequestContext;
+import io.sluice.kafka.link.LinkHandler;
+import io.sluice.kafka.link.LinkMetrics;
+import io.sluice.kafka.link.LinkRequest;
+import io.sluice.kafka.link.ReplicaFetchLimits;
 import io.sluice.kafka.wire.WireReader;
 import java.util.function.Function;
 

@@ -3,6 +3,8 @@ package io.sluice.kafka.replica;
 
 import io.netty.buffer.ByteBuf;
 import io.sluice.cluster.relay.RemoteCalls.Result;
+import io.sluice.kafka.link.LinkContext;
+import io.sluice.kafka.link.LinkRequest;
 import io.sluice.kafka.wire.WireReader;
 import io.sluice.log.ErrorCode;
 import java.util.List;

@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.replica;
 
+import io.sluice.kafka.link.BrokerLink;
+import io.sluice.kafka.link.LinkContext;
+import io.sluice.kafka.link.LinkRequest;
+import io.sluice.kafka.link.LinkTraffic;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

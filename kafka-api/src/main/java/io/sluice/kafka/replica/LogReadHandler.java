@@ -5,6 +5,8 @@ import io.netty.buffer.ByteBuf;
 import io.sluice.kafka.api.HandlerServices;
 import io.sluice.kafka.api.Reply;
 import io.sluice.kafka.api.RequestContext;
+import io.sluice.kafka.link.LinkHandler;
+import io.sluice.kafka.link.ReplicaFetchLimits;
 
 /** Serves readers of other brokers that read what is led here. Each connection has its {@link ServedReads}. */
 public final class LogReadHandler implements LinkHandler {

@@ -3,6 +3,7 @@ package io.sluice.kafka.replica;
 
 import io.netty.buffer.ByteBuf;
 import io.sluice.actors.replication.RemoteLogs.Answer;
+import io.sluice.kafka.link.LinkAnswer;
 import io.sluice.kafka.wire.MalformedRequestException;
 import io.sluice.kafka.wire.WireReader;
 import io.sluice.log.AbortedTransaction;

@@ -8,6 +8,8 @@ import io.sluice.actors.replication.RemoteLogs.Question;
 import io.sluice.actors.replication.RemoteLogs.Read;
 import io.sluice.actors.replication.RemoteLogs.When;
 import io.sluice.actors.replication.ReplicaKey;
+import io.sluice.kafka.link.LinkRequest;
+import io.sluice.kafka.link.LinkTraffic;
 import io.sluice.kafka.wire.MalformedRequestException;
 import io.sluice.kafka.wire.WireReader;
 import io.sluice.log.LogView.Bound;

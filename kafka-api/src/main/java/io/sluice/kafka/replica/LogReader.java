@@ -3,6 +3,7 @@ package io.sluice.kafka.replica;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.sluice.actors.replication.RemoteLogs;
+import io.sluice.kafka.link.LinkContext;
 import io.sluice.log.ErrorCode;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

@@ -6,6 +6,8 @@ import io.sluice.cluster.Node;
 import io.sluice.kafka.api.HandlerServices;
 import io.sluice.kafka.api.Reply;
 import io.sluice.kafka.api.RequestContext;
+import io.sluice.kafka.link.LinkHandler;
+import io.sluice.kafka.link.ReplicaFetchLimits;
 import io.sluice.kafka.wire.MalformedRequestException;
 
 /** Serves the replicas of other brokers that follow those of this one. Each connection has its {@link ServedFetches}. */

@@ -6,6 +6,8 @@ import io.sluice.actors.replication.ReplicaKey;
 import io.sluice.actors.replication.ReplicaMessage;
 import io.sluice.actors.replication.ReplicaMessageCodec;
 import io.sluice.actors.replication.ReplicaMessageFormatException;
+import io.sluice.kafka.link.LinkRequest;
+import io.sluice.kafka.link.LinkTraffic;
 import io.sluice.kafka.wire.MalformedRequestException;
 import io.sluice.kafka.wire.WireReader;
 import java.nio.ByteBuffer;

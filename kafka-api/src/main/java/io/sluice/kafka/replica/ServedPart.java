@@ -5,6 +5,7 @@ import io.netty.buffer.ByteBuf;
 import io.sluice.actors.replication.ReplicaKey;
 import io.sluice.actors.replication.ReplicaMessage;
 import io.sluice.actors.replication.ReplicaMessageCodec;
+import io.sluice.kafka.link.LinkAnswer;
 import io.sluice.log.LogSlice;
 
 /**

@@ -4,6 +4,7 @@ package io.sluice.kafka.replica;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.sluice.kafka.link.LinkMetrics;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** What a broker counts whose logs are read by readers on others. */

@@ -8,6 +8,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.sluice.actors.replication.ReplicaKey;
 import io.sluice.actors.replication.ReplicaMessage;
+import io.sluice.kafka.link.LinkRequest;
 import io.sluice.kafka.testing.Batches;
 import io.sluice.kafka.testing.Broker;
 import io.sluice.kafka.testing.FakeNode;

@@ -3,6 +3,7 @@ package io.sluice.kafka.replica;
 
 import io.sluice.actors.replication.LinkKey;
 import io.sluice.actors.replication.LinkKeys;
+import io.sluice.kafka.link.Hello;
 import java.util.Optional;
 
 /** Link keys for tests. */

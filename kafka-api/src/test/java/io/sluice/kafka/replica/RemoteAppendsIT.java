@@ -8,6 +8,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.actors.replication.ReplicaKey;
 import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.produce.RemoteAppends.Append;
+import io.sluice.kafka.link.ReplicaFetchLimits;
 import io.sluice.kafka.testing.Broker;
 import io.sluice.kafka.testing.FakeNode;
 import io.sluice.kafka.testing.FakePartition;

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.relay.RemoteCalls.Result;
+import io.sluice.kafka.link.ReplicaFetchLimits;
 import io.sluice.kafka.testing.Broker;
 import io.sluice.kafka.testing.FakeNode;
 import io.sluice.log.ErrorCode;

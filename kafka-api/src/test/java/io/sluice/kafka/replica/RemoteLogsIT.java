@@ -15,6 +15,7 @@ import io.sluice.actors.replication.RemoteLogs.When;
 import io.sluice.actors.replication.ReplicaFetches;
 import io.sluice.actors.replication.ReplicaKey;
 import io.sluice.cluster.config.BrokerSettings;
+import io.sluice.kafka.link.ReplicaFetchLimits;
 import io.sluice.kafka.testing.Batches;
 import io.sluice.kafka.testing.Broker;
 import io.sluice.kafka.testing.FakeNode;

@@ -9,6 +9,7 @@ import io.sluice.actors.replication.ReplicaFetches;
 import io.sluice.actors.replication.ReplicaKey;
 import io.sluice.actors.replication.ReplicaMessage;
 import io.sluice.cluster.config.BrokerSettings;
+import io.sluice.kafka.link.ReplicaFetchLimits;
 import io.sluice.kafka.replica.FakeFollower.Told;
 import io.sluice.kafka.replica.FakeReplicas.Asked;
 import io.sluice.kafka.testing.Batches;

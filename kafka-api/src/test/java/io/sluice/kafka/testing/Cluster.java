@@ -7,7 +7,7 @@ import io.sluice.cluster.NodeOptions;
 import io.sluice.cluster.SluiceNode;
 import io.sluice.cluster.config.Listener;
 import io.sluice.cluster.node.NodeStart;
-import io.sluice.kafka.replica.ReplicaFetchLimits;
+import io.sluice.kafka.link.ReplicaFetchLimits;
 import io.sluice.kafka.replica.ReplicaFetcher;
 import io.sluice.kafka.server.KafkaListener;
 import io.sluice.kafka.server.ListenerOptions;

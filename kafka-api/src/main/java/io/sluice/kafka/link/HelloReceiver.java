@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.kafka.replica;
+package io.sluice.kafka.link;
 
 import io.sluice.actors.replication.LinkKey;
 import io.sluice.actors.replication.LinkKeys;
@@ -8,7 +8,7 @@ import io.sluice.kafka.api.RequestContext;
 import java.util.Optional;
 
 /** The side of a {@link Hello} that has accepted the connection. It remembers which node has proven itself there. */
-final class HelloReceiver implements ConnectionStates.State {
+public final class HelloReceiver implements ConnectionStates.State {
     private int claimed;
     /** Null until the sender has sent its nonce. */
     private byte[] transcript;
@@ -16,12 +16,12 @@ final class HelloReceiver implements ConnectionStates.State {
     private boolean finished;
     private boolean proven;
 
-    static HelloReceiver of(RequestContext context) {
+    public static HelloReceiver of(RequestContext context) {
         return context.connection().states().of(HelloReceiver.class, HelloReceiver::new);
     }
 
     /** The token of the response; empty if the sender is refused. A connection has one attempt. */
-    Optional<byte[]> answer(LinkRequest head, byte[] token, LinkKeys keys) {
+    public Optional<byte[]> answer(LinkRequest head, byte[] token, LinkKeys keys) {
         if (finished) {
             return Optional.empty();
         }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.kafka.replica;
+package io.sluice.kafka.link;
 
 import io.netty.buffer.ByteBuf;
 import io.sluice.cluster.Node;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.kafka.replica;
+package io.sluice.kafka.link;
 
 import io.sluice.cluster.Node;
 import io.sluice.kafka.api.FrameHandler;
@@ -9,7 +9,7 @@ import io.sluice.log.ErrorCode;
 import java.util.List;
 
 /** Answers what another broker asks by a {@link BrokerLink}. The API is Sluice's own: clients are not told of it. */
-interface LinkHandler extends FrameHandler {
+public interface LinkHandler extends FrameHandler {
     @Override
     default short minVersion() {
         return LinkRequest.VERSION;

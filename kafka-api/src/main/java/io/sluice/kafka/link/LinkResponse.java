@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.kafka.replica;
+package io.sluice.kafka.link;
 
 import io.netty.buffer.ByteBuf;
 import io.sluice.kafka.api.Response;
@@ -13,7 +13,7 @@ import java.util.List;
  *
  * <pre>
  *  int32 length | int32 correlation id
- *  int16 error | int32 count | { {@link ServedPart answer to a fetch} or {@link LogReadPart to a question} } ...
+ *  int16 error | int32 count | { {@link LinkAnswer} } ...
  * </pre>
  *
  * Records are batches as they lie in the log; the last one may be cut short. With an error there is nothing else: {@code INCONSISTENT_CLUSTER_ID}, or

@@ -1,19 +1,19 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.kafka.replica;
+package io.sluice.kafka.link;
 
 import io.netty.buffer.ByteBuf;
 import io.sluice.actors.replication.LinkKey;
 import io.sluice.kafka.wire.MalformedRequestException;
 
 /** The side of a {@link Hello} that has opened the connection. It is its own next request. */
-final class HelloSender implements LinkTraffic.Request {
+public final class HelloSender implements LinkTraffic.Request {
     private final LinkRequest head;
     private final LinkKey key;
     private final byte[] nonce = Hello.nonce();
     /** Null until the receiver has sent its nonce. */
     private byte[] transcript;
 
-    HelloSender(LinkRequest head, LinkKey key) {
+    public HelloSender(LinkRequest head, LinkKey key) {
         this.head = head;
         this.key = key;
     }
@@ -35,7 +35,7 @@ final class HelloSender implements LinkTraffic.Request {
      * @return true if the receiver has proven itself, false if another request must be sent
      * @throws MalformedRequestException if its proof is wrong
      */
-    boolean answered(byte[] token) {
+    public boolean answered(byte[] token) {
         if (transcript == null) {
             transcript = Hello.transcript(head, nonce, token);
             return false;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.kafka.replica;
+package io.sluice.kafka.link;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -11,12 +11,12 @@ import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
  * @param bytes of records in the responses
  * @param refused not from a proven node, or not meant for this broker
  */
-record LinkMetrics(Counter responses, Counter bytes, Counter refused) {
+public record LinkMetrics(Counter responses, Counter bytes, Counter refused) {
     /**
      * @param prefix of the names
      * @param responses what the responses are
      */
-    static LinkMetrics of(MeterRegistry meters, String prefix, String responses) {
+    public static LinkMetrics of(MeterRegistry meters, String prefix, String responses) {
         Counter bytes = Counter.builder(prefix + ".bytes")
                 .baseUnit("bytes")
                 .description("bytes of records in " + responses)
@@ -25,7 +25,7 @@ record LinkMetrics(Counter responses, Counter bytes, Counter refused) {
     }
 
     /** The same without a metric for bytes, which would stay at zero. */
-    static LinkMetrics withoutRecords(MeterRegistry meters, String prefix, String responses) {
+    public static LinkMetrics withoutRecords(MeterRegistry meters, String prefix, String responses) {
         return of(meters, prefix, responses, new CompositeMeterRegistry().counter(prefix));
     }
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.kafka.replica;
+package io.sluice.kafka.link;
 
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.PooledByteBufAllocator;
@@ -23,7 +23,7 @@ import java.util.function.Supplier;
  * @param resolver looks names up; may block
  * @param loops has one for a new link
  */
-record LinkContext(
+public record LinkContext(
         ReplicaFetches.Peers peers,
         LinkTls tls,
         ReplicaFetchLimits limits,

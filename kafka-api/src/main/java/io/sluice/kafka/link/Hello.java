@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.kafka.replica;
+package io.sluice.kafka.link;
 
 import io.netty.buffer.ByteBuf;
 import io.sluice.actors.replication.LinkKey;
@@ -27,22 +27,22 @@ import java.security.SecureRandom;
  *
  * A wrong proof closes the connection.
  */
-final class Hello {
-    static final short KEY = 10_000;
-    static final String SENDER = "link sender";
+public final class Hello {
+    public static final short KEY = 10_000;
+    public static final String SENDER = "link sender";
     static final String RECEIVER = "link receiver";
     static final int TOKEN_BYTES = LinkKey.BYTES;
 
     private Hello() {}
 
-    static byte[] nonce() {
+    public static byte[] nonce() {
         byte[] nonce = new byte[TOKEN_BYTES];
         new SecureRandom().nextBytes(nonce);
         return nonce;
     }
 
     /** What both sides sign. */
-    static byte[] transcript(LinkRequest head, byte[] senderNonce, byte[] receiverNonce) {
+    public static byte[] transcript(LinkRequest head, byte[] senderNonce, byte[] receiverNonce) {
         byte[] cluster = head.clusterId().getBytes(StandardCharsets.UTF_8);
         byte[] all = new byte[2 * Integer.BYTES + 2 * TOKEN_BYTES + cluster.length];
         ByteBuffer.wrap(all)
@@ -55,7 +55,7 @@ final class Hello {
     }
 
     /** @throws MalformedRequestException unless the rest of the frame is one token */
-    static byte[] readToken(ByteBuf frame) {
+    public static byte[] readToken(ByteBuf frame) {
         if (frame.readableBytes() != TOKEN_BYTES) {
             throw new MalformedRequestException(
                     "a Hello has a token of " + frame.readableBytes() + " bytes, expected " + TOKEN_BYTES);

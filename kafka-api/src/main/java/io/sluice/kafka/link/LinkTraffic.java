@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.kafka.replica;
+package io.sluice.kafka.link;
 
 import io.netty.buffer.ByteBuf;
 import io.sluice.kafka.wire.MalformedRequestException;
@@ -11,7 +11,7 @@ import java.util.List;
  *
  * @param <A> an answer as it is read from a response
  */
-interface LinkTraffic<A> {
+public interface LinkTraffic<A> {
     /** What is sent. */
     interface Request {
         /** With its length. */

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.kafka.replica;
+package io.sluice.kafka.link;
 
 import java.net.InetSocketAddress;
 import java.util.HashMap;
@@ -15,7 +15,7 @@ import java.util.function.IntFunction;
  *
  * @param <L> a link
  */
-final class LinksByBroker<L> {
+public final class LinksByBroker<L> {
     /** @param address where the broker listened when the link was made; null if that was unknown */
     private record Known<L>(InetSocketAddress address, L link) {}
 
@@ -25,7 +25,7 @@ final class LinksByBroker<L> {
     private final Consumer<L> close;
     private boolean closed;
 
-    LinksByBroker(LinkContext context, IntFunction<L> open, Consumer<L> close) {
+    public LinksByBroker(LinkContext context, IntFunction<L> open, Consumer<L> close) {
         this.context = context;
         this.open = open;
         this.close = close;
@@ -37,7 +37,7 @@ final class LinksByBroker<L> {
      * @param action only queues a task
      * @return empty after {@link #close}
      */
-    synchronized <T> Optional<T> use(int broker, Function<L, T> action) {
+    public synchronized <T> Optional<T> use(int broker, Function<L, T> action) {
         if (closed) {
             return Optional.empty();
         }
@@ -52,14 +52,14 @@ final class LinksByBroker<L> {
     }
 
     /** A machine that dies closes no connection, so its link would stay open and silent, even if it returns under the same name. */
-    synchronized void forget(int broker) {
+    public synchronized void forget(int broker) {
         Known<L> known = brokers.remove(broker);
         if (known != null) {
             close.accept(known.link());
         }
     }
 
-    synchronized void close() {
+    public synchronized void close() {
         closed = true;
         brokers.values().forEach(known -> close.accept(known.link()));
     }

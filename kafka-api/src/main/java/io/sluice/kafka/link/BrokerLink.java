@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.kafka.replica;
+package io.sluice.kafka.link;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -46,7 +46,7 @@ import java.util.concurrent.TimeUnit;
  *
  * @param <A> an answer as it is read from a response
  */
-final class BrokerLink<A> implements ResponseFrames.Owner {
+public final class BrokerLink<A> implements ResponseFrames.Owner {
     /** New questions of one request, and cancelled ones, at most; more go with the next. */
     private static final int ENTRIES_MAX = 1_000;
 
@@ -89,7 +89,7 @@ final class BrokerLink<A> implements ResponseFrames.Owner {
     private long lastActivityNanos;
     private ScheduledFuture<?> silenceCheck;
 
-    BrokerLink(int broker, LinkContext context, LinkTraffic<A> traffic) {
+    public BrokerLink(int broker, LinkContext context, LinkTraffic<A> traffic) {
         this.broker = broker;
         this.context = context;
         this.traffic = traffic;
@@ -100,7 +100,7 @@ final class BrokerLink<A> implements ResponseFrames.Owner {
     // For its traffic
 
     /** Takes the first ones out, as many as a request has room for. */
-    static <T> List<T> take(Collection<T> news) {
+    public static <T> List<T> take(Collection<T> news) {
         List<T> taken = new ArrayList<>(Math.min(news.size(), ENTRIES_MAX));
         Iterator<T> all = news.iterator();
         while (all.hasNext() && taken.size() < ENTRIES_MAX) {
@@ -110,7 +110,7 @@ final class BrokerLink<A> implements ResponseFrames.Owner {
         return taken;
     }
 
-    int broker() {
+    public int broker() {
         return broker;
     }
 
@@ -119,12 +119,12 @@ final class BrokerLink<A> implements ResponseFrames.Owner {
      *
      * @return false if the loop has ended
      */
-    boolean run(Runnable task) {
+    public boolean run(Runnable task) {
         return tasks.add(task);
     }
 
     /** Does the same later. */
-    void runLater(Runnable task, long delayMs) {
+    public void runLater(Runnable task, long delayMs) {
         ScheduledFuture<?> unused = loop.schedule(
                 () -> {
                     task.run();
@@ -134,21 +134,21 @@ final class BrokerLink<A> implements ResponseFrames.Owner {
                 TimeUnit.MILLISECONDS);
     }
 
-    boolean isOpen() {
+    public boolean isOpen() {
         return state == State.OPEN;
     }
 
-    boolean isClosed() {
+    public boolean isClosed() {
         return state == State.CLOSED;
     }
 
     /** Takes nothing more from the broker for now; the silence that follows is not its fault. */
-    void stopReading() {
+    public void stopReading() {
         readingStopped = true;
         channel.config().setAutoRead(false);
     }
 
-    void readAgain() {
+    public void readAgain() {
         readingStopped = false;
         lastActivityNanos = System.nanoTime();
         if (state == State.OPEN) {
@@ -156,12 +156,12 @@ final class BrokerLink<A> implements ResponseFrames.Owner {
         }
     }
 
-    boolean isReadingStopped() {
+    public boolean isReadingStopped() {
         return readingStopped;
     }
 
     /** From any thread. */
-    void close() {
+    public void close() {
         run(this::shutDown);
     }
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.kafka.replica;
+package io.sluice.kafka.link;
 
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.ScheduledFuture;
@@ -18,12 +18,12 @@ import java.util.concurrent.TimeUnit;
  * A question must never queue behind a request that waits: for that reason a later request ends the wait of the one before. All but
  * {@link #run} on the connection's event loop.
  */
-final class ServedLink {
+public final class ServedLink {
     /** Answers of one response, at most: bounds what it takes besides records. */
-    static final int ANSWERS_MAX = 10_000;
+    public static final int ANSWERS_MAX = 10_000;
 
     /** What is to be answered. On the connection's event loop. */
-    interface Answers {
+    public interface Answers {
         boolean isReady();
 
         /** Takes those that a response has room for, up to {@link #ANSWERS_MAX}. */
@@ -41,7 +41,7 @@ final class ServedLink {
     private Waiting waiting;
     private boolean closed;
 
-    ServedLink(EventLoop loop, ReplicaFetchLimits limits, LinkMetrics metrics, Answers answers) {
+    public ServedLink(EventLoop loop, ReplicaFetchLimits limits, LinkMetrics metrics, Answers answers) {
         this.loop = loop;
         this.limits = limits;
         this.metrics = metrics;
@@ -50,19 +50,19 @@ final class ServedLink {
     }
 
     /** Runs something on the event loop, and answers with what is ready then. From any thread; nothing happens once the listener has closed. */
-    void run(Runnable task) {
+    public void run(Runnable task) {
         tasks.add(task);
     }
 
     /** Ends the wait of the request before, if it waits still. */
-    void endWait() {
+    public void endWait() {
         if (waiting != null) {
             respond();
         }
     }
 
     /** Answers a request: at once, or when there is an answer. Its questions are taken already. */
-    void answer(int correlationId, LinkRequest request, Reply reply) {
+    public void answer(int correlationId, LinkRequest request, Reply reply) {
         int maxWaitMs = Math.min(request.maxWaitMs(), limits.maxWaitMs());
         waiting = new Waiting(
                 correlationId,
@@ -78,7 +78,7 @@ final class ServedLink {
         }
     }
 
-    void respondIfReady() {
+    public void respondIfReady() {
         if (waiting != null && answers.isReady()) {
             respond();
         }
@@ -107,11 +107,11 @@ final class ServedLink {
     }
 
     /** The connection has ended. */
-    void close() {
+    public void close() {
         closed = true;
     }
 
-    boolean isClosed() {
+    public boolean isClosed() {
         return closed;
     }
 }

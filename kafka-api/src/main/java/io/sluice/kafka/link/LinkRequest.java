@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.kafka.replica;
+package io.sluice.kafka.link;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -23,28 +23,28 @@ import io.sluice.log.ErrorCode;
  * @param to broker id of the receiver: an address may have passed to another broker
  * @param maxWaitMs when to answer without having an answer to a question
  */
-record LinkRequest(String clusterId, int from, int to, int maxWaitMs, int maxBytes) {
+public record LinkRequest(String clusterId, int from, int to, int maxWaitMs, int maxBytes) {
     static final short VERSION = 0;
 
     /** A larger request is answered at once. While it waited, its memory at the other broker could keep the next request from being read. */
-    static final int WAITING_BYTES_MAX = 16 << 10;
+    public static final int WAITING_BYTES_MAX = 16 << 10;
 
     /** More than a request has besides its entries. */
-    static final int HEAD_BYTES_MAX = 256;
+    public static final int HEAD_BYTES_MAX = 256;
 
     private static final int HEADER_BYTES = 2 + 2 + 4 + 2;
 
-    LinkRequest withoutWait() {
+    public LinkRequest withoutWait() {
         return new LinkRequest(clusterId, from, to, 0, maxBytes);
     }
 
     /** With the length and the header. */
-    int sizeInBytes() {
+    public int sizeInBytes() {
         return Integer.BYTES + HEADER_BYTES + WireWriter.sizeOfString(clusterId, false) + 4 * Integer.BYTES;
     }
 
     /** @param requestBytes of the whole request, with its length */
-    void write(ByteBuf out, short apiKey, int correlationId, int requestBytes) {
+    public void write(ByteBuf out, short apiKey, int correlationId, int requestBytes) {
         out.writeInt(requestBytes - Integer.BYTES);
         out.writeShort(apiKey);
         out.writeShort(VERSION);
@@ -62,7 +62,7 @@ record LinkRequest(String clusterId, int from, int to, int maxWaitMs, int maxByt
      *
      * @throws MalformedRequestException unless it is one
      */
-    static LinkRequest read(WireReader in) {
+    public static LinkRequest read(WireReader in) {
         String clusterId = in.readNullableString(false);
         int from = in.readInt();
         int to = in.readInt();
@@ -77,7 +77,7 @@ record LinkRequest(String clusterId, int from, int to, int maxWaitMs, int maxByt
     }
 
     /** The length of an array that is there. */
-    static int readCount(WireReader in, int elementBytes) {
+    public static int readCount(WireReader in, int elementBytes) {
         int count = in.readArrayLength(false);
         if (count < 0 || (long) count * elementBytes > in.buffer().readableBytes()) {
             throw new MalformedRequestException("an array says " + count + " elements of " + elementBytes + " bytes, "
@@ -87,7 +87,7 @@ record LinkRequest(String clusterId, int from, int to, int maxWaitMs, int maxByt
     }
 
     /** Nothing may be left. */
-    static void readEnd(WireReader in) {
+    public static void readEnd(WireReader in) {
         ByteBuf left = in.buffer();
         if (left.isReadable()) {
             throw new MalformedRequestException(left.readableBytes() + " unexpected bytes at the end: "

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.kafka.replica;
+package io.sluice.kafka.link;
 
 import io.netty.buffer.ByteBuf;
 import io.sluice.kafka.wire.MalformedRequestException;
@@ -9,7 +9,7 @@ import io.sluice.log.LogView;
 import java.io.IOException;
 
 /** One answer in a {@link LinkResponse}: something of its own, then the length of its records, and the records. */
-interface LinkAnswer {
+public interface LinkAnswer {
     /** The records; null if there are none. Whoever holds the answer releases them once. */
     LogSlice slice();
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.kafka.replica;
+package io.sluice.kafka.link;
 
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.handler.ssl.SslHandler;
@@ -13,11 +13,11 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** TLS for the connections to other brokers, with the same engines as the listeners have. */
-final class LinkTls {
+public final class LinkTls {
     private final ReplicaFetches.Peers peers;
     private final Map<TlsSource, TlsEngines> engines = new ConcurrentHashMap<>();
 
-    LinkTls(ReplicaFetches.Peers peers) {
+    public LinkTls(ReplicaFetches.Peers peers) {
         this.peers = peers;
     }
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.kafka.replica;
+package io.sluice.kafka.link;
 
 import io.sluice.cluster.config.BrokerSettings;
 
@@ -33,7 +33,7 @@ public record ReplicaFetchLimits(
         public static final Readers DEFAULTS = new Readers(32, 100_000, 100_000);
     }
 
-    static final String APPENDS_MAX_BYTES = "sluice.remote.appends.max.bytes";
+    public static final String APPENDS_MAX_BYTES = "sluice.remote.appends.max.bytes";
 
     /** What a response has besides records, at most. */
     private static final int OVERHEAD_MAX_BYTES = 1 << 20;
