@@ -10,48 +10,19 @@
 # For gaps, the session timeout is 7 seconds. Other work on the machine spoils the times.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-what="gaps many" brokers="sluice kafka" members=10000 partitions=1000 seconds=12 session=7 out=
-while [ $# -gt 0 ]; do
-  case $1 in
-  --what) what=$2 ;;
-  --brokers) brokers=$2 ;;
-  --members) members=$2 ;;
-  --partitions) partitions=$2 ;;
-  --seconds) seconds=$2 ;;
-  --out) out=$2 ;;
-  *) sed -n '3,10s/^# //p' "$0" >&2; exit 2 ;;
-  esac
-  shift 2
-done
-out=${out:-$here/target/groups/$(date +%Y%m%d-%H%M%S)}
-mkdir -p "$out"; out=$(cd "$out" && pwd)
-
-"$here/setup.sh" >&2
-export BENCH_LIBS=$here/target/tools LIBS=$here/target/kafka
-. "$here/lib.sh"
-. "$here/three-nodes.sh"
-find_distribution
+what="gaps many" members=10000 partitions=1000 seconds=12 session=7
+OPTIONS='what|members|partitions|seconds'
+. "$here/driver.sh"
 
 measure() { # PROGRAM PARTITIONS OPTIONS [SETTING..]
   local options
   read -ra options <<<"$3"
-  PORT=$((PORT + 3))
-  mkdir -p "$DATA"
-  case $BROKER in
-  sluice) "$here/start-sluice.sh" "$PORT" "$DATA/1" "${@:4}" ;;
-  kafka) "$here/kafka-peer/start.sh" "$PORT" "$DATA/1" "${@:4}" ;;
-  *) echo "unknown broker $BROKER: use sluice or kafka" >&2; exit 2 ;;
-  esac >"$(pid_file 1)"
-  await_answer 1
-  jrun io.sluice.bench.load.TopicTool "127.0.0.1:$PORT" orders "$2" 1 >/dev/null
-  jrun "io.sluice.bench.load.$1" "bootstrap=127.0.0.1:$PORT" topic=orders "label=$BROKER" "pid=$(cat "$(pid_file 1)")" "${options[@]}" \
-    2>>"$out/$BROKER.err" | tee -a "$out/figures.jsonl" || { echo "$1 failed: see $out/$BROKER.err" >&2; exit 1; }
-  nodes_stop KILL
-  rm -rf "$DATA"
+  start 1 "${@:4}"
+  topic orders "$2"
+  load "$1" topic=orders "pid=$(cat "$(pid_file 1)")" "${options[@]}"
+  stop
 }
 
-PORT=$((20000 + $$ % 2000)) DATA=$out/data-$$
-trap 'nodes_stop KILL' EXIT
 for part in $what; do
   for BROKER in $brokers; do
     case $part in
