@@ -7,9 +7,9 @@ module.exports = [
   js.configs.recommended,
   { languageOptions: { globals: globals.node } },
   { files: ['**/*.cjs'], languageOptions: { sourceType: 'commonjs' } },
-  { files: ['http-api/src/main/resources/**'], languageOptions: { globals: globals.browser } },
+  { files: ['*/src/main/**'], languageOptions: { globals: globals.browser } },
   {
-    files: ['http-api/src/main/resources/**/console/**'],
+    files: ['*/src/main/resources/**/console/**'],
     rules: {
       'no-restricted-syntax': ['error', {
         selector: ":function[async=true] AssignmentExpression[left.object.name='location'][left.property.name='hash']",

@@ -205,7 +205,7 @@ class WebSocketNodeIT {
         // Then
         assertThat(script.statusCode()).isEqualTo(200);
         assertThat(script.headers().firstValue("Content-Type").orElse("")).startsWith("text/javascript");
-        assertThat(script.body()).contains("export function subscribe(");
+        assertThat(script.body()).contains("export { subscribe };", "function subscribe(");
         assertThat(shared.get("/sluice.d.ts").body()).contains("export interface Subscription");
     }
 }

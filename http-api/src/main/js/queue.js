@@ -1,0 +1,162 @@
+// SPDX-License-Identifier: Apache-2.0
+import { toRecord } from './decoding.js';
+import { SluiceError } from './error.js';
+import { Link } from './link.js';
+import { withTopics } from './topics.js';
+/** @import { Nodes, QueueOptions } from '../resources/io/sluice/http/web/sluice.js' */
+
+/**
+ * The records of a work queue, as an async iterable:
+ * `for await (const job of queue(url, { group, topic })) await job.accept()`. Each record goes to one worker of the
+ * group. It is delivered again unless that worker accepts or rejects it in time.
+ *
+ * @param {Nodes} url
+ * @param {QueueOptions} options
+ */
+export function queue(url, options) {
+  return new Queue(url, options);
+}
+
+class Queue {
+  #options; #link; #window; #left; #running = false; #over = false; #error;
+  #ready = []; #waiting = []; #answers = []; #credit = 0;
+  // the deliveries that count against the window, each with the timer of its lock
+  #held = new Map();
+
+  /**
+   * @param {Nodes} url
+   * @param {QueueOptions} options
+   */
+  constructor(url, options) {
+    this.#options = withTopics(options, 'queue(url, { group, topic })');
+    if (!options.group) throw new TypeError('which group? queue(url, { group, topic })');
+    this.#window = options.window?.records ?? 1;
+    this.#left = options.limit ?? Infinity;
+    if (!(this.#window > 0 && this.#left > 0)) throw new RangeError('limit and window must be above 0');
+    this.#link = new Link(url, options, {
+      opened: () => this.#begin(),
+      frame: (frame) => this.#onFrame(frame),
+      dropped: () => this.#dropped(),
+      failed: (error) => this.#end(error),
+    });
+    options.signal?.addEventListener('abort', () => this.close(), { once: true });
+    if (options.signal?.aborted) this.close();
+    else this.#link.connect();
+  }
+
+  close() {
+    this.#end();
+  }
+
+  [Symbol.asyncIterator]() {
+    return this;
+  }
+
+  next() {
+    return new Promise((resolve, reject) => {
+      this.#waiting.push({ resolve, reject });
+      this.#advance();
+    });
+  }
+
+  return(value) {
+    this.close();
+    return Promise.resolve({ value, done: true });
+  }
+
+  #begin() {
+    const { topics, group, ack, filter, fields, key, value } = this.#options;
+    this.#link.send({ type: 'subscribe', id: 's', topics, from: { share: group, ack }, filter, fields, key, value });
+  }
+
+  #onFrame(frame) {
+    const { type, code, message } = frame;
+    if (type === 'records') frame.records.forEach((record) => this.#deliver(frame, record));
+    else if (type === 'acked') this.#answers.shift()?.();
+    else if (code === 'ACK_REFUSED') this.#answers.shift()?.(new SluiceError(code, message));
+    else if (type === 'error') this.#link.error(new SluiceError(code, message), frame.fatal, this.#running);
+    else if (type === 'subscribed') {
+      this.#running = true;
+      this.#options.onSubscribed?.();
+    }
+    this.#advance();
+  }
+
+  #deliver({ topic, partition, lock }, record) {
+    const delivery = { ...toRecord(topic, partition, record, this.#options), count: record.n, lock };
+    for (const outcome of ['accept', 'release', 'reject', 'renew']) {
+      delivery[outcome] = () => this.#ack(delivery, outcome);
+    }
+    this.#credit--;
+    this.#ready.push(delivery);
+    if (this.#options.ack !== 'auto') this.#hold(delivery);
+  }
+
+  #hold(delivery) {
+    this.#held.set(delivery, setTimeout(() => {
+      this.#held.delete(delivery);
+      this.#ready = this.#ready.filter((other) => other !== delivery);
+      this.#advance();
+    }, delivery.lock));
+  }
+
+  #ack(delivery, outcome) {
+    const { topic, partition, offset } = delivery;
+    const done = new Promise((resolve, reject) => {
+      if (!this.#held.has(delivery)) {
+        const message = `offset ${offset} of ${topic}-${partition} is no longer locked for this worker`;
+        throw new SluiceError('ACK_REFUSED', message);
+      }
+      clearTimeout(this.#held.get(delivery));
+      this.#link.send({ type: 'ack', id: 's', topic, partition, [outcome]: [[offset, offset]] });
+      // the node answers in order
+      this.#answers.push((error) => {
+        clearTimeout(this.#held.get(delivery));
+        if (this.#held.delete(delivery) && outcome === 'renew') this.#hold(delivery);
+        if (error) reject(error);
+        else resolve();
+      });
+    });
+    done.catch((error) => this.#link.tell(error));
+    return done;
+  }
+
+  /** The node releases the records of a closed connection. */
+  #dropped() {
+    this.#running = false;
+    this.#credit = 0;
+    if (this.#options.ack !== 'auto') this.#ready = [];
+    this.#held.forEach((timer) => clearTimeout(timer));
+    this.#held.clear();
+    this.#answers.splice(0)
+      .forEach((answer) => answer(new SluiceError('CONNECTION_LOST', 'the record may be delivered again')));
+    if (this.#over || !this.#left) this.#link.close();
+  }
+
+  #end(error) {
+    if (!this.#over) this.#error = error;
+    this.#over = true;
+    if (error) this.#link.close();
+    this.#advance();
+  }
+
+  /** Serves the callers of `next`, then closes the connection or fills the window. */
+  #advance() {
+    while (this.#waiting.length && (this.#over || !this.#left || this.#ready.length)) {
+      const { resolve, reject } = this.#waiting.shift();
+      const value = this.#over ? undefined : this.#ready.shift();
+      if (value) this.#left--;
+      if (this.#error) reject(this.#error);
+      else resolve({ value, done: !value });
+      this.#error = undefined;
+    }
+    const room = this.#window - Math.max(this.#held.size, this.#ready.length);
+    const records = Math.min(room, this.#left - this.#ready.length) - this.#credit;
+    if (this.#over || (!this.#left && !this.#held.size)) {
+      if (!this.#answers.length) this.#link.close();
+    } else if (this.#running && records > 0) {
+      this.#credit += records;
+      this.#link.send({ type: 'credit', id: 's', records });
+    }
+  }
+}

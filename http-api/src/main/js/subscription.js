@@ -1,0 +1,273 @@
+// SPDX-License-Identifier: Apache-2.0
+import { toRecord } from './decoding.js';
+import { SluiceError } from './error.js';
+import { Link } from './link.js';
+import { merge, only } from './positions.js';
+import { withTopics } from './topics.js';
+/** @import { Nodes, Positions, SubscribeOptions } from '../resources/io/sluice/http/web/sluice.js' */
+
+/**
+ * Records of one or more topics, as an async iterable:
+ * `for await (const record of subscribe(url, { topic: 'orders' }))`. Lost connections are taken up again, at exactly
+ * the next record. `url` may be a list of nodes: where one is gone, the next is tried.
+ *
+ * @param {Nodes} url
+ * @param {SubscribeOptions} options
+ */
+export function subscribe(url, options) {
+  return new Subscription(url, options);
+}
+
+class Subscription {
+  /** @type {Omit<SubscribeOptions, 'from'> & { from?: any }} */ #options;
+  #link;
+  #queue = []; #waiting = [];
+  #left; #records; #bytes; #usedRecords = 0; #usedBytes = 0; #queued = 0; #queuedBytes = 0;
+  #received; #receivedIds; #ids; #running = false; #over = false; #error;
+  /** @type {Positions} */ #delivered = {};
+  /** @type {Positions} */ #uncommitted = {};
+  /** @type {Positions} */ #toCommit = {};
+  #commits = []; #committing;
+
+  /**
+   * @param {Nodes} url
+   * @param {SubscribeOptions} options
+   */
+  constructor(url, options) {
+    this.#options = withTopics(options, 'subscribe(url, { topic })');
+    this.#link = new Link(url, options, {
+      opened: () => this.#begin(),
+      frame: (frame) => this.#onFrame(frame),
+      dropped: () => this.#dropped(),
+      failed: (error) => this.#end(error),
+    });
+    this.#left = options.limit ?? Infinity;
+    this.#records = Math.min(options.window?.records ?? 1000, this.#left);
+    this.#bytes = options.window?.bytes ?? 1 << 20;
+    if (!(this.#records > 0 && this.#bytes > 0)) throw new RangeError('limit and window must be above 0');
+    if (options.signal?.aborted) this.#over = true;
+    else {
+      options.signal?.addEventListener('abort', () => this.close(), { once: true });
+      this.#link.connect();
+    }
+  }
+
+  /** The position vector after the last record that was taken: give it as `from: { offsets }` to go on there. */
+  get positions() {
+    return structuredClone(this.#delivered);
+  }
+
+  /**
+   * The ids of its topics: give them as `from: { offsets, ids }`, and a topic that was made again meanwhile is read
+   * from its start.
+   */
+  get ids() {
+    return structuredClone(this.#ids);
+  }
+
+  /**
+   * Of a group: what was taken since the last time is done with; or these positions. Resolves when the group has them;
+   * rejects if it refuses, or the connection is lost before it has answered: then what is not committed comes again.
+   * Whoever does not wait is told by `onError`.
+   *
+   * @param {Positions} [positions]
+   */
+  commit(positions = this.#uncommitted) {
+    if (positions === this.#uncommitted) this.#uncommitted = {};
+    if (!Object.keys(positions).length) return Promise.resolve();
+    const done = new Promise((resolve, reject) => this.#commits.push({ resolve, reject }));
+    done.catch((error) => this.#link.tell(error));
+    merge(this.#toCommit, positions);
+    if (this.#running) this.#sendCommit();
+    else this.#lostCommits();
+    return done;
+  }
+
+  close() {
+    this.#end();
+  }
+
+  [Symbol.asyncIterator]() {
+    return this;
+  }
+
+  next() {
+    if (this.#left < 1) this.return();
+    for (;;) {
+      const entry = this.#queue.shift();
+      if (!entry) break;
+      this.#passed(entry);
+      if (entry.record) {
+        this.#left--;
+        this.#taken(entry.bytes);
+        return Promise.resolve({ value: entry.record, done: false });
+      }
+    }
+    if (this.#error) {
+      const error = this.#error;
+      this.#error = undefined;
+      return Promise.reject(error);
+    }
+    if (this.#over) return Promise.resolve({ value: undefined, done: true });
+    return new Promise((resolve, reject) => this.#waiting.push({ resolve, reject }));
+  }
+
+  return(value) {
+    this.#end();
+    this.#queue = [];
+    return Promise.resolve({ value, done: true });
+  }
+
+  #begin() {
+    const { topics, from, filter, fields, policy, key, value, isolation } = this.#options;
+    this.#usedRecords = this.#usedBytes = 0;
+    this.#link.send({
+      type: 'subscribe', id: 's', topics, filter, fields, policy, key, value, isolation,
+      from: this.#received && !from?.group
+        ? { offsets: this.#received, ids: this.#receivedIds, otherwise: 'earliest' }
+        : from,
+      credit: {
+        records: Math.max(0, this.#records - this.#queued),
+        bytes: Math.max(0, this.#bytes - this.#queuedBytes),
+      },
+    });
+  }
+
+  #dropped() {
+    this.#running = false;
+    this.#lostCommits();
+    const { from } = this.#options;
+    if (from?.group && from.commit !== 'auto') {
+      // what was not committed comes again, here or to another member
+      this.#queue = [];
+      this.#queued = this.#queuedBytes = 0;
+    }
+  }
+
+  /** One at a time, for an answer does not say to which it belongs. */
+  #sendCommit(last) {
+    if (!this.#commits.length || (this.#committing && !last)) return;
+    this.#committing = [...(this.#committing ?? []), ...this.#commits];
+    this.#commits = [];
+    this.#link.send({ type: 'commit', id: 's', positions: this.#toCommit });
+    this.#toCommit = {};
+  }
+
+  #committed(error) {
+    const done = this.#committing ?? [];
+    this.#committing = undefined;
+    done.forEach(({ resolve, reject }) => (error ? reject(error) : resolve()));
+    this.#sendCommit();
+  }
+
+  #lostCommits() {
+    const lost = [...(this.#committing ?? []), ...this.#commits];
+    this.#committing = undefined;
+    this.#commits = [];
+    this.#toCommit = {};
+    lost.forEach(({ reject }) => reject(new SluiceError('CONNECTION_LOST', 'nobody knows whether it was committed')));
+  }
+
+  #end(error) {
+    if (this.#over) return;
+    this.#over = true;
+    this.#error = error;
+    this.#sendCommit(true);
+    this.#link.close();
+    this.#wake();
+  }
+
+  #onFrame(frame) {
+    const { type, topic, partition } = frame;
+    if (type === 'records') this.#onRecords(frame);
+    else if (type === 'progress') {
+      if (this.#running) this.#put({ positions: frame.positions });
+    } else if (type === 'gap') {
+      const { from, to, reason } = frame;
+      this.#put({
+        positions: { [topic]: { [partition]: to } },
+        tell: () => this.#options.onGap?.({ topic, partition, from, to, reason }),
+      });
+    } else if (type === 'subscribed') {
+      this.#running = true;
+      // of a group again and again: what others have now is not for this one to commit
+      this.#uncommitted = only(frame.positions, this.#uncommitted);
+      // it has every partition: others were of a topic that is gone
+      if (!this.#options.from?.group) this.#received = {};
+      this.#receivedIds = frame.ids;
+      this.#put({
+        positions: frame.positions,
+        ids: frame.ids,
+        all: !this.#options.from?.group,
+        tell: () => this.#options.onSubscribed?.(frame.positions),
+      });
+    } else if (type === 'committed') this.#committed();
+    else if (type === 'error') this.#onError(new SluiceError(frame.code, frame.message), frame.fatal);
+    this.#wake();
+  }
+
+  #onError(error, fatal) {
+    if (!this.#running && this.#receivedIds && error.code === 'MALFORMED_FRAME') {
+      // a node of an earlier version knows no ids
+      this.#receivedIds = undefined;
+      this.#begin();
+      return;
+    }
+    if (!fatal && this.#committing) {
+      this.#committed(error);
+      return;
+    }
+    this.#link.error(error, fatal, this.#running);
+  }
+
+  #onRecords({ topic, partition, next, bytes, records }) {
+    const last = records.length - 1;
+    this.#queued += records.length;
+    this.#queuedBytes += bytes;
+    records.forEach((r, i) => this.#put({
+      record: toRecord(topic, partition, r, this.#options),
+      positions: { [topic]: { [partition]: i === last ? next : r.o + 1 } },
+      bytes: i === last ? bytes : 0,
+    }));
+  }
+
+  #put(entry) {
+    merge(this.#received ??= {}, entry.positions);
+    if (entry.record || (entry.tell && this.#queue.length)) this.#queue.push(entry);
+    else {
+      const last = this.#queue.at(-1);
+      if (last) merge(last.positions, entry.positions);
+      else this.#passed(entry);
+    }
+  }
+
+  /** Everything before it was taken. */
+  #passed({ positions, ids, all, tell }) {
+    if (all) this.#delivered = {};
+    if (ids) this.#ids = ids;
+    merge(this.#delivered, positions);
+    merge(this.#uncommitted, positions);
+    tell?.();
+  }
+
+  #wake() {
+    while (this.#waiting.length && (this.#over || this.#left < 1 || this.#queue.length)) {
+      const { resolve, reject } = this.#waiting.shift();
+      this.next().then(resolve, reject);
+    }
+  }
+
+  /** Gives back credit for what was taken, in halves of the window. */
+  #taken(bytes) {
+    this.#queued--;
+    this.#queuedBytes -= bytes;
+    // what the limit leaves over is not asked for
+    if (this.#records > this.#left) this.#records--;
+    else this.#usedRecords++;
+    this.#usedBytes += bytes;
+    if (this.#usedRecords * 2 >= this.#records || this.#usedBytes * 2 >= this.#bytes) {
+      this.#link.send({ type: 'credit', id: 's', records: this.#usedRecords, bytes: this.#usedBytes });
+      this.#usedRecords = this.#usedBytes = 0;
+    }
+  }
+}
