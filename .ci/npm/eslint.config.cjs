@@ -1,10 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // ESLint's recommended rules, and what is global where: pages of the broker run in browsers, everything else in Node.
+const fs = require('node:fs');
 const js = require('@eslint/js');
 const globals = require('globals');
 
+// These files are older than the limit on the length of a line. Add none.
+const longLines = fs.readFileSync(`${__dirname}/long-lines`, 'utf8').trim().split('\n');
+
 module.exports = [
   js.configs.recommended,
+  { ignores: longLines.map((file) => `**/${file}`), rules: { 'max-len': ['error', 120] } },
   { languageOptions: { globals: globals.node } },
   { files: ['**/*.cjs'], languageOptions: { sourceType: 'commonjs' } },
   { files: ['*/src/main/**'], languageOptions: { globals: globals.browser } },

@@ -60,7 +60,7 @@ async function main() {
     const page = await open(browser, { colorScheme: 'light' });
     await pages.empty(page);
     await traffic.start();
-    for (const part of [pages.words, pages.rooms, pages.illness, pages.create, records.produce, records.tail, records.resting, records.texts, views, tiered, pages.plots, pages.settings, pages.groups, pages.resets, health.verdict, health.map]) await part(page);
+    for (const part of [pages.rooms, pages.illness, pages.create, records.produce, records.tail, records.resting, views, tiered, pages.plots, pages.settings, pages.groups, pages.resets, health.verdict, health.map]) await part(page);
     await rest('POST', '/v1/groups/accounting/offsets', { topic: 'invoices', to: 'latest' });
     await pictures(page, '');
     // it leaves a gap in all plots

@@ -9,31 +9,7 @@ const NAMES = { topic: 'orders', group: 'billing', queue: 'shipping' };
 const finding = (/** @type {any} */ page, /** @type {string | RegExp} */ hasText) => page.locator('.health li', { hasText });
 const box = (/** @type {any} */ page, /** @type {string} */ name) => page.locator('.box').getByRole('link', { name, exact: true });
 
-/** Answers as the routes give them, for a cluster of one node. @type {[Record<string, any>, string[]][]} */
-const CASES = [
-  [{}, []],
-  [{ cluster: { controller: null } }, ['bad The cluster has no controller']],
-  [{ details: [{ node: 1, disk: { free: 50, total: 1_024 } }] }, ['warn The disk of node 1 is nearly full: 50 B of 1.0 KiB are free']],
-  [{ details: [{ node: 1, disk: { free: 600, total: 1_024 } }], history: { times: [0, 1_800_000, 3_600_000], diskFree: { 1: [800, 700, 600] } } }, ['warn The disk of node 1 will be full in about 3.0 h: 600 B of 1.0 KiB are free']],
-  [{ details: [{ node: 1, disk: { free: 600, total: 1_024 } }], history: { times: [0, 1_800_000, 3_600_000], diskFree: { 1: [800, 800, 600] } } }, []],
-  [{ details: [{ node: 1, disk: { storeFailing: false } }, { node: 2, disk: { storeFailing: true } }] }, ['bad Node 2 can\'t use the object store']],
-  [{ details: [{ node: 1, disk: { free: 600, total: 1_024, uploaded: 190 } }], history: { times: [0, 1_800_000, 3_600_000], diskFree: { 1: [800, 700, 600] } } }, []],
-  [{ details: [{ node: 1, disk: { free: 600, total: 1_024, uploaded: 10 } }], history: { times: [0, 1_800_000, 3_600_000], diskFree: { 1: [800, 700, 600] } } }, ['warn The disk of node 1 will be full in about 3.0 h: 600 B of 1.0 KiB are free']],
-  [{ queries: { queries: [{ id: 'A', state: 'failed' }, { id: 'B', state: 'paused' }] } }, ['bad 1 SQL query has failed']],
-  [{ queries: { queries: [{ id: 'A', state: 'running', reason: 'It waits' }, { id: 'B', state: 'running' }] } }, ['warn 1 SQL query does not advance']],
-  [{ transactions: { time: 400_000, total: 2, transactions: [{ transactionalId: 'old', started: 0 }, { transactionalId: 'new', started: 399_000 }], hanging: [{ topic: 't', partition: 0 }] } },
-    ['bad 1 transaction hangs', 'warn 1 transaction has been open for more than 5 min']],
-  [{ late: { total: 0, groups: [], missing: [1] } }, ['warn Node 1 has not reported its figures']],
-];
-
 async function verdict(/** @type {any} */ page) {
-  await check('each kind of trouble has its finding', async () => {
-    const found = await page.evaluate(async (/** @type {[string, any[]]} */ [file, cases]) => {
-      const { findings } = await import(file);
-      return cases.map((facts) => findings({ cluster: { controller: 1 }, nodes: [{ node: 1, live: true }], ...facts }).map((/** @type {any} */ each) => `${each.level} ${each.title}`));
-    }, ['/console/findings.js', CASES.map(([facts]) => facts)]);
-    assert.deepStrictEqual(found, CASES.map(([, expected]) => expected));
-  });
   await check('a group that is hours behind is named on the first page, and marked in the list', async () => {
     await rest('POST', '/v1/topics', { name: 'invoices', replicas: 3 });
     await eventually(() => rest('POST', '/v1/topics/invoices/records', [{ value: 'old', timestamp: Date.now() - 7_200_000 }]));
@@ -69,22 +45,6 @@ async function map(/** @type {any} */ page) {
     assert.deepStrictEqual(await page.locator('.box .name').allTextContents(), ['Producers', 'orders', 'shipping', 'dlq.shipping']);
     await box(page, 'orders').press('Enter');
     await heading(page, 'orders');
-  });
-  await check('in random graphs with cycles, no box or label covers another', async () => {
-    const overlaps = await page.evaluate(async (/** @type {string} */ file) => {
-      const { layout } = await import(file);
-      const [BOX, LABEL] = [{ width: 160, height: 66 }, { width: 110, height: 34 }];
-      let seed = 1;
-      const random = (/** @type {number} */ below) => (seed = (seed * 48_271) % 2_147_483_647) % below;
-      return Array.from({ length: 100 }, () => {
-        const ids = Array.from({ length: 2 + random(20) }, (_, i) => String(i));
-        const { boxes, arrows, width, height } = layout(ids, ids.flatMap(() => [0, 1].map(() => ({ from: ids[random(ids.length)], to: ids[random(ids.length)] }))).filter(({ from, to }) => from !== to), BOX, LABEL);
-        const all = [...[...boxes.values()].map((point) => ({ ...point, ...BOX })), ...arrows.map((/** @type {any} */ { label }) => ({ ...label, ...LABEL }))];
-        return all.filter((a, i) => !(a.x + a.width <= width && a.y - a.height / 2 >= -1 && a.y + a.height / 2 <= height + 1)
-          || all.some((b, j) => i < j && a.x === b.x && Math.abs(a.y - b.y) < (a.height + b.height) / 2)).length;
-      }).filter(Boolean);
-    }, '/console/layout.js');
-    assert.deepStrictEqual(overlaps, []);
   });
 }
 

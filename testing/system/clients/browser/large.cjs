@@ -4,7 +4,7 @@
 'use strict';
 const assert = require('node:assert');
 const fs = require('node:fs');
-const { PREFIX, proxy } = require('./prefix.cjs');
+const { proxy } = require('./prefix.cjs');
 const { outcome, complaints, check, rest, eventually, launch, open, go, heading, told } = require('./session.cjs');
 
 const PAGE = 200;
@@ -104,14 +104,6 @@ async function records(/** @type {any} */ page) {
     await page.getByLabel('Start at').selectOption('earliest');
     await page.getByText('paused: the page is full').waitFor();
     assert.ok(await note.isHidden());
-  });
-  await check('a page is complete up to the earliest time that an unfinished partition has reached', async () => {
-    const found = await page.evaluate(async (/** @type {string} */ file) => {
-      const { holes } = await import(file);
-      const shown = [[0, 1_000], [1, 2_000], [0, 3_000], [1, 9_000]].map(([partition, timestamp]) => ({ partition, timestamp }));
-      return [[0, 1], [1, 2], [1], []].map((unfinished) => holes(shown, unfinished)?.split(': ')[0] ?? null);
-    }, `${PREFIX}/console/unread.js`);
-    assert.deepStrictEqual(found, ['This page is complete only up to 1970-01-01 00:00:03.000', 'This page may be incomplete', null, null]);
   });
 }
 

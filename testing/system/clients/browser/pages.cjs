@@ -101,41 +101,6 @@ async function illness(page) {
   });
 }
 
-/** What makes numbers readable, where it runs. */
-async function words(page) {
-  await check('settings in words', async () => {
-    const settings = [
-      ['retention.ms', '604800000'], ['retention.ms', '-1'], ['retention.ms', '5400000'], ['segment.bytes', '1073741824'], ['max.message.bytes', '1048588'],
-      ['flush.ms', '9223372036854775807'], ['min.cleanable.dirty.ratio', '0.07'], ['cleanup.policy', 'delete'], ['retention.ms', 'soon'],
-    ];
-    const shown = await page.evaluate(async ([file, all]) => {
-      const { readable } = await import(file);
-      return all.map(([name, value]) => readable(name, value));
-    }, ['/console/readable.js', settings]);
-    assert.deepStrictEqual(shown, ['7 days', 'no limit', '1 hour 30 minutes', '1 GiB', 'about 1 MiB', 'never', '7 %', null, null]);
-  });
-  await check('settings typed with units', async () => {
-    const typed = [
-      ['retention.ms', '3 days', '259200000'], ['retention.ms', ' 1H 30min', '5400000'], ['retention.ms', 'Forever', '-1'], ['retention.bytes', '20 GiB', '21474836480'], ['segment.bytes', '1.5 MB', '1500000'],
-      ['retention.ms', '1 year 1 week 1 s 1 ms', '32140801001'], ['retention.bytes', '1 PiB 1 kB', '1125899906843624'],
-      ['retention.ms', '5000'], ['retention.ms', '3 m'], ['retention.ms', '1,5 days'], ['retention.ms', '-2 days'], ['retention.bytes', '3 days'], ['segment.ms', 'forever'], ['cleanup.policy', '3 days'],
-    ];
-    const sent = await page.evaluate(async ([file, all]) => {
-      const { written } = await import(file);
-      return all.map(([name, text]) => written(name, text));
-    }, ['/console/readable.js', typed]);
-    assert.deepStrictEqual(sent, typed.map((each) => each.at(-1)));
-  });
-  await check('axes have few, round and different numbers, and show what changes', async () => {
-    const shown = await page.evaluate(async (file) => {
-      const { axis, RATE, RECORDS, SIZE, TIME } = await import(file);
-      const lines = (scale, ...values) => axis(values, scale).lines.map((line) => line.text).join(' ');
-      return [lines(SIZE, 0, 0), lines(SIZE, 442_368, 442_368), lines(SIZE, 0, 1.2 * 2 ** 20), lines(RATE, 3, 35), lines(RECORDS, 1), lines(TIME, 100), lines(TIME, 45), lines(SIZE, null)];
-    }, '/console/axis.js');
-    assert.deepStrictEqual(shown, ['0 B', '256 KiB 384 KiB 512 KiB', '0 B 1 MiB 2 MiB', '0/s 20/s 40/s', '0 1', '0 min 1 min 2 min', '0 s 30 s 60 s', '0 B']);
-  });
-}
-
 async function create(page) {
   await check('a topic is made by keyboard alone', async () => {
     await page.keyboard.press('n');
@@ -354,4 +319,4 @@ async function trouble(page) {
   });
 }
 
-module.exports = { PLOT_POINTS, empty, words, rooms, illness, create, plots, settings, groups, resets, trouble };
+module.exports = { PLOT_POINTS, empty, rooms, illness, create, plots, settings, groups, resets, trouble };

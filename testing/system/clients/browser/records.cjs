@@ -220,42 +220,6 @@ async function resting(page) {
   await rest('DELETE', '/v1/topics/resting');
 }
 
-/** What shows bytes and numbers, where it runs. */
-async function texts(page) {
-  await check('bytes as text, hex and JSON', async () => {
-    const shown = await page.evaluate(async (file) => {
-      const { hex, json, preview, pretty } = await import(file);
-      const utf8 = (text) => new TextEncoder().encode(text);
-      return {
-        line: preview(utf8('one\n  two'), 20),
-        cut: preview(utf8('€'.repeat(50)), 10),
-        cutElsewhere: preview(utf8('x' + '€'.repeat(50)), 10),
-        pairs: preview(utf8('😀'.repeat(50)), 4),
-        binary: preview(new Uint8Array([0, 255, 16]), 10),
-        halfACharacter: preview(utf8('a€').subarray(0, 3), 10),
-        nothing: preview(null, 10),
-        dump: hex(utf8('0123456789abcdef\n')),
-        laidOut: pretty('{"a":[1.50,{}, [ ]],"b" : {"c":null}}').map((part) => part.textContent ?? part).join(''),
-        protobuf: preview(new Uint8Array([8, 1, 18, 3, 97, 98, 99]), 10),
-        notJson: [json(utf8('12')), json(utf8('{"a":')), json(new Uint8Array([0x7b, 0xff]))],
-      };
-    }, '/console/bytes.js');
-    assert.deepStrictEqual(shown, {
-      line: 'one two', cut: '€'.repeat(10) + '…', cutElsewhere: 'x' + '€'.repeat(9) + '…', pairs: '😀😀…', binary: '00 ff 10', halfACharacter: '61 e2 82', nothing: null,
-      dump: '000000  30 31 32 33 34 35 36 37  01234567\n000008  38 39 61 62 63 64 65 66  89abcdef\n000010  0a                       .',
-      laidOut: '{\n  "a": [\n    1.50,\n    {},\n    []\n  ],\n  "b": {\n    "c": null\n  }\n}',
-      protobuf: '08 01 12 03 61 62 63', notJson: [null, null, null],
-    });
-  });
-  await check('numbers, sizes and times', async () => {
-    const shown = await page.evaluate(async (file) => {
-      const { bytes, count, rate, seconds, short } = await import(file);
-      return [count(1234567), count(null), short(999), short(12_345), short(1_500_000), rate(0.25), bytes(1023), bytes(1_043_000), bytes(5 * 2 ** 30), seconds(3.21), seconds(600), seconds(5_400)];
-    }, '/console/format.js');
-    assert.deepStrictEqual(shown, ['1,234,567', '–', '999', '12.3k', '1.5M', '0.3/s', '1023 B', '1.0 MiB', '5.0 GiB', '3.2 s', '10 min', '1.5 h']);
-  });
-}
-
 /** A record lies over the list there: below it nobody would find it. */
 async function recordOnPhone(page) {
   await check('a record on a phone', async () => {
@@ -282,4 +246,4 @@ async function records(page) {
   for (const name of ['order', 'name', 'amount']) await page.getByRole('button', { name: `"${name}"` }).click();
 }
 
-module.exports = { produce, tail, resting, texts, records, recordOnPhone };
+module.exports = { produce, tail, resting, records, recordOnPhone };

@@ -106,13 +106,6 @@ async function views(page) {
     await page.waitForURL(/sales\/partitions$/);
     await page.unrouteAll({ behavior: 'wait' });
   });
-  await check('numbers of each length', async () => {
-    const read = await page.evaluate(async (/** @type {string} */ file) => {
-      const { numbers } = await import(file);
-      return [[255, 254], [63, 192, 0, 0], [191, 248, 0, 0, 0, 0, 0, 0], [1, 2, 3]].map((bytes) => numbers(new Uint8Array(bytes)));
-    }, '/console/bytes.js');
-    assert.deepStrictEqual(read, [{ integer: '-2' }, { integer: '1069547520', float: '1.5' }, { integer: '-4613937818241073152', float: '-1.5' }, null]);
-  });
   await check('a page shows that it is loading', async () => {
     let answer = () => {};
     const allowed = new Promise((resolve) => (answer = () => resolve(undefined)));

@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { findings } from '../../main/resources/io/sluice/http/web/console/findings.js';
+
+/** The findings for a healthy cluster of one node, but for these answers. @param {any} facts */
+const found = (facts) => findings({ cluster: { controller: 1 }, nodes: [{ node: 1, live: true }], ...facts })
+  .map(({ level, title }) => `${level} ${title}`);
+
+/** @param {number[]} free bytes, every half hour @param {number} [uploaded] */
+const disk = (free, uploaded) => ({
+  details: [{ node: 1, disk: { free: free.at(-1), total: 1_024, uploaded } }],
+  history: { times: [0, 1_800_000, 3_600_000], diskFree: { 1: free } },
+});
+const FILLS = 'warn The disk of node 1 will be full in about 3.0 h: 600 B of 1.0 KiB are free';
+
+test('a healthy cluster has no finding', () => {
+  assert.deepEqual(found({}), []);
+});
+
+test('a cluster without a controller', () => {
+  assert.deepEqual(found({ cluster: { controller: null } }), ['bad The cluster has no controller']);
+});
+
+test('a disk that is nearly full', () => {
+  const details = [{ node: 1, disk: { free: 50, total: 1_024 } }];
+  assert.deepEqual(found({ details }), ['warn The disk of node 1 is nearly full: 50 B of 1.0 KiB are free']);
+});
+
+test('only steady growth predicts a full disk', () => {
+  assert.deepEqual(found(disk([800, 700, 600])), [FILLS]);
+  assert.deepEqual(found(disk([800, 800, 600])), []);
+});
+
+test('uploaded bytes do not count as growth', () => {
+  assert.deepEqual(found(disk([800, 700, 600], 190)), []);
+  assert.deepEqual(found(disk([800, 700, 600], 10)), [FILLS]);
+});
+
+test('a failing object store', () => {
+  const details = [{ node: 1, disk: { storeFailing: false } }, { node: 2, disk: { storeFailing: true } }];
+  assert.deepEqual(found({ details }), ["bad Node 2 can't use the object store"]);
+});
+
+test('a failed query is trouble, and a paused one is not', () => {
+  const queries = [{ id: 'A', state: 'failed' }, { id: 'B', state: 'paused' }];
+  assert.deepEqual(found({ queries: { queries } }), ['bad 1 SQL query has failed']);
+});
+
+test('a query that waits', () => {
+  const queries = [{ id: 'A', state: 'running', reason: 'It waits' }, { id: 'B', state: 'running' }];
+  assert.deepEqual(found({ queries: { queries } }), ['warn 1 SQL query does not advance']);
+});
+
+test('hanging and old transactions', () => {
+  const transactions = {
+    time: 400_000,
+    total: 2,
+    transactions: [{ transactionalId: 'old', started: 0 }, { transactionalId: 'new', started: 399_000 }],
+    hanging: [{ topic: 't', partition: 0 }],
+  };
+  assert.deepEqual(found({ transactions }), [
+    'bad 1 transaction hangs',
+    'warn 1 transaction has been open for more than 5 min',
+  ]);
+});
+
+test('a node that has not reported', () => {
+  const late = { total: 0, groups: [], missing: [1] };
+  assert.deepEqual(found({ late }), ['warn Node 1 has not reported its figures']);
+});
