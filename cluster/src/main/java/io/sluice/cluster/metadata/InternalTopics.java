@@ -28,6 +28,15 @@ public record InternalTopics(List<InternalTopic> all, Map<String, InternalTopic>
                         .collect(Collectors.toUnmodifiableMap(InternalTopic::topic, one -> one)));
     }
 
+    /**
+     * Whether overviews show the topic as internal. Kafka's flag is not enough, because the schemas and the state of
+     * queries lack it. The name decides, so that the console and SQL's SHOW TOPICS can apply the same rule. It has no
+     * effect on rights.
+     */
+    public static boolean isShownAsInternal(String name) {
+        return name.startsWith("__") || name.startsWith(EngineResources.QUERY_PREFIX) || name.equals("_schemas");
+    }
+
     public Optional<InternalTopic> named(String name) {
         return all.stream().filter(one -> one.topic().equals(name)).findFirst();
     }

@@ -4,6 +4,7 @@ package io.sluice.http.cluster;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.cluster.Node;
+import io.sluice.cluster.metadata.InternalTopics;
 import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.cluster.security.acl.Operation;
@@ -69,7 +70,7 @@ final class Totals {
     }
 
     private void addMetadata(Node node, TopicInfo topic, Set<Integer> live) {
-        if (!topic.internal()) {
+        if (!InternalTopics.isShownAsInternal(topic.name())) {
             topics++;
             partitions += topic.partitions().size();
         }
@@ -96,7 +97,7 @@ final class Totals {
             if (!inSync.containsAll(partition.expected()) && live.containsAll(partition.expected())) {
                 addUnderReplicated(topic);
             }
-            if (!topic.internal()) {
+            if (!InternalTopics.isShownAsInternal(topic.name())) {
                 LogView view = leader.view();
                 counted++;
                 records += view.highWatermark() - view.logStartOffset();

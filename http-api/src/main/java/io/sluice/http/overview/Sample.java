@@ -2,6 +2,7 @@
 package io.sluice.http.overview;
 
 import io.sluice.actors.group.GroupType;
+import io.sluice.cluster.metadata.InternalTopics;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.http.overview.History.Figure;
 import io.sluice.http.overview.History.SeriesId;
@@ -43,7 +44,7 @@ final class Sample {
 
     private static void add(Map<SeriesId, Double> values, TopicInfo topic, SeriesId key, double value) {
         values.put(key, value);
-        if (!topic.internal()) {
+        if (!InternalTopics.isShownAsInternal(topic.name())) {
             values.merge(new SeriesId(key.figure(), CLUSTER), value, Double::sum);
         }
     }

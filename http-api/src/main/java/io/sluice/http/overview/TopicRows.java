@@ -2,9 +2,9 @@
 package io.sluice.http.overview;
 
 import io.sluice.cluster.config.TopicConfigs;
+import io.sluice.cluster.metadata.InternalTopics;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
-import io.sluice.cluster.security.EngineResources;
 import io.sluice.cluster.security.acl.Operation;
 import io.sluice.cluster.security.acl.Resource;
 import io.sluice.http.overview.History.Figure;
@@ -66,7 +66,8 @@ record TopicRows(Exchange exchange, MetadataImage image, TopicConfigs configs, L
             }
         }
         List<Row> rows = image.topics().values().stream()
-                .filter(topic -> (internal || !isInternal(topic)) && query.finds(topic.name()))
+                .filter(topic -> internal || !InternalTopics.isShownAsInternal(topic.name()))
+                .filter(topic -> query.finds(topic.name()))
                 .filter(topic ->
                         names.map(wanted -> wanted.contains(topic.name())).orElse(true))
                 .filter(topic -> mayDescribe(Resource.topic(topic.name())))
@@ -83,11 +84,6 @@ record TopicRows(Exchange exchange, MetadataImage image, TopicConfigs configs, L
             page.put("times", history.times());
             return page;
         });
-    }
-
-    /** Kafka Streams creates the topics of SQL queries like any client. */
-    private boolean isInternal(TopicInfo topic) {
-        return topic.internal() || EngineResources.isOfQuery(Resource.topic(topic.name()), image);
     }
 
     private boolean mayDescribe(Resource resource) {
@@ -112,7 +108,7 @@ record TopicRows(Exchange exchange, MetadataImage image, TopicConfigs configs, L
         TopicInfo topic = row.topic();
         Map<String, Object> entry = new LinkedHashMap<>();
         entry.put("name", topic.name());
-        entry.put("internal", isInternal(topic));
+        entry.put("internal", InternalTopics.isShownAsInternal(topic.name()));
         entry.put("partitions", topic.partitions().size());
         entry.put("counted", row.sums().counted());
         entry.put("replicas", row.replicas());

@@ -111,6 +111,17 @@ class TotalsTest {
     }
 
     @Test
+    void theTopicsOfSchemasAndQueriesAreNotCounted() {
+        List.of("orders", "_drafts", "_schemas", "_sluice_sql_totals-changelog", "__consumer_offsets")
+                .forEach(name -> topic(name, List.of(1), 1));
+
+        assertThat(totals(new OpenCaller()))
+                .containsEntry("topics", 2L)
+                .containsEntry("partitions", 2L)
+                .containsEntry("counted", 2L);
+    }
+
+    @Test
     void theNamesHaveALimitAndTheCountsHaveNone() {
         IntStream.range(0, Totals.TROUBLED_MAX).forEach(i -> topic("app." + i, List.of(1, 3), 1));
         topic("spread", List.of(3), NOBODY);

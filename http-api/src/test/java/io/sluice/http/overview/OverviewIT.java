@@ -34,7 +34,7 @@ class OverviewIT {
     static void start(@TempDir Path data) throws Exception {
         web = Web.start(data, Map.of("sluice.history.interval.ms", "200"));
         await().until(web.node::isReady);
-        for (String topic : List.of("small 1", "Large 30", "medium 5")) {
+        for (String topic : List.of("small 1", "Large 30", "medium 5", "_schemas 1", "_sluice_sql_state 1")) {
             String[] parts = topic.split(" ", -1);
             send(
                     "POST",
@@ -94,6 +94,22 @@ class OverviewIT {
             """)
     void theNodeSearchesSortsAndPages(String list, String query, String member, String expected) throws Exception {
         assertThat(column(list, query, member)).containsExactly(expected.split(" ", -1));
+    }
+
+    @Test
+    void theListAndTheTotalsAgreeOnInternalTopics() throws Exception {
+        JsonNode cluster = Web.json(web.get("/v1/cluster?totals=true"), 200);
+
+        assertThat(column("topics", "", "name"))
+                .containsExactlyInAnyOrder("Large", "medium", "small")
+                .hasSize(cluster.at("/totals/topics").asInt());
+        assertThat(column("topics", "?internal=true&names=_schemas,_sluice_sql_state", "internal"))
+                .containsExactly("true", "true");
+    }
+
+    @Test
+    void programsStillFindTheTopicsThatKafkaClientsList() throws Exception {
+        assertThat(web.get("/v1/topics").body()).contains("_schemas", "_sluice_sql_state");
     }
 
     @Test

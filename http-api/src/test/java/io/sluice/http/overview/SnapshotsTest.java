@@ -95,6 +95,14 @@ class SnapshotsTest {
     }
 
     @Test
+    void theHistoryOfTheClusterLeavesOutInternalTopics() {
+        TopicInfo schemas = new TopicInfo(ORDERS.id(), "_schemas", false, ORDERS.partitions(), Map.of());
+
+        assertThat(Sample.of(snapshot(2_000, 30, 50), snapshot(0, 10, 10), List.of(schemas)))
+                .containsEntry(new SeriesId(Figure.BYTES, Sample.CLUSTER), 0.0);
+    }
+
+    @Test
     void theRateGoesOnDuringAnOutage() {
         assertThat(Sample.of(snapshot(2_000, 30), snapshot(0, 10), List.of(ORDERS)))
                 .containsEntry(new SeriesId(Figure.RATE, Sample.CLUSTER), 10.0)

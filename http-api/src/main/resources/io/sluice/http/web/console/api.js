@@ -81,5 +81,19 @@ export async function allPages(kind, path) {
   return all;
 }
 
+export const QUERY_PREFIX = '_sluice_sql_';
+
+/** The rule of `InternalTopics.isShownAsInternal`, for routes that don't apply it. @param {string} topic */
+export const isInternal = (topic) => topic.startsWith('__') || topic.startsWith(QUERY_PREFIX) || topic === '_schemas';
+
+/** A page of topics without the internal ones. Pages that have no others are skipped. @param {string} path */
+export async function userTopics(path) {
+  const page = await get(path);
+  const topics = page.topics.filter((/** @type {any} */ { name }) => !isInternal(name));
+  if (topics.length || !page.next) return { topics, next: page.next };
+  const [route, query] = path.split('?');
+  return userTopics(withQuery(route, { ...Object.fromEntries(new URLSearchParams(query)), after: page.next }));
+}
+
 /** The console of a node of `/v1/nodes`. */
 export const consoleOf = (node) => `${node.https ? 'https' : 'http'}://${node.http}/`;

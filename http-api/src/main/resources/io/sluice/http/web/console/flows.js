@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /** Who writes and who reads what, as a graph. It asks nobody. */
+import { isInternal, QUERY_PREFIX } from './api.js';
 import { count, plural } from './format.js';
 import { LATE_SECONDS, pageOf } from './lag.js';
 
@@ -10,9 +11,6 @@ import { LATE_SECONDS, pageOf } from './lag.js';
 export const FAN_MAX = 10;
 /** Beyond the first neighbours, the map goes on only while it has fewer boxes. */
 const BOXES_MAX = 24;
-export const QUERY_PREFIX = '_sluice_sql_';
-
-const isInternal = (/** @type {string} */ name) => name.startsWith('__') || name.startsWith(QUERY_PREFIX);
 
 export class Flows {
   /** @type {Map<string, Box>} */

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 /** The map of the data: all of a small cluster, or the neighbours of one thing. The console loads this file when the page is first opened. */
-import { withQuery } from './api.js';
+import { QUERY_PREFIX, withQuery } from './api.js';
 import { h, renew, say } from './dom.js';
-import { FAN_MAX, Flows, QUERY_PREFIX } from './flows.js';
+import { FAN_MAX, Flows } from './flows.js';
 import { count } from './format.js';
 import { failureLine } from './forms.js';
 import { searchBox } from './list.js';

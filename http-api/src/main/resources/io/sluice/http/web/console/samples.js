@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /** What the page knows of the cluster. It asks every two seconds, as long as somebody looks. Where asking takes long it asks less often. */
-import { allPages, get, listPath, withQuery } from './api.js';
+import { allPages, get, listPath, userTopics, withQuery } from './api.js';
 import { lagOf } from './lag.js';
 import { KEPT_MS, Series, SHORTEST_MS } from './series.js';
 
@@ -114,7 +114,7 @@ class Samples extends EventTarget {
     return this.#answers.get(path);
   }
 
-  /** A page of topics as REST describes them, with sums. */
+  /** A page of the users' topics as REST describes them, with sums. */
   topics(query = {}) {
     return this.read(topicsPath(query), this.#loadTopics);
   }
@@ -188,7 +188,7 @@ class Samples extends EventTarget {
     return this.#answers.get(path);
   }
 
-  #loadTopics = async (path) => this.#withSums(await get(path));
+  #loadTopics = async (path) => this.#withSums(await userTopics(path));
 
   #withSums(page) {
     const at = Date.now();

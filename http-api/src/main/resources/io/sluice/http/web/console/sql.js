@@ -87,7 +87,7 @@ class SqlPage {
     this.#writeWanted();
     this.#showSources();
     const taken = new Set(this.#sources.map((source) => source.topic));
-    const free = (samples.topics({ offsets: 'here', limit: 50 }).value?.topics ?? []).filter((topic) => !taken.has(topic.name) && !topic.name.startsWith('_') && may('READ', topic));
+    const free = (samples.topics({ offsets: 'here', limit: 50 }).value?.topics ?? []).filter((topic) => !taken.has(topic.name) && may('READ', topic));
     this.#topics.hidden = !free.length;
     renew(this.#topicList, free.slice(0, TOPICS_MAX).map((topic) => topic.name), (name) => h('button', {
       type: 'button', class: 'link', title: 'Write its CREATE STREAM', onclick: () => {

@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: Apache-2.0
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { userTopics } from '../../main/resources/io/sluice/http/web/console/api.js';
+
+test('a page has no internal topics, and is not empty because of them', async (t) => {
+  const pages = {
+    'v1/topics?limit=2&after=A': { topics: [{ name: '__beat' }, { name: '_schemas' }], next: '_schemas' },
+    'v1/topics?limit=2&after=_schemas': { topics: [{ name: '_sluice_sql_a' }, { name: '_todo' }], next: '_todo' },
+  };
+  t.mock.method(globalThis, 'fetch', async (/** @type {string} */ path) => Response.json(pages[path]));
+
+  assert.deepEqual(await userTopics('v1/topics?limit=2&after=A'), { topics: [{ name: '_todo' }], next: '_todo' });
+});

@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: Apache-2.0
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { Flows } from '../../main/resources/io/sluice/http/web/console/flows.js';
+
+test('the map leaves out internal topics', () => {
+  const topics = ['orders', '_schemas', '_sluice_sql_state', '__consumer_offsets'].map((topic) => ({ topic }));
+  const groups = [{ group: 'backup', members: 1, topics }];
+
+  const flows = Flows.of({ groups, connectors: [], connectorTopics: [], queries: [], sources: [] });
+
+  assert.deepEqual([...flows.boxes.keys()], ['group backup', 'topic orders']);
+});
