@@ -15,7 +15,10 @@ import java.util.regex.Pattern;
  */
 final class JoinModules {
     private static final Pattern FROM = Pattern.compile("(?m)^(\\w+ \\{ \\w+(?:, \\w+)* }) from '\\./([\\w.-]+)';\n");
-    private static final Pattern DROPPED = Pattern.compile("(?m)^(// SPDX.*\n|/\\*\\* @import .*\n|export )");
+    private static final Pattern DROPPED = Pattern.compile("(?m)^(// SPDX.*\n|export )");
+
+    /** Users get the documentation and the types from sluice.d.ts, so pages need not load them. */
+    private static final Pattern JSDOC = Pattern.compile("(?s)/\\*\\*\\s.*?\\*/\\s*");
 
     private final Set<Path> seen = new HashSet<>();
     private final StringBuilder joined = new StringBuilder();
@@ -38,7 +41,7 @@ final class JoinModules {
             Path imported = module.resolveSibling(imports.group(2));
             if (seen.add(imported)) {
                 appendImportsOf(imported);
-                joined.append(body(imported));
+                joined.append('\n').append(body(imported).stripLeading());
             }
         }
     }
@@ -48,7 +51,7 @@ final class JoinModules {
         if (body.lines().anyMatch(line -> line.startsWith("import "))) {
             throw new IllegalArgumentException(module + ": write each import as import { a, b } from './file.js';");
         }
-        return DROPPED.matcher(body).replaceAll("");
+        return JSDOC.matcher(DROPPED.matcher(body).replaceAll("")).replaceAll("");
     }
 
     private static String read(Path module) throws IOException {
