@@ -28,4 +28,4 @@ async function proxy() {
   return `http://127.0.0.1:${/** @type {net.AddressInfo} */ (server.address()).port}${PREFIX}`;
 }
 
-module.exports = { PREFIX, proxy };
+module.exports = { proxy };
