@@ -44,6 +44,8 @@ final class EarlierVersion {
                     "-B",
                     "-q",
                     "-Dexec.skip",
+                    "-Dmaven.javadoc.skip",
+                    "-Dmaven.source.skip",
                     "-f",
                     folder.toString(),
                     "-Pquick",
