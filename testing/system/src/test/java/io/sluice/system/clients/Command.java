@@ -3,6 +3,7 @@ package io.sluice.system.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.testing.QuickJvm;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -35,13 +36,11 @@ public record Command(List<String> words, Map<String, String> environment, Durat
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx256m",
                 "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UnlockDiagnosticVMOptions",
-                "-XX:-BytecodeVerificationRemote",
                 "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
                 "-Dlog4j2.configurationFile=" + Installed.program("kafka-tools/log4j2.properties"),
                 "-cp",
                 jars + "/classes:" + jars + "/*"));
+        command.addAll(List.of(QuickJvm.OPTIONS.split(" ", -1)));
         command.addAll(Arrays.asList(words));
         return new Command(List.copyOf(command), Map.of(), ENDS_WITHIN);
     }

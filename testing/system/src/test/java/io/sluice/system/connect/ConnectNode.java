@@ -34,8 +34,7 @@ public final class ConnectNode implements AutoCloseable {
     public static final ObjectMapper JSON = new ObjectMapper();
 
     /** For JVMs that live only seconds. */
-    public static final String QUICK_JVM =
-            QuickJvm.OPTIONS + " -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote";
+    public static final String QUICK_JVM = QuickJvm.OPTIONS;
 
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
