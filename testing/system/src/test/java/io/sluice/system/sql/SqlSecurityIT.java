@@ -64,7 +64,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Whose rights statements and queries have, on one node with logins and ACLs. Ann and Bob each have the topics that begin
  * with their name. Wild has every ACL, but is no super user.
  */
-@Tag("soak")
+@Tag("slow")
 @Tag("sql")
 class SqlSecurityIT {
     private static final String PLAIN = "org.apache.kafka.common.security.plain.PlainLoginModule required ";
