@@ -21,9 +21,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The limits that only a node has, each with a small value. The module {@code sql} tests those of statements and rows. */
-@Tag("soak")
+@Tag("slow")
 @Tag("sql")
 class SqlLimitsIT {
+    private static final String TEXTS = "CREATE STREAM texts (k STRING KEY, text STRING)"
+            + " WITH (kafka_topic = 'texts', partitions = 1, value_format = 'JSON')";
+
     @RegisterExtension
     static final Clusters CLUSTERS = new Clusters();
 
@@ -40,10 +43,14 @@ class SqlLimitsIT {
                         .set("sluice.sql.statements.max", 5)
                         .set("sluice.sql.catalog.bytes.max", 300_000)
                         .set("sluice.sql.queries.per.user.max", 1)
+                        .set("sluice.sql.live.per.user.max", 2)
+                        .set("sluice.sql.lookups.max", 2)
+                        .set("sluice.sql.lookup.timeout.ms", 90_000)
                         .set("sluice.sql.result.bytes.max", 150_000))
                 .node(1));
         sql.run(
                 "CREATE STREAM notes (at BIGINT, text STRING) WITH (kafka_topic = 'notes', partitions = 1, value_format = 'JSON', timestamp = 'at')");
+        sql.run(TEXTS);
     }
 
     @Test
@@ -96,22 +103,21 @@ class SqlLimitsIT {
 
     @Test
     void lookupsHaveAMostNumberAtOnce() throws Exception {
-        SqlNode node = with(Map.of("sluice.sql.lookups.max", 2, "sluice.sql.lookup.timeout.ms", 90_000));
         List<FutureTask<String>> waiting = new ArrayList<>();
         for (int count = 1; count <= 2; count++) {
-            assertThat(node.refusal("SELECT * FROM texts")).isEqualTo("accepted");
-            waiting.add(new FutureTask<>(() -> node.refusal("ASSERT TOPIC gate TIMEOUT 90 SECONDS")));
+            assertThat(sql.refusal("SELECT * FROM texts")).isEqualTo("accepted");
+            waiting.add(new FutureTask<>(() -> sql.refusal("ASSERT TOPIC gate TIMEOUT 90 SECONDS")));
             new Thread(waiting.get(count - 1)).start();
-            await().until(() -> node.node().metric("sluice_sql_lookups") == waiting.size());
+            await().until(() -> sql.node().metric("sluice_sql_lookups") == waiting.size());
         }
 
-        assertThat(node.refusal("SELECT * FROM texts")).contains("lookups.max");
+        assertThat(sql.refusal("SELECT * FROM texts")).contains("lookups.max");
 
-        node.node().post("/v1/topics", "{\"name\": \"gate\"}");
+        sql.node().post("/v1/topics", "{\"name\": \"gate\"}");
         for (FutureTask<String> one : waiting) {
             assertThat(one.get()).isEqualTo("accepted");
         }
-        assertThat(node.refusal("SELECT * FROM texts")).isEqualTo("accepted");
+        assertThat(sql.refusal("SELECT * FROM texts")).isEqualTo("accepted");
     }
 
     @Test
@@ -151,29 +157,28 @@ class SqlLimitsIT {
 
     @Test
     void aUserHasAMostNumberOfLiveRunsAndOneEndsAfterItsLastReader() throws Exception {
-        SqlNode node = with(Map.of("sluice.sql.live.per.user.max", 2));
         String third = "SELECT k, text FROM texts EMIT CHANGES";
-        try (Stream<String> kept = node.follow("SELECT k FROM texts EMIT CHANGES", "")) {
+        try (Stream<String> kept = sql.follow("SELECT k FROM texts EMIT CHANGES", "")) {
             String left;
-            try (Stream<String> second = node.follow("SELECT text FROM texts EMIT CHANGES", "")) {
+            try (Stream<String> second = sql.follow("SELECT text FROM texts EMIT CHANGES", "")) {
                 left = id(second);
-                assertThat(outcome(node.follow("SELECT text FROM texts EMIT CHANGES", "")))
+                assertThat(outcome(sql.follow("SELECT text FROM texts EMIT CHANGES", "")))
                         .contains(run(left));
-                assertThat(outcome(node.follow(third, ""))).contains("live.per.user.max");
-                assertThat(node.node().get("/v1/topics?internal=true").toString())
+                assertThat(outcome(sql.follow(third, ""))).contains("live.per.user.max");
+                assertThat(sql.node().get("/v1/topics?internal=true").toString())
                         .contains(run(left));
             }
 
             // The node notices a closed connection when it writes.
-            node.run("INSERT INTO texts VALUES ('a', 'a'); INSERT INTO texts VALUES ('b', 'b')");
-            await().atMost(Duration.ofMinutes(3)).until(() -> !node.node()
+            sql.run("INSERT INTO texts VALUES ('a', 'a'); INSERT INTO texts VALUES ('b', 'b')");
+            await().atMost(Duration.ofMinutes(3)).until(() -> !sql.node()
                     .get("/v1/topics?internal=true")
                     .toString()
                     .contains(run(left)));
 
-            assertThat(outcome(node.follow("SELECT text FROM texts EMIT CHANGES", left)))
+            assertThat(outcome(sql.follow("SELECT text FROM texts EMIT CHANGES", left)))
                     .contains("run-gone");
-            node.run("INSERT INTO texts VALUES ('still', 'x')");
+            sql.run("INSERT INTO texts VALUES ('still', 'x')");
             assertThat(kept.anyMatch(line -> line.contains("still"))).isTrue();
         }
     }
@@ -210,8 +215,7 @@ class SqlLimitsIT {
                     builder.voters(1).set("sluice.sql.java.options", QuickJvm.OPTIONS);
                 })
                 .node(1));
-        node.run("CREATE STREAM texts (k STRING KEY, text STRING)"
-                + " WITH (kafka_topic = 'texts', partitions = 1, value_format = 'JSON')");
+        node.run(TEXTS);
         return node;
     }
 
