@@ -23,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What happens to a worker when its node stops and starts, and when it can't run. */
 @Tag("connect")
-@Tag("soak")
 class WorkerRestartIT {
     @TempDir
     Path data;
