@@ -28,7 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Three nodes with HTTPS, whose workers call each other through them. */
 @Tag("connect")
-@Tag("soak")
 class WorkerClusterIT {
     private static final List<String> SOURCES = List.of("s1", "s2", "s3");
 
