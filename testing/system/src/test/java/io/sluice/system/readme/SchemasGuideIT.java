@@ -17,7 +17,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The parts of docs/guides/schemas.md that need Connect. {@link GuidesIT} runs the others. */
 @Tag("connect")
-@Tag("soak")
 class SchemasGuideIT {
     private static final String MOVE = "## Move from";
 
