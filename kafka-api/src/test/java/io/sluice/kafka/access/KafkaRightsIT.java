@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Sends the requests of {@link RightsIT} to Apache Kafka with its StandardAuthorizer, and compares the answers. Run {@code bench/setup.sh} first,
  * or name a directory with Kafka's jars in {@code -Dsluice.kafka.libs}.
  */
-@Tag("soak")
+@Tag("slow")
 class KafkaRightsIT {
     private static final Path LIBS = Path.of(System.getProperty("sluice.kafka.libs", "../bench/target/kafka"));
 
