@@ -22,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Follows docs/guides/two-data-centres.md with two nodes, each with its own worker. */
 @Tag("connect")
-@Tag("soak")
 class TwoDataCentresIT {
     private static final String LOOK_OFTEN = "refresh.topics.interval.seconds=1";
 
@@ -70,6 +69,7 @@ class TwoDataCentresIT {
     }
 
     @Test
+    @Tag("soak")
     void aMirrorWithTheNameOfADeletedOneBeginsAgain() throws Exception {
         // Given a mirror that was brought up to date, and deleted with its copy
         east.create("orders", 1, Map.of());
@@ -91,6 +91,7 @@ class TwoDataCentresIT {
     }
 
     @Test
+    @Tag("soak")
     void aRecordThatFitsOnlyCompressedHoldsTheMirrorUpAndIsNotLost() throws Exception {
         // Given
         east.create("orders", 1, Map.of());
