@@ -215,7 +215,6 @@ class ConnectorsIT {
 
     @Test
     @Order(6)
-    @Tag("soak")
     void theHeartbeatOfTheGuideMovesTheSlotOfAQuietTable() throws Exception {
         // Given
         sql("CREATE PUBLICATION sluice_quiet FOR TABLE stock");
