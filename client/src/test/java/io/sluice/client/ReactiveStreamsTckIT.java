@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.opentest4j.TestAbortedException;
 import org.testng.ITestNGListener;
@@ -20,7 +19,6 @@ import org.testng.TestNG;
  * The Reactive Streams specification's own tests. They are written for TestNG, which runs here inside of JUnit; each of their methods is a test of this
  * class, and that there are as many as the specification has is one too.
  */
-@Tag("slow")
 class ReactiveStreamsTckIT {
     @TestFactory
     List<DynamicTest> rowPublisher() {

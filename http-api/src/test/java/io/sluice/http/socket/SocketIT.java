@@ -25,7 +25,6 @@ import java.util.Random;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,7 +33,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Real sockets, the JDK's client and one by hand, in front of a log in memory. */
 @Timeout(300)
-@Tag("slow")
 class SocketIT {
     private static final int PARTITIONS = 3;
     private static final int RECORDS = 1_000;

@@ -21,13 +21,11 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.serialization.StringSerializer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node that stops has others lead before it goes. */
-@Tag("slow")
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
 class HandOverIT {
     private static final int PARTITIONS = 9;

@@ -51,7 +51,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The SASL states of a connection, seen from a socket and from the Java client. */
-@Tag("slow")
 class SaslIT {
     private static final String PLAIN = "org.apache.kafka.common.security.plain.PlainLoginModule required ";
     private static final String ALICE = "\0alice\0secret";
