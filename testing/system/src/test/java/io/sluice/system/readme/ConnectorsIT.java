@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.sluice.system.clients.Installed;
 import io.sluice.system.connect.ConnectNode;
 import io.sluice.testing.Checkout;
 import java.io.IOException;
@@ -14,9 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -26,12 +23,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code sluice connect} with a real PostgreSQL: the README's example, bad input, and the guide, which continues the example. */
+/** {@code sluice connect} with a real PostgreSQL: the guide's first example, bad input, and the rest of the guide. */
 @Tag("connect")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ConnectorsIT {
-    static final Pattern SECTION = Pattern.compile("(?s)## From a database to a page\n.*?\n(?=## )");
-
     private static final String SHOP = "postgres://debezium@127.0.0.1/shop";
     private static final String CREATE = "./sluice connect create ";
 
@@ -39,15 +34,14 @@ class ConnectorsIT {
     private static Path folder;
 
     private static NewUser user;
-    private static String readme;
+    private static String firstExample;
     private static List<Step> guide;
 
     @BeforeAll
     static void start() throws Exception {
-        Matcher section = SECTION.matcher(Files.readString(Checkout.file("README.md")));
-        assertThat(section.find()).isTrue();
-        readme = section.group();
-        guide = Step.of(Files.readString(Checkout.file("docs/guides/connectors.md")));
+        String text = Files.readString(Checkout.file("docs/guides/connectors.md"));
+        firstExample = text.substring(0, text.indexOf("## Write to another system"));
+        guide = Step.of(text);
         user = new NewUser(folder);
         user.export("PGHOST", folder.resolve("postgres").toString());
         user.export("PGUSER", "postgres");
@@ -55,20 +49,18 @@ class ConnectorsIT {
         user.export("SLUICE_JAVA_OPTS", ConnectNode.QUICK_JVM);
 
         Terminal postgres = postgres("postgres", "-c wal_level=logical");
-        Terminal pages = user.type("python3 -m http.server --bind 127.0.0.1 --directory examples");
         Terminal node = user.type("./sluice start");
         // All plugins at once, because a later one would restart the worker.
-        for (String install : Stream.concat(Step.of(readme).stream(), guide.stream())
+        for (String install : guide.stream()
                 .filter(ConnectorsIT::installs)
                 .map(Step::commands)
-                .distinct()
                 .toList()) {
             user.typeOnline(install).awaitEnd();
         }
         postgres.awaitOutput(Pattern.compile("ready to accept connections"));
-        pages.awaitOutput(Pattern.compile("Serving HTTP"));
+        user.serveExamples();
         node.awaitOutput(Pattern.compile(" ready: "));
-        user.follow(Step.of(readme).get(0));
+        user.follow(Step.of(firstExample).get(0));
     }
 
     @AfterAll
@@ -78,9 +70,9 @@ class ConnectorsIT {
 
     @Test
     @Order(1)
-    void theReadmeBringsATableIntoAPage() throws Exception {
+    void theGuideBringsATableIntoAPage() throws Exception {
         // When: the first step has created the table
-        for (Step step : Step.of(readme).stream().skip(1).toList()) {
+        for (Step step : Step.of(firstExample).stream().skip(1).toList()) {
             long began = System.nanoTime();
             follow(step);
             if (step.commands().startsWith(CREATE)) {
@@ -88,15 +80,12 @@ class ConnectorsIT {
                         + Duration.ofNanos(System.nanoTime() - began).toMillis() + " ms");
             }
         }
-        Terminal page = user.type("node --no-warnings --experimental-websocket "
-                + Installed.program("browser/without-browser.mjs") + " http://127.0.0.1:8000/stock.html");
+        Terminal page = user.browse("stock.html", firstExample);
 
-        // Then: the change of the README, and one that happens while the page is open
+        // Then: the change of the guide, and one that happens while the page is open
         page.awaitOutput(Pattern.compile("\"apples\",\"quantity\":9}"));
         sql("INSERT INTO stock VALUES ('plums', 3)");
         page.awaitOutput(Pattern.compile("(?s)\"pears\",\"quantity\":20}.*\"plums\",\"quantity\":3}"));
-        String example = Files.readString(Checkout.file("examples/stock.html"));
-        assertThat(readme).contains(example.substring(example.indexOf("<ol")));
     }
 
     @Test
@@ -141,7 +130,7 @@ class ConnectorsIT {
     @Order(3)
     void theGuideContinuesAndEndsWithStatementsThatRemoveTheSlot() throws Exception {
         // Given
-        List<String> done = Step.of(readme).stream().map(Step::commands).toList();
+        List<String> done = Step.of(firstExample).stream().map(Step::commands).toList();
 
         // When
         for (Step step : guide) {

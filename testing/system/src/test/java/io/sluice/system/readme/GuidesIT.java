@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -47,7 +48,13 @@ class GuidesIT {
         follow(steps("clients.md"));
         user.export("SLUICE_JAVA_OPTS", ConnectNode.QUICK_JVM);
         follow(Step.of(SchemasGuideIT.part("# Schemas", "## Connectors")));
-        follow(Step.of(queues.substring(0, queues.indexOf("## Java\n"))));
+        follow(Step.of(queues.substring(0, queues.indexOf("## Kafka clients\n"))));
+        String worker = Files.readString(Checkout.file("examples/Invoices.java"));
+        assertThat(queues).contains(worker.substring(worker.indexOf("public class")));
+        user.stop("worker.mjs");
+        user.serveExamples();
+        user.type("echo fifth | ./sluice produce invoices").awaitEnd();
+        user.browse("invoices.html", queues).awaitOutput(Pattern.compile("fifth\n"));
     }
 
     @Test
@@ -61,8 +68,8 @@ class GuidesIT {
         follow(steps("security.md").subList(0, 2));
         Files.createSymbolicLink(folder.resolve("node_modules"), INSTALLED.resolve("kafkajs/node_modules"));
 
-        // When
-        follow(steps("kafka-clients.md"));
+        // When: ReadmeIT runs the first step, which needs a broker without security
+        follow(steps("kafka-clients.md").stream().skip(1).toList());
 
         // Then: Java, kcat, two libraries for Python, and Node
         user.follow(new Step("./sluice consume orders --client-config client.properties", false, "hello\n".repeat(5)));

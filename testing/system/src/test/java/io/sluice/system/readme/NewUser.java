@@ -3,6 +3,7 @@ package io.sluice.system.readme;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.system.clients.Installed;
 import io.sluice.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,6 +51,19 @@ final class NewUser {
     /** For commands that download something, which the private network does not allow. */
     Terminal typeOnline(String commands) throws IOException {
         return open(List.of(), commands);
+    }
+
+    void serveExamples() throws Exception {
+        follow(new Step("python3 -m http.server --bind 127.0.0.1 --directory examples", true, "Serving HTTP"));
+    }
+
+    /** Opens an example that the text shows and links to. Node takes the place of a browser, and prints what the page displays. */
+    Terminal browse(String example, String text) throws IOException {
+        String address = "http://127.0.0.1:8000/" + example;
+        String code = Files.readString(Checkout.file("examples/" + example));
+        assertThat(text).contains(address, code.substring(code.indexOf("<script")));
+        return type("node --no-warnings --experimental-websocket " + Installed.program("browser/without-browser.mjs")
+                + " " + address);
     }
 
     /** Sets a variable for all later terminals. */

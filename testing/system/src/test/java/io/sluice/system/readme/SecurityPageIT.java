@@ -20,9 +20,31 @@ class SecurityPageIT {
         assertThat(steps).isNotEmpty();
         NewUser user = new NewUser(folder);
         try {
+            // Given: a node that has run without security
+            user.follow(new Step("./sluice start", true, "Sluice ... ready"));
+            user.type("echo kept | ./sluice produce greetings").awaitEnd();
+            user.stop("./sluice start");
+
+            // When
             for (Step step : steps) {
                 user.follow(step);
             }
+
+            // Then: the commands that init has printed work, and the record is still there
+            List<String> printed = user.terminal("security init")
+                    .screen()
+                    .lines()
+                    .filter(line -> line.startsWith("  "))
+                    .map(String::strip)
+                    .toList();
+            assertThat(steps.get(1).commands()).isEqualTo(printed.get(0) + "\n");
+            user.type(printed.get(1)).awaitEnd();
+            user.type("curl -sS --fail --cacert secure/ca.pem -u admin:$(cat secure/admin.password)"
+                            + " https://localhost:8080/v1/topics/greetings")
+                    .awaitEnd();
+            String login = " --client-config secure/client.properties";
+            user.follow(new Step("./sluice consume greetings" + login, false, "kept\n"));
+            user.follow(new Step("./sluice connect list" + login, false, "no connectors yet...\n"));
         } finally {
             user.close();
         }

@@ -7,16 +7,18 @@ import io.sluice.testing.Checkout;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** docs/guides/sql.md from top to bottom, and then a case on the same node. {@link ReadmeIT} has a shorter example. */
+/** docs/guides/sql.md from top to bottom, and then a case on the same node. */
 @Tag("slow")
 class SqlGuideIT {
     @Test
     void itsCommandsDoWhatItShows(@TempDir Path folder) throws Exception {
-        List<Step> steps = Step.of(Files.readString(Checkout.file("docs/guides/sql.md")));
+        String guide = Files.readString(Checkout.file("docs/guides/sql.md"));
+        List<Step> steps = Step.of(guide);
         assertThat(steps).isNotEmpty();
         NewUser user = new NewUser(folder);
         try {
@@ -37,6 +39,10 @@ class SqlGuideIT {
                     test + " || true",
                     false,
                     "FAIL ...: The topic orders exists already on this cluster\n0 passed, 1 failed\n"));
+
+            user.serveExamples();
+            user.browse("count.html", guide)
+                    .awaitOutput(Pattern.compile("2 greetings, the longest has 11 characters\n"));
         } finally {
             user.close();
         }
