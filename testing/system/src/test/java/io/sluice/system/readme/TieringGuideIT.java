@@ -13,46 +13,75 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Properties;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows docs/guides/tiering.md from an empty bucket to a restore, with a real S3 server and ports of its own. */
+/** Follows docs/guides/tiering.md up to a restore, with a folder and with a real S3 server, on ports of its own. */
 @Tag("slow")
 class TieringGuideIT {
-    @Test
-    void aLostNodeComesBackFromTheBucket(@TempDir Path folder, @TempDir Path storage) throws Exception {
+    @TempDir
+    private Path folder;
+
+    private NewUser user;
+    private String guide;
+
+    @BeforeEach
+    void open() throws Exception {
         List<Integer> ports = ReservedPorts.next(2);
         String addresses = " --kafka 127.0.0.1:" + ports.get(0) + " --http 127.0.0.1:" + ports.get(1);
-        NewUser user = new NewUser(folder);
+        guide = Files.readString(Checkout.file("docs/guides/tiering.md"))
+                .replace("./sluice start", "./sluice start" + addresses);
+        user = new NewUser(folder);
+        user.export("SLUICE_BOOTSTRAP", "127.0.0.1:" + ports.get(0));
+        user.export("SLUICE_JAVA_OPTS", QuickJvm.OPTIONS + " -Daws.disableEc2Metadata=true");
+    }
+
+    @AfterEach
+    void close() throws Exception {
+        user.close();
+    }
+
+    @Test
+    void aLostNodeComesBackFromTheFolder() throws Exception {
+        // Given
+        follow("## Start with a folder", "## Restore");
+        await().until(() -> Files.exists(folder.resolve("history/" + backupKey())));
+        user.stop("sluice start");
+
+        // When and then
+        follow("## Restore", "## Use a bucket");
+    }
+
+    @Test
+    void aLostNodeComesBackFromTheBucket(@TempDir Path storage) throws Exception {
         try (SeaweedFs s3 = new SeaweedFs(storage)) {
-            String guide = Files.readString(Checkout.file("docs/guides/tiering.md"))
-                    .replace("s3://archive/", "s3://" + SeaweedFs.BUCKET + "/")
+            // Given
+            guide = guide.replace("s3://archive/", "s3://" + SeaweedFs.BUCKET + "/")
                     .replace("https://s3.example.com", s3.endpoint())
                     .replace("ACCESS_KEY", SeaweedFs.ACCESS_KEY)
-                    .replace("SECRET_KEY", SeaweedFs.SECRET_KEY)
-                    .replace("./sluice start", "./sluice start" + addresses);
-            user.export("SLUICE_BOOTSTRAP", "127.0.0.1:" + ports.get(0));
-            user.export("SLUICE_JAVA_OPTS", QuickJvm.OPTIONS + " -Daws.disableEc2Metadata=true");
-            int restore = guide.indexOf("## Restore");
-
-            // Given
-            follow(user, guide.substring(0, restore));
-            Properties node = new Properties();
-            node.load(new StringReader(Files.readString(folder.resolve("data/node.properties"))));
-            await().until(() -> s3.has("sluice/" + node.getProperty("cluster.id") + "/backup/metadata"));
+                    .replace("SECRET_KEY", SeaweedFs.SECRET_KEY);
+            follow("## Use a bucket", "## Grant permissions");
+            follow("<!-- keeps running -->", "## Restore");
+            await().until(() -> s3.has("sluice/" + backupKey()));
             user.stop("sluice start");
 
             // When and then
-            follow(user, guide.substring(restore));
-        } finally {
-            user.close();
+            follow("## Restore", "## Use a bucket");
         }
     }
 
-    private static void follow(NewUser user, String part) throws Exception {
-        List<Step> steps = Step.of(part);
-        assertThat(steps).hasSizeGreaterThan(1);
+    private String backupKey() throws Exception {
+        Properties node = new Properties();
+        node.load(new StringReader(Files.readString(folder.resolve("data/node.properties"))));
+        return node.getProperty("cluster.id") + "/backup/metadata";
+    }
+
+    private void follow(String from, String to) throws Exception {
+        List<Step> steps = Step.of(guide.substring(guide.indexOf(from), guide.indexOf(to)));
+        assertThat(steps).isNotEmpty();
         for (Step step : steps) {
             Terminal terminal = user.typeOnline(step.commands());
             if (step.keepsRunning()) {
