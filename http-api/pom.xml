@@ -70,7 +70,7 @@
                   <message>The two protocols know nothing of each other, nor of the program around them (docs/internals/architecture.md, section 2)</message>
                   <excludes>
                     <exclude>io.sluice:sluice-kafka-api</exclude>
-                    <exclude>io.sluice:sluice-deploy</exclude>
+                    <exclude>io.sluice:sluice-server</exclude>
                     <exclude>org.apache.kafka:*:*:*:compile</exclude>
                     <exclude>io.netty:*</exclude>
                   </excludes>

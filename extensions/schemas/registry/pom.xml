@@ -36,7 +36,7 @@
                   <message>The registry uses the node, not Kafka's protocol</message>
                   <excludes>
                     <exclude>org.apache.kafka:*:*:*:compile</exclude>
-                    <exclude>io.sluice:sluice-deploy</exclude>
+                    <exclude>io.sluice:sluice-server</exclude>
                   </excludes>
                 </bannedDependencies>
               </rules>

@@ -36,7 +36,7 @@
                   <excludes>
                     <exclude>org.apache.kafka:*:*:*:compile</exclude>
                     <exclude>io.sluice:sluice-sql</exclude>
-                    <exclude>io.sluice:sluice-deploy</exclude>
+                    <exclude>io.sluice:sluice-server</exclude>
                   </excludes>
                 </bannedDependencies>
               </rules>

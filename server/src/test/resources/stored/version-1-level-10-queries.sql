@@ -1,4 +1,4 @@
--- This script wrote both version-1-level-10-*queries.zip. deploy/README.md says how to run it.
+-- This script wrote both version-1-level-10-*queries.zip. server/README.md says how to run it.
 -- The keys ann, bob, eve and north are in partition 0. The keys ben, cat, dan, south and west are in partition 1.
 
 CREATE STREAM orders (id STRING KEY, shop STRING, amount INT) WITH (kafka_topic = 'orders', partitions = 2, value_format = 'JSON');

@@ -14,6 +14,8 @@ import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemKind;
 import io.sluice.http.route.Right;
 import io.sluice.http.route.Routes;
+import io.sluice.http.service.HttpApi;
+import io.sluice.http.service.HttpServices;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -31,7 +33,7 @@ import java.util.regex.Pattern;
  * The console: a page at {@code /} and what it is made of below {@code /console}. It has no build step: the browser gets the files as they are in the
  * sources. All that it shows it gets from REST and WebSocket, as any other client.
  */
-public final class ConsoleRoutes implements Routes {
+public final class ConsoleRoutes implements HttpApi, Routes {
     /** The page. */
     static final String PAGE = "index.html";
 
@@ -147,6 +149,16 @@ public final class ConsoleRoutes implements Routes {
 
     /** A file is read when it is first asked for, as a class is, so a node whose console nobody opens does not pay for it. */
     private final Map<String, Asset> assets = new ConcurrentHashMap<>();
+
+    @Override
+    public Routes routes(HttpServices http) {
+        return this;
+    }
+
+    @Override
+    public boolean needsReadyNode() {
+        return false;
+    }
 
     @Override
     public List<Endpoint> endpoints() {

@@ -42,7 +42,6 @@ import io.sluice.http.stream.StreamRoutes;
 import io.sluice.http.topic.TopicRoutes;
 import io.sluice.http.transaction.OpenTransactionRoutes;
 import io.sluice.http.transaction.TransactionRoutes;
-import io.sluice.http.web.ConsoleRoutes;
 import io.sluice.http.web.ScriptRoutes;
 import java.util.List;
 import java.util.function.Supplier;
@@ -53,10 +52,16 @@ final class AllRoutes {
     private AllRoutes() {}
 
     static List<Endpoint> of(HttpServices services, OverviewRoutes overview, List<HttpApi> apis) {
-        Stream<Endpoint> served = Stream.concat(
-                served(services, overview), apis.stream().flatMap(api -> endpoints(api.routes(services))));
-        return Stream.concat(always(services, apis), served.map(endpoint -> whenReady(services.node(), endpoint)))
+        Stream<Endpoint> own = Stream.concat(
+                always(services, apis),
+                served(services, overview).map(endpoint -> whenReady(services.node(), endpoint)));
+        return Stream.concat(own, apis.stream().flatMap(api -> addedBy(api, services)))
                 .toList();
+    }
+
+    private static Stream<Endpoint> addedBy(HttpApi api, HttpServices services) {
+        return endpoints(api.routes(services))
+                .map(endpoint -> api.needsReadyNode() ? whenReady(services.node(), endpoint) : endpoint);
     }
 
     /** What needs no cluster. */
@@ -71,8 +76,7 @@ final class AllRoutes {
                 new SessionRoutes(
                         services.node(), services.logins(), services.bodies(), services.memory(), services.clock()),
                 new TicketRoutes(services.tickets()),
-                new ScriptRoutes(),
-                new ConsoleRoutes());
+                new ScriptRoutes());
     }
 
     private static Stream<Endpoint> served(HttpServices services, OverviewRoutes overview) {

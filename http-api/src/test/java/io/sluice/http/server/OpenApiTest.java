@@ -15,6 +15,7 @@ import io.sluice.http.route.Endpoint;
 import io.sluice.http.route.Json;
 import io.sluice.http.route.MemoryBudget;
 import io.sluice.http.route.ProblemKind;
+import io.sluice.http.service.HttpApi;
 import io.sluice.http.service.HttpServices;
 import io.sluice.http.socket.SocketOptions;
 import io.sluice.http.socket.Sockets;
@@ -43,11 +44,16 @@ class OpenApiTest {
             (proxy, method, arguments) -> switch (method.getName()) {
                 case "settings" -> BrokerSettings.defaults();
                 case "id" -> 1;
+                case "isReady" -> false;
                 case "service" -> (QueueService) () -> null;
                 default -> null;
             });
 
     static List<Endpoint> endpoints() {
+        return endpoints(Web.APIS);
+    }
+
+    static List<Endpoint> endpoints(List<HttpApi> apis) {
         HttpServices services = new HttpServices(
                 NODE,
                 null,
@@ -65,7 +71,7 @@ class OpenApiTest {
                 Runnable::run,
                 InstantSource.system(),
                 new PrometheusMeterRegistry(PrometheusConfig.DEFAULT));
-        return AllRoutes.of(services, new OverviewRoutes(services), Web.APIS);
+        return AllRoutes.of(services, new OverviewRoutes(services), apis);
     }
 
     private static JsonNode file() throws IOException {

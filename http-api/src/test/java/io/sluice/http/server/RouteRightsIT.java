@@ -52,8 +52,6 @@ class RouteRightsIT {
     private static final String TABLE = """
             GET /health/live | 200 | open
             GET /health/ready | 200 | open
-            GET / | 200 | open
-            GET /console/main.js | 200 | open
             GET /sluice.js | 200 | open
             GET /sluice.d.ts | 200 | open
             GET /v1/openapi.json | 200 | open

@@ -15,6 +15,7 @@ import io.sluice.http.queue.QueueApi;
 import io.sluice.http.server.HttpProtocol;
 import io.sluice.http.service.HttpApi;
 import io.sluice.kafka.link.ReplicaFetchLimits;
+import io.sluice.http.web.ConsoleRoutes;
 import io.sluice.kafka.replica.ReplicaFetcher;
 import io.sluice.kafka.server.ListenerOptions;
 import io.sluice.registry.Registry;
@@ -24,6 +25,7 @@ import io.sluice.sql.node.live.LiveQueries;
 import io.sluice.sql.node.route.SqlApi;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** What a broker consists of. A new service is one line in {@link #STANDARD}, and a new protocol one in {@link #protocols}. */
 record Wiring(List<Part> parts) {
@@ -38,7 +40,10 @@ record Wiring(List<Part> parts) {
     record Part(Service service, HttpApi api) {}
 
     List<Protocol> protocols(PrometheusMeterRegistry metrics, InstantSource clock) {
-        return List.of(new HttpProtocol(parts.stream().map(Part::api).toList(), metrics, clock));
+        List<HttpApi> apis = Stream.concat(
+                        Stream.of(new ConsoleRoutes()), parts.stream().map(Part::api))
+                .toList();
+        return List.of(new HttpProtocol(apis, metrics, clock));
     }
 
     NodeOptions node(BrokerSettings settings, MeterRegistry metrics, InstantSource clock) {

@@ -32,7 +32,7 @@ class EffectTest {
             "../extensions/sql/api/src/main/java",
             "../extensions/sql/runtime/src/main/java/io/sluice/sql/Limits.java",
             "../extensions/sql/runtime/src/main/java/io/sluice/sql/process",
-            "../deploy/src/main/java/io/sluice/deploy/broker");
+            "../server/src/main/java/io/sluice/deploy/broker");
 
     private static final Pattern NAME = Pattern.compile("\"([a-z][a-z0-9.]+)\"");
 

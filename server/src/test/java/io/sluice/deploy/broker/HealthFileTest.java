@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.cluster.Health;
 import io.sluice.log.file.DiskReserve;
+import io.sluice.testing.Checkout;
 import io.sluice.testing.Requirement;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What the broker writes is what {@code bin/sluice-health} tells. */
 class HealthFileTest {
-    private static final Path PROGRAM = Path.of("src/dist/bin/sluice-health").toAbsolutePath();
+    private static final Path PROGRAM = Checkout.file("deploy/src/dist/bin/sluice-health");
 
     @TempDir
     private Path folder;

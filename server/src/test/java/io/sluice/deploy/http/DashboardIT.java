@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import io.sluice.deploy.testing.SluiceBroker;
+import io.sluice.testing.Checkout;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The dashboard and the alert rules ask for nothing that a broker does not count. */
 @Tag("slow")
 class DashboardIT {
-    private static final Path FOLDER = Path.of("grafana");
+    private static final Path FOLDER = Checkout.file("deploy/grafana");
     private static final Pattern METRIC = Pattern.compile("\\b(?:sluice|jvm|process|disk)_[a-z0-9_]+");
     private static final Pattern SAMPLE = Pattern.compile("(?m)^([a-z][a-z0-9_]+)[ {]");
 

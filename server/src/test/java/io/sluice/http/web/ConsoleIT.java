@@ -3,30 +3,44 @@ package io.sluice.http.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.http.testing.Web;
+import io.sluice.deploy.testing.SluiceBroker;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.nio.file.Path;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The console as a browser gets it; what it does there, testing/system try in a real one. */
 class ConsoleIT {
-    @TempDir
-    static Path data;
+    private static final HttpClient CLIENT =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-    private static Web web;
+    private static SluiceBroker broker;
 
     @BeforeAll
-    static void start() throws Exception {
-        web = Web.start(data, Map.of());
+    static void start() {
+        broker = SluiceBroker.start();
     }
 
     @AfterAll
     static void stop() {
-        web.close();
+        broker.close();
+    }
+
+    private static HttpRequest.Builder request(String path) {
+        return HttpRequest.newBuilder(broker.http().orElseThrow().resolve(path));
+    }
+
+    private static HttpResponse<String> send(HttpRequest.Builder request) throws Exception {
+        return CLIENT.send(request.build(), BodyHandlers.ofString());
+    }
+
+    private static HttpResponse<String> get(String path) throws Exception {
+        return send(request(path));
     }
 
     private static String header(HttpResponse<?> response, String name) {
@@ -35,7 +49,7 @@ class ConsoleIT {
 
     @Test
     void thePageIsAtTheRoot() throws Exception {
-        HttpResponse<String> page = web.get("/");
+        HttpResponse<String> page = get("/");
 
         assertThat(page.statusCode()).isEqualTo(200);
         assertThat(header(page, "Content-Type")).isEqualTo("text/html; charset=UTF-8");
@@ -47,7 +61,7 @@ class ConsoleIT {
         Map<String, String> types = Map.of(
                 "js", "text/javascript; charset=UTF-8", "css", "text/css; charset=UTF-8", "svg", "image/svg+xml");
         for (String name : ConsoleRoutes.FILES) {
-            HttpResponse<String> file = web.get("/console/" + name);
+            HttpResponse<String> file = get("/console/" + name);
 
             assertThat(file.statusCode()).as(name).isEqualTo(200);
             assertThat(header(file, "Content-Type"))
@@ -63,7 +77,7 @@ class ConsoleIT {
     @Test
     void whoHasAFileIsToldThatItIsStillTheSame() throws Exception {
         // Given
-        HttpResponse<String> first = web.get("/console/main.js");
+        HttpResponse<String> first = get("/console/main.js");
         String tag = header(first, "ETag");
         assertThat(tag).matches("\"[0-9a-f]{24}\"");
         assertThat(header(first, "Cache-Control")).isEqualTo("no-cache");
@@ -71,29 +85,34 @@ class ConsoleIT {
         for (String known : new String[] {tag, "W/" + tag, "\"other\", " + tag, "*"}) {
             // When
             HttpResponse<String> again =
-                    web.send(web.request("/console/main.js").header("If-None-Match", known));
+                    send(request("/console/main.js").header("If-None-Match", known));
 
             // Then
             assertThat(again.statusCode()).as(known).isEqualTo(304);
             assertThat(again.body()).isEmpty();
             assertThat(header(again, "ETag")).isEqualTo(tag);
         }
-        assertThat(web.send(web.request("/console/main.js").header("If-None-Match", "\"other\""))
+        assertThat(send(request("/console/main.js").header("If-None-Match", "\"other\""))
                         .statusCode())
                 .isEqualTo(200);
-        var twoLines = web.request("/console/main.js")
+        var twoLines = request("/console/main.js")
                 .header("If-None-Match", "\"other\"")
                 .header("If-None-Match", tag);
-        assertThat(web.send(twoLines).statusCode()).isEqualTo(304);
-        assertThat(header(web.get("/console/dom.js"), "ETag")).isNotEqualTo(tag);
+        assertThat(send(twoLines).statusCode()).isEqualTo(304);
+        assertThat(header(get("/console/dom.js"), "ETag")).isNotEqualTo(tag);
     }
 
     @Test
     void whatIsNoFileOfTheConsoleIsNotServed() throws Exception {
         for (String path : new String[] {"/console/nope.js", "/console/..%2Fsluice.js", "/console/index.html"}) {
-            Web.problem(web.get(path), 404, "nothing-here");
+            HttpResponse<String> refusal = get(path);
+
+            assertThat(refusal.statusCode()).as(path).isEqualTo(404);
+            assertThat(header(refusal, "Content-Type")).isEqualTo("application/problem+json");
+            assertThat(refusal.body()).contains("urn:sluice:problem:nothing-here");
         }
-        assertThat(web.get("/console/main.js?x=1").statusCode()).isEqualTo(400);
-        assertThat(web.send("POST", "/", "{}").statusCode()).isEqualTo(405);
+        assertThat(get("/console/main.js?x=1").statusCode()).isEqualTo(400);
+        var post = request("/").header("Content-Type", "application/json").POST(BodyPublishers.ofString("{}"));
+        assertThat(send(post).statusCode()).isEqualTo(405);
     }
 }

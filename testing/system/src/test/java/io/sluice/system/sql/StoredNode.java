@@ -17,7 +17,7 @@ import java.util.zip.ZipInputStream;
 
 /** A node on a copy of the data that an earlier version has written. */
 record StoredNode(ConnectNode node) implements AutoCloseable {
-    private static final Path STORED = Checkout.file("deploy/src/test/resources/stored");
+    private static final Path STORED = Checkout.file("server/src/test/resources/stored");
 
     static StoredNode start(String zip, Path data) throws IOException {
         unpack(STORED.resolve(zip), data);
