@@ -8,7 +8,6 @@ import akka.actor.SchedulerException;
 import akka.event.LoggingAdapter;
 import com.typesafe.config.Config;
 import java.io.Closeable;
-import java.math.BigInteger;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
@@ -17,21 +16,14 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.LongUnaryOperator;
 import scala.concurrent.ExecutionContext;
 import scala.concurrent.duration.FiniteDuration;
 
 /**
  * Akka's timers on a thread that sleeps until one is due. Akka's own scheduler wakes up for every tick, which is a quarter of the CPU time of an idle
  * node. Deadlines are still rounded up to {@code akka.scheduler.tick-duration}, so that many timers need one wake-up.
- * For the same reason, timers with a fixed delay fall into step with each other.
  */
 public final class TicklessScheduler extends AbstractScheduler implements Closeable {
-    /** Half of the range is 146 years, and leaves room for the sums. */
-    private static final long DELAY_MAX_NANOS = Long.MAX_VALUE / 2;
-
-    private static final BigInteger SECOND_NANOS = BigInteger.valueOf(1_000_000_000);
-
     private final long startNanos = System.nanoTime();
     private final long tickNanos;
     private final ScheduledThreadPoolExecutor thread;
@@ -47,7 +39,7 @@ public final class TicklessScheduler extends AbstractScheduler implements Closea
 
     @Override
     public Cancellable scheduleOnce(FiniteDuration delay, Runnable task, ExecutionContext executor) {
-        return new Timer(task, executor, null).start(delay.toNanos());
+        return new Timer(task, executor, 0).start(delay.toNanos());
     }
 
     /** At a fixed rate. A run never overlaps the one before it, and one that throws is the last. */
@@ -55,35 +47,7 @@ public final class TicklessScheduler extends AbstractScheduler implements Closea
     @SuppressWarnings("deprecation") // Akka implements scheduleAtFixedRate with it
     public Cancellable schedule(
             FiniteDuration delay, FiniteDuration interval, Runnable task, ExecutionContext executor) {
-        long intervalNanos = Math.max(1, interval.toNanos());
-        return new Timer(task, executor, due -> due + intervalNanos).start(delay.toNanos());
-    }
-
-    /** Runs that were missed are not made up for. The delay is kept {@linkplain #inStep on average}. */
-    @Override
-    public Cancellable scheduleWithFixedDelay(
-            FiniteDuration initialDelay, FiniteDuration delay, Runnable task, ExecutionContext executor) {
-        long delayNanos = Math.min(Math.max(1, delay.toNanos()), DELAY_MAX_NANOS);
-        long stepNanos = stepNanos(delayNanos);
-        return new Timer(task, executor, due -> inStep(nowNanos() + delayNanos, stepNanos))
-                .start(initialDelay.toNanos());
-    }
-
-    /** The longest part of a second of which the delay is a multiple. */
-    static long stepNanos(long delayNanos) {
-        return SECOND_NANOS.gcd(BigInteger.valueOf(delayNanos)).longValueExact();
-    }
-
-    /**
-     * The nearest multiple of the step. Otherwise each timer would have its own phase, and wake the node by itself. Rounding up would
-     * lengthen every delay by a step, because a run ends just after a multiple.
-     */
-    static long inStep(long dueNanos, long stepNanos) {
-        return (dueNanos + stepNanos / 2) / stepNanos * stepNanos;
-    }
-
-    private long nowNanos() {
-        return System.nanoTime() - startNanos;
+        return new Timer(task, executor, Math.max(1, interval.toNanos())).start(delay.toNanos());
     }
 
     @Override
@@ -110,24 +74,25 @@ public final class TicklessScheduler extends AbstractScheduler implements Closea
     private final class Timer implements Cancellable {
         private final Runnable task;
         private final ExecutionContext executor;
-        /** Gives the next deadline for the last one; null for a timer that fires once. */
-        private final LongUnaryOperator next;
+        /** 0 for a timer that fires once. */
+        private final long intervalNanos;
 
         private final AtomicReference<State> state = new AtomicReference<>(State.WAITING);
         private long dueNanos;
         private volatile Future<?> queued;
 
-        Timer(Runnable task, ExecutionContext executor, LongUnaryOperator next) {
+        Timer(Runnable task, ExecutionContext executor, long intervalNanos) {
             this.task = task;
             this.executor = executor;
-            this.next = next;
+            this.intervalNanos = intervalNanos;
         }
 
         Timer start(long delayNanos) {
             if (task instanceof Scheduler.TaskRunOnClose) {
                 runOnClose.add(this);
             }
-            dueNanos = nowNanos() + Math.min(delayNanos, DELAY_MAX_NANOS);
+            // Half of the range is 146 years, and leaves room for the sums.
+            dueNanos = System.nanoTime() - startNanos + Math.min(delayNanos, Long.MAX_VALUE / 2);
             if (delayNanos <= 0 && !thread.isShutdown()) {
                 fire();
             } else if (!enqueue() && cancel()) {
@@ -140,7 +105,8 @@ public final class TicklessScheduler extends AbstractScheduler implements Closea
         private boolean enqueue() {
             long tickDueNanos = (dueNanos + tickNanos - 1) / tickNanos * tickNanos;
             try {
-                queued = thread.schedule(this::fire, tickDueNanos - nowNanos(), TimeUnit.NANOSECONDS);
+                queued = thread.schedule(
+                        this::fire, tickDueNanos - (System.nanoTime() - startNanos), TimeUnit.NANOSECONDS);
                 return true;
             } catch (RejectedExecutionException closed) {
                 return false;
@@ -149,7 +115,7 @@ public final class TicklessScheduler extends AbstractScheduler implements Closea
 
         private void fire() {
             try {
-                if (next != null && !isCancelled()) {
+                if (intervalNanos > 0 && !isCancelled()) {
                     executor.execute(this::runAndRepeat);
                 } else if (end(State.FIRED)) {
                     executor.execute(task);
@@ -165,7 +131,7 @@ public final class TicklessScheduler extends AbstractScheduler implements Closea
             } catch (SchedulerException receiverStopped) {
                 return;
             }
-            dueNanos = next.applyAsLong(dueNanos);
+            dueNanos += intervalNanos;
             if (!isCancelled()) {
                 enqueue();
             }
@@ -180,9 +146,9 @@ public final class TicklessScheduler extends AbstractScheduler implements Closea
 
         @Override
         public boolean cancel() {
-            Future<?> waiting = queued;
-            if (waiting != null) {
-                waiting.cancel(false);
+            Future<?> next = queued;
+            if (next != null) {
+                next.cancel(false);
             }
             return end(State.CANCELLED);
         }

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.node;
 
-import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.awaitility.Awaitility.await;
@@ -17,8 +16,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import scala.concurrent.ExecutionContext;
 import scala.runtime.BoxedUnit;
 
@@ -108,26 +105,7 @@ class TicklessSchedulerTest {
         scheduler.scheduleWithFixedDelay(SOON, SOON, slowAtFirst, executor);
 
         await().until(() -> ends.size() >= 5);
-        assertThat(ends.get(4) - ends.get(0)).isGreaterThanOrEqualTo(2 * SOON.toNanos());
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        // the end of a run, the delay, the next run
-        "1003, 1000, 2000",
-        "1499, 1000, 2000",
-        "1501, 1000, 3000",
-        "1003, 500, 1500",
-        "1130, 200, 1400",
-        "1700, 300000, 302000",
-        "1003, 333, 1336"
-    })
-    void timersWithAFixedDelayFallIntoStep(long endMs, long delayMs, long nextMs) {
-        long stepNanos = TicklessScheduler.stepNanos(MILLISECONDS.toNanos(delayMs));
-
-        long dueNanos = TicklessScheduler.inStep(MILLISECONDS.toNanos(endMs + delayMs), stepNanos);
-
-        assertThat(dueNanos).isEqualTo(MILLISECONDS.toNanos(nextMs));
+        assertThat(ends.get(4) - ends.get(0)).isGreaterThanOrEqualTo(4 * SOON.toNanos());
     }
 
     @Test
