@@ -13,7 +13,6 @@ import akka.stream.TLSProtocol;
 import akka.stream.javadsl.BidiFlow;
 import akka.stream.javadsl.Flow;
 import akka.util.ByteString;
-import io.sluice.http.socket.DirectWrite;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -97,10 +96,9 @@ final class HttpListener {
             Flow<ByteString, ByteString, NotUsed> bytes =
                     Flow.fromGraph(new TcpStage(connection, idleTimeout, CLOSE_WITHIN));
             Optional<TlsStage> tls = https.map(shared -> new TlsStage(shared, address));
-            DirectWrite direct = tls.isPresent() ? DirectWrite.NONE : new DirectWrite(connection::tryWrite);
             tls.map(stage -> bytes.join(BidiFlow.fromGraph(stage)))
                     .orElse(bytes)
-                    .join(new LineStage(http, direct, lines, address, () -> tls.flatMap(TlsStage::certificate)))
+                    .join(new LineStage(http, lines, address, () -> tls.flatMap(TlsStage::certificate)))
                     .run(materializer);
         } catch (IOException | IllegalStateException goneOrStopping) {
             connection.close();

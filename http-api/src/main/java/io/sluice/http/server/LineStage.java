@@ -18,7 +18,6 @@ import akka.stream.stage.GraphStage;
 import akka.stream.stage.GraphStageLogic;
 import akka.util.ByteString;
 import io.sluice.http.auth.ClientCertificate;
-import io.sluice.http.socket.DirectWrite;
 import java.net.InetAddress;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -46,7 +45,6 @@ final class LineStage extends GraphStage<FlowShape<ByteString, ByteString>> {
     private final Outlet<ByteString> out = Outlet.create("line.out");
     private final FlowShape<ByteString, ByteString> shape = FlowShape.of(in, out);
     private final Flow<ByteString, ByteString, NotUsed> http;
-    private final DirectWrite direct;
     private final Lines lines;
     private final InetAddress address;
     private final Supplier<Optional<ClientCertificate>> certificate;
@@ -54,13 +52,11 @@ final class LineStage extends GraphStage<FlowShape<ByteString, ByteString>> {
     /** @param http finds its {@link Line.On} among its attributes */
     LineStage(
             Flow<ByteString, ByteString, NotUsed> http,
-            DirectWrite direct,
             Lines lines,
             InetAddress address,
             Supplier<Optional<ClientCertificate>> certificate) {
         this.certificate = certificate;
         this.http = http;
-        this.direct = direct;
         this.lines = lines;
         this.address = address;
     }
@@ -177,12 +173,7 @@ final class LineStage extends GraphStage<FlowShape<ByteString, ByteString>> {
             waits = null;
             protocol = new Protocol();
             before.leave(null);
-            protocol.begin(after.addAttributes(Attributes.apply(new DirectWrite(this::write))));
-        }
-
-        private ByteString write(ByteString bytes) {
-            moved();
-            return direct.write().apply(bytes);
+            protocol.begin(after);
         }
 
         private final class Incoming extends AbstractInHandler {

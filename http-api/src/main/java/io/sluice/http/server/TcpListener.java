@@ -1,11 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.server;
 
-import akka.util.ByteString;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.ByteBuffer;
 import java.nio.channels.CancelledKeyException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.SelectionKey;
@@ -25,9 +23,6 @@ import org.slf4j.LoggerFactory;
  * bytes. Akka's own TCP has a second actor for each connection, and each write costs a message to it and one back.
  */
 final class TcpListener implements AutoCloseable {
-    /** Of one read or write. The JDK keeps a direct buffer of that size for each thread. */
-    static final int CHUNK_BYTES = 128 << 10;
-
     private static final Logger LOG = LoggerFactory.getLogger(TcpListener.class);
     private static final long ACCEPT_PAUSE_MS = 100;
 
@@ -58,28 +53,6 @@ final class TcpListener implements AutoCloseable {
 
         SocketChannel channel() {
             return channel;
-        }
-
-        /** Returns the bytes for which the kernel has no room. */
-        ByteString write(ByteString bytes) throws IOException {
-            ByteString unsent = bytes;
-            while (unsent.nonEmpty()) {
-                ByteBuffer chunk = unsent.take(CHUNK_BYTES).asByteBuffer();
-                unsent = unsent.drop(channel.write(chunk));
-                if (chunk.hasRemaining()) {
-                    break;
-                }
-            }
-            return unsent;
-        }
-
-        /** Like {@link #write}, but leaves a failure to the next write, which has it again. */
-        ByteString tryWrite(ByteString bytes) {
-            try {
-                return write(bytes);
-            } catch (IOException broken) {
-                return bytes;
-            }
         }
 
         /** @param action gets operations of {@link SelectionKey}, on the listener's thread */

@@ -30,10 +30,13 @@ import java.time.Duration;
  * what it has not sent yet.
  */
 final class TcpStage extends GraphStage<FlowShape<ByteString, ByteString>> {
+    /** Of one read or write. The JDK keeps a direct buffer of that size for each thread. */
+    private static final int CHUNK_BYTES = 128 << 10;
+
     private static final String TIMER = "end";
 
     private static final ThreadLocal<ByteBuffer> RECEIVED =
-            ThreadLocal.withInitial(() -> ByteBuffer.allocate(TcpListener.CHUNK_BYTES));
+            ThreadLocal.withInitial(() -> ByteBuffer.allocate(CHUNK_BYTES));
 
     private final Inlet<ByteString> in = Inlet.create("tcp.in");
     private final Outlet<ByteString> out = Outlet.create("tcp.out");
@@ -105,9 +108,13 @@ final class TcpStage extends GraphStage<FlowShape<ByteString, ByteString>> {
         }
 
         private void send() throws IOException {
-            unsent = connection.write(unsent);
-            if (unsent.nonEmpty()) {
-                connection.await(SelectionKey.OP_WRITE);
+            while (unsent.nonEmpty()) {
+                ByteBuffer chunk = unsent.take(CHUNK_BYTES).asByteBuffer();
+                unsent = unsent.drop(connection.channel().write(chunk));
+                if (chunk.hasRemaining()) {
+                    connection.await(SelectionKey.OP_WRITE);
+                    break;
+                }
             }
             if (isClosed(in)) {
                 end();

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.socket;
 
-import akka.stream.Attributes;
 import akka.stream.FlowShape;
 import akka.stream.stage.AsyncCallback;
 import akka.util.ByteString;
@@ -38,12 +37,11 @@ abstract class GuardedLogic extends WireLogic {
 
     GuardedLogic(
             FlowShape<ByteString, ByteString> shape,
-            Attributes attributes,
             Sockets sockets,
             FrameCodec codec,
             int maxMessageBytes,
             Caller caller) {
-        super(shape, attributes, sockets, codec.format(), maxMessageBytes, caller);
+        super(shape, sockets, codec.format(), maxMessageBytes, caller);
         this.sockets = sockets;
         this.codec = codec;
         this.login = sockets.logins().open(caller);

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.socket;
 
-import akka.stream.Attributes;
 import akka.stream.FlowShape;
 import akka.stream.stage.AsyncCallback;
 import akka.util.ByteString;
@@ -67,7 +66,6 @@ final class ProduceLogic extends GuardedLogic {
 
     ProduceLogic(
             FlowShape<ByteString, ByteString> shape,
-            Attributes attributes,
             RecordProducer producer,
             SchemaRecords schemas,
             MemoryBudget memory,
@@ -75,7 +73,7 @@ final class ProduceLogic extends GuardedLogic {
             Sockets sockets,
             FrameCodec codec,
             Caller caller) {
-        super(shape, attributes, sockets, codec, sockets.options().maxProduceBytes(), caller);
+        super(shape, sockets, codec, sockets.options().maxProduceBytes(), caller);
         this.producer = producer;
         this.schemas = schemas;
         this.memory = memory;

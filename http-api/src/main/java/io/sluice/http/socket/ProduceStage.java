@@ -53,6 +53,6 @@ final class ProduceStage extends GraphStage<FlowShape<ByteString, ByteString>> {
 
     @Override
     public GraphStageLogic createLogic(Attributes attributes) {
-        return new ProduceLogic(shape, attributes, producer, schemas, memory, blocking, sockets, codec, caller);
+        return new ProduceLogic(shape, producer, schemas, memory, blocking, sockets, codec, caller);
     }
 }

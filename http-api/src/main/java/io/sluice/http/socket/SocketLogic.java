@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.socket;
 
-import akka.stream.Attributes;
 import akka.stream.FlowShape;
 import akka.stream.stage.AbstractInHandler;
 import akka.stream.stage.AsyncCallback;
@@ -79,7 +78,6 @@ final class SocketLogic extends GuardedLogic {
 
     SocketLogic(
             FlowShape<ByteString, ByteString> shape,
-            Attributes attributes,
             Subscriptions subscriptions,
             Queues queues,
             QuerySource queries,
@@ -87,7 +85,7 @@ final class SocketLogic extends GuardedLogic {
             Sockets sockets,
             FrameCodec codec,
             Caller caller) {
-        super(shape, attributes, sockets, codec, sockets.options().maxFrameBytes(), caller);
+        super(shape, sockets, codec, sockets.options().maxFrameBytes(), caller);
         this.subscriptions = subscriptions;
         this.schemas = schemas;
         this.sockets = sockets;

@@ -53,6 +53,6 @@ final class SocketStage extends GraphStage<FlowShape<ByteString, ByteString>> {
 
     @Override
     public GraphStageLogic createLogic(Attributes attributes) {
-        return new SocketLogic(shape, attributes, subscriptions, queues, queries, schemas, sockets, codec, caller);
+        return new SocketLogic(shape, subscriptions, queues, queries, schemas, sockets, codec, caller);
     }
 }

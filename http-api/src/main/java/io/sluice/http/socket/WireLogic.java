@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.socket;
 
-import akka.stream.Attributes;
 import akka.stream.FlowShape;
 import akka.stream.Inlet;
 import akka.stream.Outlet;
@@ -23,7 +22,6 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
-import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -58,7 +56,6 @@ abstract class WireLogic extends TimerGraphStageLogic {
 
     private final Inlet<ByteString> in;
     private final Outlet<ByteString> out;
-    private final UnaryOperator<ByteString> write;
     private final Sockets sockets;
     private final FrameFormat format;
     private final boolean text;
@@ -78,7 +75,6 @@ abstract class WireLogic extends TimerGraphStageLogic {
     /** @param maxMessageBytes of the client's messages */
     WireLogic(
             FlowShape<ByteString, ByteString> shape,
-            Attributes attributes,
             Sockets sockets,
             FrameFormat format,
             int maxMessageBytes,
@@ -86,7 +82,6 @@ abstract class WireLogic extends TimerGraphStageLogic {
         super(shape);
         this.in = shape.in();
         this.out = shape.out();
-        this.write = DirectWrite.of(attributes).write();
         this.sockets = sockets;
         this.format = format;
         this.text = format == FrameFormat.JSON;
@@ -164,16 +159,12 @@ abstract class WireLogic extends TimerGraphStageLogic {
     /** After everything that happens: does what is to be done, then gives the socket and the client what they may have. */
     final void step() {
         perform();
-        while (isAvailable(out)) {
+        if (isAvailable(out)) {
             ByteString next = next();
-            if (next.isEmpty()) {
-                break;
+            if (next.nonEmpty()) {
+                push(out, next);
+                closeTaken = closing && waiting.isEmpty();
             }
-            ByteString rest = write.apply(next);
-            if (rest.nonEmpty()) {
-                push(out, rest);
-            }
-            closeTaken = closing && waiting.isEmpty();
         }
         if (closeTaken && peerClosed) {
             completeStage();
