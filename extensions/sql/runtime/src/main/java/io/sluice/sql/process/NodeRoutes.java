@@ -8,6 +8,8 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
 import io.sluice.engine.child.Child;
 import io.sluice.engine.child.ChildProtocol;
 import io.sluice.schemas.Json;
@@ -28,23 +30,22 @@ import io.sluice.sql.statement.ScriptRun;
 import io.sluice.sql.statement.Services;
 import io.sluice.sql.statement.Session;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.net.URLDecoder;
-import java.nio.channels.ServerSocketChannel;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.apache.kafka.common.utils.Utils;
 
 /**
- * The port on which the node asks. Each connection has a thread; the node limits their number. An answer is one or more
+ * The port on which the node asks. Each request has a thread; the node limits their number. An answer is one or more
  * lines of JSON with the status 200, and a failure is a last line with the member {@code error}.
  *
  * <pre>
@@ -62,11 +63,6 @@ final class NodeRoutes {
     private static final Duration SEND_GRACE = Duration.ofSeconds(30);
 
     private static final int SMALL_BYTES = 64 << 10;
-
-    /** The node closes its idle connections earlier. */
-    private static final int IDLE_MS = 60_000;
-
-    private static final int ACCEPT_PAUSE_MS = 100;
 
     private final ObjectReader requests =
             Json.MAPPER.readerFor(Request.class).without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
@@ -89,82 +85,74 @@ final class NodeRoutes {
 
     /** @return the port */
     int start() throws IOException {
-        ServerSocketChannel server = ServerSocketChannel.open()
-                .bind(new InetSocketAddress(InetAddress.getByAddress(new byte[] {127, 0, 0, 1}), 0), 256);
-        new Thread(() -> accept(server), "sql-port").start();
-        return server.socket().getLocalPort();
+        // The head and the body are separate writes, and Nagle's algorithm would hold the body back for 40 ms.
+        System.setProperty("sun.net.httpserver.nodelay", "true");
+        // The node must close an idle connection first, or it could send a request just as this side closes.
+        System.setProperty("sun.net.httpserver.idleInterval", "60");
+        System.setProperty("sun.net.httpserver.maxIdleConnections", Integer.toString(Integer.MAX_VALUE));
+        HttpServer server =
+                HttpServer.create(new InetSocketAddress(InetAddress.getByAddress(new byte[] {127, 0, 0, 1}), 0), 256);
+        server.setExecutor(Executors.newCachedThreadPool(work -> new Thread(null, work, "sql-request", STACK_BYTES)));
+        server.createContext("/", this::handle);
+        server.start();
+        return server.getAddress().getPort();
     }
 
-    private void accept(ServerSocketChannel server) {
-        while (server.isOpen()) {
-            try {
-                Socket socket = server.accept().socket();
-                new Thread(null, () -> serve(socket), "sql-request", STACK_BYTES).start();
-            } catch (IOException noDescriptors) {
-                Utils.sleep(ACCEPT_PAUSE_MS);
-            }
+    /** After an exception the server drops the connection. Closing the exchange would make the answer look complete. */
+    private void handle(HttpExchange exchange) throws IOException {
+        if (!child.isFromNode(exchange.getRequestHeaders().getFirst("Authorization"))) {
+            exchange.sendResponseHeaders(401, -1);
+            exchange.close();
+            return;
         }
-    }
-
-    private void serve(Socket socket) {
-        try (socket) {
-            socket.setTcpNoDelay(true);
-            socket.setSoTimeout(IDLE_MS);
-            NodeConnection connection = new NodeConnection(socket.getInputStream(), socket.getOutputStream());
-            while (true) {
-                String path = connection.next();
-                if (!child.isFromNode(connection.header("Authorization"))) {
-                    connection.refuse();
-                    return;
-                }
-                handle(path, connection);
-            }
-        } catch (IOException | ReaderGoneException gone) {
-            // that is also how a client ends a lookup early
-        }
-    }
-
-    private void handle(String path, NodeConnection connection) throws IOException {
-        Consumer<byte[]> lines = line -> {
-            try {
-                connection.writeLine(line);
-            } catch (IOException e) {
-                throw new ReaderGoneException(e);
-            }
-        };
         try {
-            admit(path, connection, lines);
+            admit(exchange, line -> send(exchange, line));
         } catch (ReaderGoneException gone) {
             throw gone;
         } catch (JsonProcessingException | RuntimeException | StackOverflowError | LinkageError failure) {
-            lines.accept(Dialect.bytes(object().set("error", Failures.json(failure))));
+            send(exchange, Dialect.bytes(object().set("error", Failures.json(failure))));
         }
-        connection.finish();
+        exchange.close();
+    }
+
+    private static void send(HttpExchange exchange, byte[] line) {
+        try {
+            // The head waits for the first line, because the node's time for reading the body begins with it.
+            if (exchange.getResponseCode() < 0) {
+                exchange.getResponseHeaders().set("Content-Type", "application/json");
+                exchange.sendResponseHeaders(200, 0);
+            }
+            exchange.getResponseBody().write(line);
+            exchange.getResponseBody().write('\n');
+        } catch (IOException e) {
+            throw new ReaderGoneException(e);
+        }
     }
 
     /** Small requests always pass, so large ones can't keep others out. */
-    private void admit(String path, NodeConnection connection, Consumer<byte[]> lines) throws IOException {
+    private void admit(HttpExchange exchange, Consumer<byte[]> lines) throws IOException {
         Limits limits = services.resources().limits();
-        long bytes = connection.bodyBytes();
+        long bytes = Long.parseLong(exchange.getRequestHeaders().getFirst("Content-Length"));
         long charge = bytes > SMALL_BYTES ? bytes : 0;
         try {
             boolean isBusy = largeBytes.addAndGet(charge) > 2L * limits.get(Limit.REQUEST_BYTES) && charge > 0;
             if (isBusy || bytes > limits.get(Limit.REQUEST_BYTES)) {
-                connection.skipBody();
+                exchange.getRequestBody().transferTo(OutputStream.nullOutputStream());
                 limits.require(Limit.REQUEST_BYTES, bytes, "The size of the request in bytes");
                 throw new RequestException(
                         RequestException.Reason.LIMIT,
                         "Other large scripts are running: " + limits.describe(Limit.REQUEST_BYTES)
                                 + " times 2. Try again");
             }
-            answer(path, connection, lines);
+            answer(exchange, lines);
         } finally {
             largeBytes.addAndGet(-charge);
         }
     }
 
-    private void answer(String path, NodeConnection connection, Consumer<byte[]> lines) throws IOException {
-        byte[] body = connection.readBody();
+    private void answer(HttpExchange exchange, Consumer<byte[]> lines) throws IOException {
+        String path = exchange.getRequestURI().getPath();
+        byte[] body = exchange.getRequestBody().readAllBytes();
         if (path.equals("/status")) {
             lines.accept(Dialect.bytes(status()));
         } else if (path.equals("/runs")) {
@@ -179,7 +167,8 @@ final class NodeRoutes {
             lines.accept(Dialect.bytes(object().set("ended", ended)));
         } else {
             Request request = requests.readValue(body);
-            String principal = URLDecoder.decode(connection.header(ChildProtocol.PRINCIPAL_HEADER), UTF_8);
+            String principal =
+                    URLDecoder.decode(exchange.getRequestHeaders().getFirst(ChildProtocol.PRINCIPAL_HEADER), UTF_8);
             services.resources().clients().as(request.login(), Names.SESSION, client -> {
                 answer(
                         path,
