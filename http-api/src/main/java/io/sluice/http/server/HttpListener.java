@@ -1,41 +1,47 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.server;
 
+import akka.Done;
 import akka.NotUsed;
 import akka.actor.Cancellable;
+import akka.actor.ClassicActorSystemProvider;
 import akka.actor.typed.ActorSystem;
 import akka.http.javadsl.Http;
 import akka.http.javadsl.settings.ServerSettings;
+import akka.stream.ActorAttributes;
 import akka.stream.Attributes;
-import akka.stream.Materializer;
-import akka.stream.SystemMaterializer;
 import akka.stream.TLSProtocol;
 import akka.stream.javadsl.BidiFlow;
 import akka.stream.javadsl.Flow;
+import akka.stream.javadsl.RunnableGraph;
+import akka.stream.javadsl.Sink;
+import akka.stream.javadsl.Tcp;
 import akka.util.ByteString;
-import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /** A port that speaks HTTP/1.1, and on each connection what a response switches it to. */
 final class HttpListener {
     /** How long a client may go on sending after the last answer, before its connection is reset. */
     private static final Duration CLOSE_WITHIN = Duration.ofSeconds(2);
 
-    private final Lines lines = new Lines();
-    private final Materializer materializer;
-    private final ServerSettings settings;
-    private final Flow<ByteString, ByteString, NotUsed> http;
-    private final Duration idleTimeout;
-    private final Optional<Https> https;
-    private final TcpListener tcp;
+    private final Tcp.ServerBinding binding;
+    private final Lines lines;
     private final Cancellable clock;
+    private final Optional<Https> https;
+
+    private HttpListener(Tcp.ServerBinding binding, Lines lines, Cancellable clock, Optional<Https> https) {
+        this.binding = binding;
+        this.lines = lines;
+        this.clock = clock;
+        this.https = https;
+    }
 
     /**
      * Binds and serves.
@@ -43,25 +49,48 @@ final class HttpListener {
      * @param requests one for each connection; finds its {@link Line.On} among its attributes
      * @param idleTimeout a connection over which no byte has come or gone for so long, or a quarter more, is closed
      */
-    HttpListener(
+    static CompletionStage<HttpListener> bind(
             ActorSystem<?> system,
             InetSocketAddress address,
             ServerSettings settings,
             ConnectionStage requests,
             Duration idleTimeout,
-            Optional<Https> https)
-            throws IOException {
-        this.materializer = SystemMaterializer.get(system).materializer();
-        this.settings = settings;
-        this.http = http(system, settings, requests);
-        this.idleTimeout = idleTimeout;
-        this.https = https;
-        this.tcp = TcpListener.bind(
-                address, settings.getBacklog(), settings.getMaxConnections(), connection -> system.executionContext()
-                        .execute(() -> serve(connection)));
-        system.getWhenTerminated().thenRun(tcp::close);
-        Duration tick = idleTimeout.dividedBy(Lines.TICKS);
-        this.clock = system.scheduler().scheduleAtFixedRate(tick, tick, lines::tick, system.executionContext());
+            Optional<Https> https) {
+        Lines lines = new Lines();
+        Flow<ByteString, ByteString, NotUsed> http = http(system, settings, requests);
+        return accept(system, address, settings, connection -> serve(connection, http, lines, https)
+                        .run(system))
+                .thenApply(binding -> {
+                    Duration tick = idleTimeout.dividedBy(Lines.TICKS);
+                    Cancellable clock =
+                            system.scheduler().scheduleAtFixedRate(tick, tick, lines::tick, system.executionContext());
+                    return new HttpListener(binding, lines, clock, https);
+                });
+    }
+
+    /**
+     * Connections beyond the limit of the settings wait in the kernel.
+     *
+     * @param serve completes when the connection has ended; a failure would end the listener
+     */
+    static CompletionStage<Tcp.ServerBinding> accept(
+            ClassicActorSystemProvider system,
+            InetSocketAddress address,
+            ServerSettings settings,
+            Function<Tcp.IncomingConnection, CompletionStage<Done>> serve) {
+        return Tcp.get(system)
+                .bind(
+                        address.getAddress().getHostAddress(),
+                        address.getPort(),
+                        settings.getBacklog(),
+                        settings.getSocketOptions(),
+                        /* halfClose= */ true,
+                        Optional.<Duration>empty())
+                .mapAsyncUnordered(settings.getMaxConnections(), serve::apply)
+                // Akka would allocate an array with a slot for each possible connection.
+                .addAttributes(ActorAttributes.maxFixedBufferSize(0))
+                .to(Sink.ignore())
+                .run(system);
     }
 
     private static Flow<ByteString, ByteString, NotUsed> http(
@@ -87,32 +116,26 @@ final class HttpListener {
                         bytes -> new TLSProtocol.SessionBytes(null, bytes)));
     }
 
-    private void serve(TcpListener.Connection connection) {
-        try {
-            Socket socket = connection.channel().socket();
-            socket.setTcpNoDelay(true);
-            settings.getSocketOptions().forEach(option -> option.afterConnect(socket));
-            InetAddress address = socket.getInetAddress();
-            Flow<ByteString, ByteString, NotUsed> bytes =
-                    Flow.fromGraph(new TcpStage(connection, idleTimeout, CLOSE_WITHIN));
-            Optional<TlsStage> tls = https.map(shared -> new TlsStage(shared, address));
-            tls.map(stage -> bytes.join(BidiFlow.fromGraph(stage)))
-                    .orElse(bytes)
-                    .join(new LineStage(http, lines, address, () -> tls.flatMap(TlsStage::certificate)))
-                    .run(materializer);
-        } catch (IOException | IllegalStateException goneOrStopping) {
-            connection.close();
-        }
+    private static RunnableGraph<CompletionStage<Done>> serve(
+            Tcp.IncomingConnection connection,
+            Flow<ByteString, ByteString, NotUsed> http,
+            Lines lines,
+            Optional<Https> https) {
+        InetAddress address = connection.remoteAddress().getAddress();
+        var bytes = LingeringClose.around(connection, lines, CLOSE_WITHIN);
+        Optional<TlsStage> tls = https.map(shared -> new TlsStage(shared, address));
+        return tls.map(stage -> bytes.join(BidiFlow.fromGraph(stage)))
+                .orElse(bytes)
+                .join(new LineStage(http, lines, address, () -> tls.flatMap(TlsStage::certificate)));
     }
 
-    /** Stops the threads for sockets and TLS handshakes, after {@link #close}. Blocks. */
+    /** Stops the threads for TLS handshakes, after {@link #close}. Blocks. */
     void stopThreads() {
-        tcp.close();
         https.ifPresent(Https::close);
     }
 
     InetSocketAddress address() {
-        return tcp.address();
+        return binding.localAddress();
     }
 
     /**
@@ -122,10 +145,11 @@ final class HttpListener {
      * @return done when all connections are closed
      */
     CompletionStage<Void> close(Duration finishWithin) {
-        CompletableFuture<Void> inTime = tcp.unbind()
+        CompletableFuture<?> unbound = binding.unbind().toCompletableFuture();
+        CompletableFuture<Void> closed = lines.finish().toCompletableFuture();
+        CompletableFuture<Void> inTime = CompletableFuture.allOf(unbound, closed)
                 .completeOnTimeout(null, finishWithin.toMillis(), TimeUnit.MILLISECONDS)
                 .thenRun(lines::abort);
-        return CompletableFuture.allOf(inTime, lines.finish().toCompletableFuture())
-                .whenComplete((done, failure) -> clock.cancel());
+        return CompletableFuture.allOf(unbound, inTime, closed).whenComplete((done, failure) -> clock.cancel());
     }
 }

@@ -208,12 +208,9 @@ public final class HttpServer implements Protocol.Server {
         }
         ServerSettings settings = ServerConfig.of(
                 options.limits(), options.sockets(), system.settings().config());
-        try {
-            return new HttpListener(
-                    system, address, settings, requests, options.limits().idleTimeout(), https(node, options));
-        } catch (IOException e) {
-            throw cant(options.host(), options.port(), e);
-        }
+        CompletionStage<HttpListener> listener = HttpListener.bind(
+                system, address, settings, requests, options.limits().idleTimeout(), https(node, options));
+        return awaitBound(listener.toCompletableFuture(), system, new HostPort(options.host(), options.port()));
     }
 
     /** Also binds {@code sluice.sql.listen}, if that is set. */

@@ -9,9 +9,11 @@ import static org.awaitility.Awaitility.await;
 import akka.Done;
 import akka.NotUsed;
 import akka.actor.ActorSystem;
+import akka.http.javadsl.settings.ServerSettings;
 import akka.stream.javadsl.Flow;
 import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.Source;
+import akka.stream.javadsl.Tcp;
 import akka.util.ByteString;
 import io.sluice.testing.Patience;
 import io.sluice.testing.Seed;
@@ -30,7 +32,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** {@link TcpListener} and {@link TcpStage}, with plain sockets on the other side. */
+/** Akka's TCP with {@link LingeringClose}, with plain sockets on the other side. */
 class TcpIT {
     private static final ActorSystem SYSTEM = ActorSystem.create("tcp");
     private static final int WITHIN_MS = (int) Patience.WITHIN.toMillis();
@@ -38,7 +40,8 @@ class TcpIT {
     /** More than the buffers of two sockets hold. */
     private static final byte[] LARGE = new byte[32 << 20];
 
-    private TcpListener listener;
+    private final Lines lines = new Lines();
+    private Tcp.ServerBinding listener;
     private volatile Duration closeWithin = Patience.WITHIN.multipliedBy(2);
 
     @BeforeAll
@@ -54,22 +57,25 @@ class TcpIT {
 
     @AfterEach
     void stopListener() {
-        listener.close();
+        listener.unbind().toCompletableFuture().join();
+        lines.abort();
     }
 
-    private void serve(int connectionsMax, Duration linger, Flow<ByteString, ByteString, NotUsed> server)
-            throws IOException {
-        listener = TcpListener.bind(
-                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                10,
-                connectionsMax,
-                connection -> server.join(new TcpStage(connection, linger, closeWithin))
-                        .run(SYSTEM));
+    private void serve(int connectionsMax, Flow<ByteString, ByteString, NotUsed> server) {
+        listener = HttpListener.accept(
+                        SYSTEM,
+                        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                        ServerSettings.create(SYSTEM).withMaxConnections(connectionsMax),
+                        connection -> LingeringClose.around(connection, lines, closeWithin)
+                                .join(server)
+                                .run(SYSTEM))
+                .toCompletableFuture()
+                .join();
     }
 
     private Socket connect() throws IOException {
         Socket socket =
-                new Socket(listener.address().getAddress(), listener.address().getPort());
+                new Socket(listener.localAddress().getAddress(), listener.localAddress().getPort());
         socket.setSoTimeout(WITHIN_MS);
         return socket;
     }
@@ -85,7 +91,7 @@ class TcpIT {
 
     @Test
     void theLastAnswerArrivesWholeAfterItsStreamHasEnded() throws IOException {
-        serve(1, Patience.WITHIN, answersOnceWithLarge());
+        serve(1, answersOnceWithLarge());
         try (Socket client = connect()) {
             client.getOutputStream().write(1);
 
@@ -96,7 +102,7 @@ class TcpIT {
 
     @Test
     void aClientThatSendsMoreThanIsWantedGetsTheLastAnswer() throws IOException {
-        serve(1, Patience.WITHIN, answersOnceWithLarge());
+        serve(1, answersOnceWithLarge());
         try (Socket client = connect()) {
             client.getOutputStream().write(LARGE);
 
@@ -107,7 +113,7 @@ class TcpIT {
 
     @Test
     void aClientThatIsStillSendingAfterTheLastAnswerIsNotReset() throws IOException {
-        serve(1, Patience.WITHIN, Flow.of(ByteString.class).take(1));
+        serve(1, Flow.of(ByteString.class).take(1));
         try (Socket client = connect()) {
             assertThat(echo(client)).isEqualTo(7);
             assertThat(client.getInputStream().read()).isEqualTo(-1);
@@ -118,7 +124,7 @@ class TcpIT {
 
     @Test
     void aClientThatClosesAfterTheLastAnswerMakesRoom() throws IOException {
-        serve(1, Patience.WITHIN, Flow.of(ByteString.class).take(1));
+        serve(1, Flow.of(ByteString.class).take(1));
         for (int round = 0; round < 2; round++) {
             try (Socket client = connect()) {
                 assertThat(echo(client)).isEqualTo(7);
@@ -130,7 +136,7 @@ class TcpIT {
     @Test
     void aClientThatNeverClosesLosesTheConnection() throws IOException {
         closeWithin = Duration.ofMillis(50);
-        serve(1, Patience.WITHIN, Flow.of(ByteString.class).take(1));
+        serve(1, Flow.of(ByteString.class).take(1));
         try (Socket first = connect();
                 Socket second = connect()) {
             echo(first);
@@ -141,17 +147,17 @@ class TcpIT {
 
     @Test
     void aClientThatHasItsLastAnswerDoesNotDelayAStop() throws IOException {
-        serve(1, Patience.WITHIN, Flow.of(ByteString.class).take(1));
+        serve(1, Flow.of(ByteString.class).take(1));
         try (Socket client = connect()) {
             echo(client);
 
-            assertThat(listener.unbind()).succeedsWithin(Patience.WITHIN);
+            assertThat(lines.finish()).succeedsWithin(Patience.WITHIN);
         }
     }
 
     @Test
     void aClientThatHasFinishedSendingGetsItsAnswer() throws IOException {
-        serve(1, Patience.WITHIN, Flow.of(ByteString.class).reduce(ByteString::concat));
+        serve(1, Flow.of(ByteString.class).reduce(ByteString::concat));
         try (Socket client = connect()) {
             client.getOutputStream().write(LARGE);
             client.shutdownOutput();
@@ -170,7 +176,7 @@ class TcpIT {
                     return nothing;
                 })
                 .to(Sink.never());
-        serve(1, Patience.WITHIN, Flow.fromSinkAndSource(neverAsks, Source.never()));
+        serve(1, Flow.fromSinkAndSource(neverAsks, Source.never()));
 
         connect().close();
 
@@ -179,7 +185,7 @@ class TcpIT {
 
     @Test
     void aStreamThatFailsResetsItsConnection() throws IOException {
-        serve(1, Patience.WITHIN, Flow.of(ByteString.class).map(request -> {
+        serve(1, Flow.of(ByteString.class).map(request -> {
             throw new IllegalStateException("planned");
         }));
         try (Socket client = connect()) {
@@ -189,18 +195,41 @@ class TcpIT {
 
     @Test
     void aClientThatDoesNotReadItsLastAnswerLosesTheConnection() throws IOException {
-        serve(1, Duration.ofMillis(50), answersOnceWithLarge());
+        serve(1, answersOnceWithLarge());
         try (Socket client = connect()) {
             client.getOutputStream().write(1);
             await().until(() -> client.getInputStream().available() > 0);
+            CompletableFuture<Void> closed = lines.finish().toCompletableFuture();
 
-            assertThat(listener.unbind()).succeedsWithin(Patience.WITHIN);
+            await().until(() -> {
+                lines.tick();
+                return closed.isDone();
+            });
+
+            assertThatThrownBy(client.getInputStream()::readAllBytes).isInstanceOf(SocketException.class);
+        }
+    }
+
+    @Test
+    void aClientThatReadsItsLastAnswerSlowlyKeepsTheConnection() throws IOException {
+        serve(1, answersOnceWithLarge());
+        try (Socket client = connect()) {
+            client.setReceiveBufferSize(256 << 10);
+            client.getOutputStream().write(1);
+            int parts = 2 * Lines.TICKS;
+
+            for (int part = 0; part < parts; part++) {
+                client.getInputStream().skipNBytes(LARGE.length / parts);
+                lines.tick();
+            }
+
+            assertThat(client.getInputStream().read()).isEqualTo(-1);
         }
     }
 
     @Test
     void aConnectionBeyondTheLimitIsServedWhenAnotherHasEnded() throws IOException {
-        serve(1, Patience.WITHIN, Flow.create());
+        serve(1, Flow.create());
         try (Socket first = connect();
                 Socket second = connect()) {
             second.getOutputStream().write(2);
@@ -217,12 +246,13 @@ class TcpIT {
 
     @Test
     void openConnectionsGoOnWhenThePortIsFree() throws IOException {
-        serve(10, Patience.WITHIN, Flow.create());
+        serve(10, Flow.create());
         CompletableFuture<Void> drained;
         try (Socket client = connect()) {
             echo(client);
 
-            drained = listener.unbind();
+            listener.unbind().toCompletableFuture().join();
+            drained = lines.finish().toCompletableFuture();
 
             await().untilAsserted(
                             () -> assertThatThrownBy(() -> connect().close()).isInstanceOf(ConnectException.class));

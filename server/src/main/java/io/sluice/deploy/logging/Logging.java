@@ -67,6 +67,8 @@ public final class Logging {
             context.getLogger("akka.stream.Materializer").setLevel(Level.ERROR);
             // tells of every message of a newer node that is not known here; the serializer tells of the first
             context.getLogger("akka.remote.artery.Deserializer").setLevel(Level.OFF);
+            // While the process has too many open files, it reports each attempt to accept, without a pause.
+            context.getLogger("akka.io.TcpListener").setLevel(Level.OFF);
             // These comment on clients' schemas, so a client could fill the log.
             context.getLogger("org.apache.avro").setLevel(Level.OFF);
             context.getLogger("com.networknt").setLevel(Level.OFF);
