@@ -16,6 +16,7 @@ import io.sluice.actors.subscription.Subscriptions;
 import io.sluice.actors.transaction.TransactionAccess;
 import io.sluice.actors.transaction.TransactionCoordinators;
 import io.sluice.cluster.Health;
+import io.sluice.cluster.ListenerFailure;
 import io.sluice.cluster.Node.Quorum;
 import io.sluice.cluster.SluiceNode;
 import io.sluice.cluster.config.BrokerSettings;
@@ -109,12 +110,14 @@ final class RunningNode implements SluiceNode {
                 .addTask(CoordinatedShutdown.PhaseBeforeServiceUnbind(), "partitions", this::stopByItself);
     }
 
-    /** The actor system stops without having been asked to, for this node was declared dead: what can be closed cleanly is. */
+    /** The actor system stops without having been asked to, for this node was declared dead or has lost a listener: what can be closed cleanly is. */
     private CompletionStage<Done> stopByItself() {
         if (!stopping.compareAndSet(false, true)) {
             return CompletableFuture.completedFuture(Done.getInstance());
         }
-        LOG.error("stopping this node: it was declared dead by the others");
+        LOG.error(
+                "stopping this node: {}",
+                ListenerFailure.describe(parts.system).orElse("it was declared dead by the others"));
         downed.complete(null);
         tasks.stop();
         parts.controllers.close();

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.server;
 
+import akka.Done;
 import akka.NotUsed;
 import akka.actor.ActorSystem;
 import akka.http.impl.engine.http2.Http2;
@@ -11,6 +12,7 @@ import akka.stream.scaladsl.BidiFlow;
 import akka.stream.scaladsl.Flow;
 import akka.stream.scaladsl.Tcp.IncomingConnection;
 import akka.util.ByteString;
+import java.util.concurrent.CompletionStage;
 
 /**
  * Puts a layer between Akka's HTTP/2 and each socket. Akka's only hook there is the one for telemetry, and it creates this
@@ -18,6 +20,7 @@ import akka.util.ByteString;
  */
 public final class Http2Connections implements TelemetrySpi {
     private volatile BidiFlow<ByteString, ByteString, ByteString, ByteString, NotUsed> layer = BidiFlow.identity();
+    private volatile CompletionStage<Done> accepting;
 
     /** Akka requires this signature. */
     public Http2Connections(ActorSystem unused) {}
@@ -27,11 +30,22 @@ public final class Http2Connections implements TelemetrySpi {
         ((Http2Connections) Http2.get(system).telemetry()).layer = layer;
     }
 
+    /** Returns the end of the stream that accepts the connections of the port that was bound last. */
+    static CompletionStage<Done> accepting(ActorSystem system) {
+        return ((Http2Connections) Http2.get(system).telemetry()).accepting;
+    }
+
     @Override
     public Flow<IncomingConnection, IncomingConnection, NotUsed> serverBinding() {
         var installed = layer;
-        return Flow.fromFunction(socket ->
-                new IncomingConnection(socket.localAddress(), socket.remoteAddress(), installed.join(socket.flow())));
+        return akka.stream.javadsl.Flow.of(IncomingConnection.class)
+                .map(socket -> new IncomingConnection(
+                        socket.localAddress(), socket.remoteAddress(), installed.join(socket.flow())))
+                .watchTermination((nothing, ended) -> {
+                    accepting = ended;
+                    return nothing;
+                })
+                .asScala();
     }
 
     @Override

@@ -91,7 +91,11 @@ final class Http2Listener {
                         : new InetSocketAddress(0).getAddress());
         Function<HttpRequest, CompletionStage<HttpResponse>> serve =
                 request -> handler.apply(UNSEEN, withHost(withAddress(request, unknown)));
-        return server.bind(serve);
+        return server.bind(serve).thenApply(binding -> {
+            HttpListener.stopNodeOnFailure(
+                    system, "the listener of sluice.sql.listen", Http2Connections.accepting(system.classicSystem()));
+            return binding;
+        });
     }
 
     /** Akka's own TLS would come before {@link LineFrames}. Akka tells the protocols apart by their first bytes. */

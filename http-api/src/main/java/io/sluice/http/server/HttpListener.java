@@ -8,6 +8,7 @@ import akka.actor.ClassicActorSystemProvider;
 import akka.actor.typed.ActorSystem;
 import akka.http.javadsl.Http;
 import akka.http.javadsl.settings.ServerSettings;
+import akka.japi.Pair;
 import akka.stream.ActorAttributes;
 import akka.stream.Attributes;
 import akka.stream.TLSProtocol;
@@ -17,6 +18,7 @@ import akka.stream.javadsl.RunnableGraph;
 import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.Tcp;
 import akka.util.ByteString;
+import io.sluice.cluster.ListenerFailure;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -60,20 +62,29 @@ final class HttpListener {
         Flow<ByteString, ByteString, NotUsed> http = http(system, settings, requests);
         return accept(system, address, settings, connection -> serve(connection, http, lines, https)
                         .run(system))
-                .thenApply(binding -> {
+                .thenApply(bound -> {
+                    stopNodeOnFailure(system, "the HTTP listener", bound.second());
                     Duration tick = idleTimeout.dividedBy(Lines.TICKS);
                     Cancellable clock =
                             system.scheduler().scheduleAtFixedRate(tick, tick, lines::tick, system.executionContext());
-                    return new HttpListener(binding, lines, clock, https);
+                    return new HttpListener(bound.first(), lines, clock, https);
                 });
     }
 
+    /** Call it once the port is bound, because a port that is in use fails the stream too. */
+    static void stopNodeOnFailure(ActorSystem<?> system, String listener, CompletionStage<Done> accepting) {
+        accepting.exceptionally(failure -> {
+            new ListenerFailure(listener, failure.toString()).stopNode(system);
+            return Done.getInstance();
+        });
+    }
+
     /**
-     * Connections beyond the limit of the settings wait in the kernel.
+     * Returns the binding and the end of its stream. Connections beyond the limit of the settings wait in the kernel.
      *
      * @param serve completes when the connection has ended; a failure would end the listener
      */
-    static CompletionStage<Tcp.ServerBinding> accept(
+    static CompletionStage<Pair<Tcp.ServerBinding, CompletionStage<Done>>> accept(
             ClassicActorSystemProvider system,
             InetSocketAddress address,
             ServerSettings settings,
@@ -89,7 +100,7 @@ final class HttpListener {
                 .mapAsyncUnordered(settings.getMaxConnections(), serve::apply)
                 // Akka would allocate an array with a slot for each possible connection.
                 .addAttributes(ActorAttributes.maxFixedBufferSize(0))
-                .to(Sink.ignore())
+                .toMat(Sink.ignore(), (bound, ended) -> bound.thenApply(binding -> Pair.create(binding, ended)))
                 .run(system);
     }
 

@@ -14,7 +14,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A WebSocket writes directly while its socket has room, and through its stream when it has none. */
 class SlowWebSocketIT {
     @RegisterExtension
     static final RestNode NODE = new RestNode();

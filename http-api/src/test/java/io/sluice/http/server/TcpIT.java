@@ -70,7 +70,8 @@ class TcpIT {
                                 .join(server)
                                 .run(SYSTEM))
                 .toCompletableFuture()
-                .join();
+                .join()
+                .first();
     }
 
     private Socket connect() throws IOException {

@@ -13,8 +13,10 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;
+import io.netty.util.concurrent.Future;
 import io.netty.util.internal.PlatformDependent;
 import io.sluice.actors.dispatch.ThreadPools;
+import io.sluice.cluster.ListenerFailure;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.config.Listener;
 import io.sluice.kafka.api.AdvertisedAddress;
@@ -38,6 +40,8 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /**
  * Listens for Kafka clients and serves them until closed: at all listeners of the broker. Each has its name, its socket, and what its clients are told to
@@ -61,6 +65,7 @@ public final class KafkaListener implements AutoCloseable {
     private ListenerContext context;
     private ConnectionRates rates;
     private final Map<String, Channel> servers = new LinkedHashMap<>();
+    private volatile boolean closed;
 
     private KafkaListener(ListenerOptions options) {
         group = new MultiThreadIoEventLoopGroup(
@@ -213,6 +218,21 @@ public final class KafkaListener implements AutoCloseable {
         channel.pipeline().addLast(connection);
     }
 
+    /** Calls the action, on any thread, when a port or a network thread ends before {@link #close}. */
+    public void onFailure(Consumer<ListenerFailure> action) {
+        BiConsumer<Future<?>, ListenerFailure> watch = (end, failure) -> {
+            var unused = end.addListener(ended -> {
+                if (!closed) {
+                    action.accept(failure);
+                }
+            });
+        };
+        servers.forEach((name, server) -> watch.accept(
+                server.closeFuture(), new ListenerFailure("the Kafka listener " + name, "its port was closed")));
+        group.forEach(loop -> watch.accept(
+                loop.terminationFuture(), new ListenerFailure("the Kafka listener", "a network thread has ended")));
+    }
+
     /** Where the first listener is bound. */
     public InetSocketAddress address() {
         return address(servers.keySet().iterator().next());
@@ -231,6 +251,7 @@ public final class KafkaListener implements AutoCloseable {
     /** Stops listening, closes all connections, and waits until every thread is gone. */
     @Override
     public void close() {
+        closed = true;
         servers.values().stream()
                 .map(Channel::close)
                 .toList()

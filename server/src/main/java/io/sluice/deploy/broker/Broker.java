@@ -122,6 +122,7 @@ public final class Broker implements AutoCloseable {
     private void listen(BrokerSettings settings) {
         try {
             kafka = KafkaListener.start(node, Wiring.listeners(settings, metrics, InstantSource.system()));
+            kafka.onFailure(failure -> failure.stopNode(node.actorSystem()));
             metrics.getPrometheusRegistry().register(new RequestLatencyMetrics(kafka::requestLatencies));
         } catch (IOException e) {
             throw new StartupException(

@@ -7,10 +7,12 @@ import akka.remote.RemoteActorRefProvider;
 import akka.remote.artery.ArteryTransport;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.sluice.cluster.ListenerFailure;
 import io.sluice.cluster.NodeOptions;
 import io.sluice.cluster.StartupException;
 import io.sluice.cluster.metrics.Meters;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -133,6 +135,8 @@ public final class ClusterPort implements AutoCloseable {
         akka = new InetSocketAddress(
                 InetAddress.getLoopbackAddress(),
                 transport.bindAddress().address().getPort().orElseThrow());
+        thread.setUncaughtExceptionHandler(
+                (ended, failure) -> new ListenerFailure("the cluster port", failure.toString()).stopNode(system));
         thread.setDaemon(true);
         thread.start();
         classic.registerOnTermination((Runnable) this::close);
@@ -172,8 +176,8 @@ public final class ClusterPort implements AutoCloseable {
                     task.run();
                 }
             }
-        } catch (IOException | RuntimeException failure) {
-            LOG.error("the cluster port has failed, so the other nodes will declare this one dead", failure);
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
         } finally {
             release();
         }
