@@ -213,7 +213,7 @@ class EventTimeIT {
         write(Stream.of(
                 new ProducerRecord<>("moved", 0, now - 9, "gone", "10"),
                 new ProducerRecord<>("moved", 0, now - 8, "back", "20"),
-                new ProducerRecord<>("moved", 1, now - 7, "gone", (String) null),
+                new ProducerRecord<>("moved", 1, now - 9, "gone", (String) null),
                 new ProducerRecord<>("moved", 1, now - 6, "back", (String) null),
                 new ProducerRecord<>("moved", 0, now - 5, "back", "30"),
                 new ProducerRecord<>("moved", 0, now - 4, "twice", "50"),

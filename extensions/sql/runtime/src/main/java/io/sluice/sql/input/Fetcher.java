@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.sql.input;
 
+import org.apache.kafka.common.metrics.MetricConfig;
+import org.apache.kafka.common.metrics.stats.Rate;
 import io.sluice.sql.Limits.Limit;
 import io.sluice.sql.SqlException;
 import io.sluice.sql.broker.Client;
@@ -57,7 +59,9 @@ final class Fetcher {
     private final Map<String, Uuid> topicIds = new HashMap<>();
     private final Map<TopicPartition, PartitionQueue> queues = new HashMap<>();
     private final Set<TopicPartition> overflowed = new HashSet<>();
-    private final KafkaConsumer<byte[], byte[]> consumer;
+    private final Rate rate = new Rate();
+private final MetricConfig rateSamples = new MetricConfig();
+private final KafkaConsumer<byte[], byte[]> consumer;
     private boolean hasNewMetadata;
 
     /** The consumer follows a name to a new topic without a word, but it tells its deserializers of all new metadata. */
@@ -180,6 +184,7 @@ final class Fetcher {
 
     private void add(PartitionQueue queue, List<ConsumerRecord<byte[], byte[]>> batch, long next, long now) {
         int count = queue.fitting(batch, capacity());
+count(count, now);
         if (count == batch.size()) {
             queue.add(batch, next, now);
         } else {
@@ -236,9 +241,14 @@ final class Fetcher {
         queue.add(List.of(), start, now);
     }
 
-    Collection<? extends Metric> metrics() {
-        return consumer.metrics().values();
-    }
+/** The consumer's own rate would include the records that are discarded. */
+synchronized double rate(long now) {
+return rate.measure(rateSamples, now);
+}
+
+private synchronized void count(int records, long now) {
+rate.record(rateSamples, records, now);
+}
 
     void close() {
         consumer.close(CloseOptions.timeout(Duration.ZERO));

@@ -26,7 +26,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.Metric;
 import org.apache.kafka.common.TopicPartition;
 
-/** The {@link Input} of a query on a node. Any thread may call {@link #stall} and {@link #metrics}. */
+/** The {@link Input} of a query on a node. Any thread may call {@link #stall} and {@link #rate}. */
 public final class MergedInput implements Input {
     /** New partitions are noticed after this time at the latest. */
     private static final long IDLE_REQUEST_MS = 5_000;
@@ -196,8 +196,8 @@ public final class MergedInput implements Input {
                 : Optional.ofNullable(stall);
     }
 
-    public Collection<? extends Metric> metrics() {
-        return fetcher == null ? List.of() : fetcher.metrics();
+    public double rate() {
+return fetcher == null ? 0 : fetcher.rate(now());
     }
 
     /** Adds the offsets of the sources to a commit that includes the task. */

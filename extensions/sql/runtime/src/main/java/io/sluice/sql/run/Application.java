@@ -241,7 +241,10 @@ final class Application {
 
     /** Records a second, over the last minute at most. */
     double rate() {
-        return (input.isPresent() ? input.get().metrics() : streams.metrics().values())
+        if (input.isPresent()) {
+return input.get().rate();
+}
+return streams.metrics().values()
                 .stream()
                         .filter(metric -> metric.metricName().name().equals("records-consumed-rate")
                                 && !metric.metricName().tags().containsKey("topic")
