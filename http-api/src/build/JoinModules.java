@@ -26,7 +26,11 @@ final class JoinModules {
     public static void main(String[] args) throws IOException {
         Path output = Path.of(args[1]).toAbsolutePath();
         Files.createDirectories(output.getParent());
-        Files.writeString(output, new JoinModules().join(Path.of(args[0])));
+        String text = new JoinModules().join(Path.of(args[0]));
+        // A new date would make Maven compile all later modules again.
+        if (!Files.exists(output) || !Files.readString(output).equals(text)) {
+            Files.writeString(output, text);
+        }
     }
 
     private String join(Path entry) throws IOException {

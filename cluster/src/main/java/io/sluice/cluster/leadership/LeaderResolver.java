@@ -17,8 +17,7 @@ public final class LeaderResolver {
      * @param followed what it follows, null if nothing: after a start it is all that is known of the epoch, until the others have told who leads
      * @param known what was heard
      */
-    public static Leadership of(
-            int self, PartitionHandle led, PartitionHandle followed, Leaderships.Leader known) {
+    public static Leadership of(int self, PartitionHandle led, PartitionHandle followed, Leaderships.Leader known) {
         if (led != null && !led.isClosed() && led.leaderEpoch() >= known.epoch()) {
             return new Leadership(self, led.leaderEpoch());
         }

@@ -124,13 +124,12 @@ final class PeriodicTasks {
         List<Runnable> group = tasks.computeIfAbsent(interval, first -> new CopyOnWriteArrayList<>());
         group.add(task);
         if (group.size() == 1) {
+            // A setting may be 0, and Akka would then repeat the task without a pause.
+            Duration delay = interval.isZero() ? Duration.ofMillis(1) : interval;
             tickers.add(parts.system
                     .scheduler()
                     .scheduleWithFixedDelay(
-                            interval,
-                            interval,
-                            () -> group.forEach(PeriodicTasks::run),
-                            parts.system.executionContext()));
+                            delay, delay, () -> group.forEach(PeriodicTasks::run), parts.system.executionContext()));
         }
     }
 

@@ -37,7 +37,13 @@ public final class Leaders {
     private volatile Older older = (broker, topic, partition) -> Optional.empty();
 
     /** @param executor continues after the link's results: the link's one thread also carries the replication */
-    public Leaders(ClusterView node, ProducerLookups lookups, RemoteAppends link, IntPredicate isOlder, BooleanSupplier anyOlder, Executor executor) {
+    public Leaders(
+            ClusterView node,
+            ProducerLookups lookups,
+            RemoteAppends link,
+            IntPredicate isOlder,
+            BooleanSupplier anyOlder,
+            Executor executor) {
         this.node = node;
         this.lookups = lookups;
         this.link = link;
@@ -71,8 +77,7 @@ public final class Leaders {
         UnknownPartitionException.check(topic, partition);
         PartitionHandle here = node.leader(topic.id(), partition);
         if (here != null) {
-            return Optional.of(new Leader(
-                    append -> append.to(here), lookup -> lookups.answer(here, lookup)));
+            return Optional.of(new Leader(append -> append.to(here), lookup -> lookups.answer(here, lookup)));
         }
         int broker = otherLeader(topic, partition);
         if (isOlder.test(broker)) {

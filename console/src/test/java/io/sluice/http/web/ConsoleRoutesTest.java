@@ -30,10 +30,12 @@ class ConsoleRoutesTest {
         JsonNode file = Json.MAPPER.readTree(new OpenApiRoutes(List.of(console)).file());
 
         assertThat(file.findValuesAsText("operationId"))
-                .hasSize(without.findValues("operationId").size() + console.endpoints().size())
+                .hasSize(without.findValues("operationId").size()
+                        + console.endpoints().size())
                 .doesNotHaveDuplicates();
         for (Endpoint endpoint : console.endpoints()) {
-            JsonNode operation = file.path("paths").path(endpoint.path().toString()).path("get");
+            JsonNode operation =
+                    file.path("paths").path(endpoint.path().toString()).path("get");
             assertThat(operation.path("parameters").findValuesAsText("name"))
                     .containsExactlyElementsOf(endpoint.path().variables());
             assertThat(operation.findValuesAsText("$ref")).containsExactly("#/components/schemas/Problem");

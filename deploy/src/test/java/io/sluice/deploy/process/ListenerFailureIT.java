@@ -112,10 +112,14 @@ class ListenerFailureIT {
 
     private void assertStops(String listener, ThrowingConsumer<Broker> fault) throws Throwable {
         Map<String, String> settings = Map.of(
-                "log.dirs", folder.toString(),
-                "listeners", "PLAINTEXT://127.0.0.1:0",
-                "sluice.http.listen", "127.0.0.1:0",
-                "sluice.sql.listen", "127.0.0.1:" + ReservedPorts.next());
+                "log.dirs",
+                folder.toString(),
+                "listeners",
+                "PLAINTEXT://127.0.0.1:0",
+                "sluice.http.listen",
+                "127.0.0.1:0",
+                "sluice.sql.listen",
+                "127.0.0.1:" + ReservedPorts.next());
         try (LogLines log = new LogLines("io.sluice.cluster.node");
                 Broker broker = Broker.start(BrokerSettings.parse(NodeSettings.of(settings)))) {
             fault.accept(broker);

@@ -4,10 +4,14 @@ package io.sluice.http.server;
 import akka.http.javadsl.model.MediaType;
 import akka.http.javadsl.model.MediaTypes;
 import akka.http.javadsl.settings.ServerSettings;
+import akka.io.Inet;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.sluice.http.socket.SocketOptions;
+import java.net.Socket;
+import java.net.SocketException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /** Akka HTTP's settings of one server. */
@@ -29,10 +33,6 @@ final class ServerConfig {
         values.put("max-connections", (int) Math.min(
                 Integer.MAX_VALUE, (long) limits.connectionsMax() + sockets.maxConnections() + REFUSED_AT_ONCE));
         values.put("backlog", BACKLOG);
-        // Left to itself, Linux grows the buffer of a client that does not read to 4 MB.
-        values.put(
-                "socket-options.so-send-buffer-size",
-                limits.sendBufferBytes() < 0 ? "undefined" : limits.sendBufferBytes());
         // Each endpoint has its own bound, and says what was not done in time; a long poll is no slow request.
         values.put("request-timeout", "infinite");
         values.put("server-header", "");
@@ -47,6 +47,28 @@ final class ServerConfig {
         values.put("parsing.illegal-header-warnings", "off");
         ServerSettings settings = ServerSettings.create(
                 ConfigFactory.parseMap(values).atPath("akka.http.server").withFallback(system));
-        return settings.withParserSettings(settings.getParserSettings().withCustomMediaTypes(JSON));
+        return settings.withParserSettings(settings.getParserSettings().withCustomMediaTypes(JSON))
+                .withSocketOptions(
+                        limits.sendBufferBytes() < 0
+                                ? List.<Inet.SocketOption>of()
+                                : List.<Inet.SocketOption>of(new SendBuffer(limits.sendBufferBytes())));
+    }
+
+    /** Left to itself, Linux grows the buffer of a client that does not read to 4 MB. */
+    private static final class SendBuffer extends Inet.AbstractSocketOption {
+        private final int bytes;
+
+        SendBuffer(int bytes) {
+            this.bytes = bytes;
+        }
+
+        @Override
+        public void afterConnect(Socket socket) {
+            try {
+                socket.setSendBufferSize(bytes);
+            } catch (SocketException closed) {
+                // The first read reports it. After an exception here, Akka would accept no further connection.
+            }
+        }
     }
 }

@@ -20,11 +20,15 @@ import org.junit.jupiter.api.Test;
 
 class AllRoutesTest {
     private static final Routes ROUTES = () -> List.of(Endpoint.of(
-            HttpMethods.GET, "/added", Right.OPEN, exchange -> CompletableFuture.completedFuture(HttpResponse.create())));
+            HttpMethods.GET,
+            "/added",
+            Right.OPEN,
+            exchange -> CompletableFuture.completedFuture(HttpResponse.create())));
 
     @Test
     void addedRoutesAreRefusedUntilTheNodeIsReady() {
-        assertThatThrownBy(() -> askStartingNode(http -> ROUTES).toCompletableFuture().join())
+        assertThatThrownBy(() ->
+                        askStartingNode(http -> ROUTES).toCompletableFuture().join())
                 .isInstanceOfSatisfying(
                         ProblemException.class,
                         refusal -> assertThat(refusal.problem().kind()).isEqualTo(ProblemKind.NOT_READY));

@@ -75,8 +75,8 @@ class TcpIT {
     }
 
     private Socket connect() throws IOException {
-        Socket socket =
-                new Socket(listener.localAddress().getAddress(), listener.localAddress().getPort());
+        Socket socket = new Socket(
+                listener.localAddress().getAddress(), listener.localAddress().getPort());
         socket.setSoTimeout(WITHIN_MS);
         return socket;
     }

@@ -42,7 +42,8 @@ final class KafkaApis {
                 services, ReplicaFetchLimits.of(services.node().settings())));
         all.add(ForwardHandler.ofAppends(
                 services, ReplicaFetchLimits.of(services.node().settings())));
-        all.add(ForwardHandler.ofCalls(services, ReplicaFetchLimits.of(services.node().settings())));
+        all.add(ForwardHandler.ofCalls(
+                services, ReplicaFetchLimits.of(services.node().settings())));
         all.addAll(OffsetHandlers.of(services));
         all.addAll(ProducerHandlers.of(services));
         all.addAll(AdminHandlers.of(services));

@@ -3,7 +3,6 @@ package io.sluice.kafka.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.cluster.Node;
 import io.sluice.cluster.Node.Quorum;
 import io.sluice.cluster.Node.QuorumReplica;
 import io.sluice.cluster.leadership.Leadership;

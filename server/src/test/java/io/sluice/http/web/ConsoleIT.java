@@ -84,8 +84,7 @@ class ConsoleIT {
 
         for (String known : new String[] {tag, "W/" + tag, "\"other\", " + tag, "*"}) {
             // When
-            HttpResponse<String> again =
-                    send(request("/console/main.js").header("If-None-Match", known));
+            HttpResponse<String> again = send(request("/console/main.js").header("If-None-Match", known));
 
             // Then
             assertThat(again.statusCode()).as(known).isEqualTo(304);
@@ -95,9 +94,8 @@ class ConsoleIT {
         assertThat(send(request("/console/main.js").header("If-None-Match", "\"other\""))
                         .statusCode())
                 .isEqualTo(200);
-        var twoLines = request("/console/main.js")
-                .header("If-None-Match", "\"other\"")
-                .header("If-None-Match", tag);
+        var twoLines =
+                request("/console/main.js").header("If-None-Match", "\"other\"").header("If-None-Match", tag);
         assertThat(send(twoLines).statusCode()).isEqualTo(304);
         assertThat(header(get("/console/dom.js"), "ETag")).isNotEqualTo(tag);
     }

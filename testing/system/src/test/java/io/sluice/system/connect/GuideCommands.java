@@ -7,7 +7,6 @@ import io.sluice.system.clients.Command;
 import io.sluice.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;

@@ -130,7 +130,8 @@ class KafkaMigrationIT {
         settings.put("controller.quorum.voters", "1@127.0.0.1:" + controllerPort);
         // Kafka's broker does not log in at its controller.
         settings.put("super.users", "User:root;User:ANONYMOUS");
-        List<String> pid = Command.of(Checkout.file("bench/kafka-peer/start.sh").toString(), "" + port, folder.resolve("kafka") + "")
+        List<String> pid = Command.of(
+                        Checkout.file("bench/kafka-peer/start.sh").toString(), "" + port, folder.resolve("kafka") + "")
                 .with(settings.entrySet().stream().map(Object::toString).toArray(String[]::new))
                 .withEnvironment("LIBS", LIBS.toString())
                 .withEnvironment("JAVA_TOOL_OPTIONS", ConnectNode.QUICK_JVM)

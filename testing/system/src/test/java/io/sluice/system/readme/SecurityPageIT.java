@@ -42,6 +42,8 @@ class SecurityPageIT {
             user.type("curl -sS --fail --cacert secure/ca.pem -u admin:$(cat secure/admin.password)"
                             + " https://localhost:8080/v1/topics/greetings")
                     .awaitEnd();
+            user.type("curl -sS --fail --cacert secure/ca.pem https://localhost:8080/console/main.js -o main.js")
+                    .awaitEnd();
             String login = " --client-config secure/client.properties";
             user.follow(new Step("./sluice consume greetings" + login, false, "kept\n"));
             user.follow(new Step("./sluice connect list" + login, false, "no connectors yet...\n"));

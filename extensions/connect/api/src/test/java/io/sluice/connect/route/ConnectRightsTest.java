@@ -22,7 +22,6 @@ import io.sluice.testing.Stubs;
 import io.sluice.testing.node.OpenSecurity;
 import java.net.InetAddress;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;

@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.sql.input;
 
-import org.apache.kafka.common.metrics.MetricConfig;
-import org.apache.kafka.common.metrics.stats.Rate;
 import io.sluice.sql.Limits.Limit;
 import io.sluice.sql.SqlException;
 import io.sluice.sql.broker.Client;
@@ -13,7 +11,6 @@ import io.sluice.sql.merge.PartitionQueue;
 import io.sluice.sql.source.SourceReader;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -32,9 +29,10 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.common.ClusterResource;
 import org.apache.kafka.common.ClusterResourceListener;
-import org.apache.kafka.common.Metric;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.metrics.MetricConfig;
+import org.apache.kafka.common.metrics.stats.Rate;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /**
@@ -60,8 +58,8 @@ final class Fetcher {
     private final Map<TopicPartition, PartitionQueue> queues = new HashMap<>();
     private final Set<TopicPartition> overflowed = new HashSet<>();
     private final Rate rate = new Rate();
-private final MetricConfig rateSamples = new MetricConfig();
-private final KafkaConsumer<byte[], byte[]> consumer;
+    private final MetricConfig rateSamples = new MetricConfig();
+    private final KafkaConsumer<byte[], byte[]> consumer;
     private boolean hasNewMetadata;
 
     /** The consumer follows a name to a new topic without a word, but it tells its deserializers of all new metadata. */
@@ -184,7 +182,7 @@ private final KafkaConsumer<byte[], byte[]> consumer;
 
     private void add(PartitionQueue queue, List<ConsumerRecord<byte[], byte[]>> batch, long next, long now) {
         int count = queue.fitting(batch, capacity());
-count(count, now);
+        count(count, now);
         if (count == batch.size()) {
             queue.add(batch, next, now);
         } else {
@@ -241,14 +239,14 @@ count(count, now);
         queue.add(List.of(), start, now);
     }
 
-/** The consumer's own rate would include the records that are discarded. */
-synchronized double rate(long now) {
-return rate.measure(rateSamples, now);
-}
+    /** The consumer's own rate would include the records that are discarded. */
+    synchronized double rate(long now) {
+        return rate.measure(rateSamples, now);
+    }
 
-private synchronized void count(int records, long now) {
-rate.record(rateSamples, records, now);
-}
+    private synchronized void count(int records, long now) {
+        rate.record(rateSamples, records, now);
+    }
 
     void close() {
         consumer.close(CloseOptions.timeout(Duration.ZERO));

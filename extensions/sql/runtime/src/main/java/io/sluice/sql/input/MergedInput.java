@@ -13,7 +13,6 @@ import io.sluice.sql.merge.Watermarks;
 import io.sluice.sql.plan.Timing;
 import io.sluice.sql.source.SourceRow;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -23,7 +22,6 @@ import java.util.Set;
 import java.util.function.Function;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
-import org.apache.kafka.common.Metric;
 import org.apache.kafka.common.TopicPartition;
 
 /** The {@link Input} of a query on a node. Any thread may call {@link #stall} and {@link #rate}. */
@@ -197,7 +195,7 @@ public final class MergedInput implements Input {
     }
 
     public double rate() {
-return fetcher == null ? 0 : fetcher.rate(now());
+        return fetcher == null ? 0 : fetcher.rate(now());
     }
 
     /** Adds the offsets of the sources to a commit that includes the task. */

@@ -20,9 +20,11 @@ public final class Merge {
 
     private static final long HELD_MS = 4_000;
 
-    private static final Comparator<PartitionQueue> AS_WRITTEN = Comparator.comparingLong((PartitionQueue queue) -> queue.head().record().timestamp()).thenComparingInt(queue -> queue.partition().partition());
+    private static final Comparator<PartitionQueue> AS_WRITTEN = Comparator.comparingLong(
+                    (PartitionQueue queue) -> queue.head().record().timestamp())
+            .thenComparingInt(queue -> queue.partition().partition());
 
-private final Waits waits;
+    private final Waits waits;
     private final List<PartitionQueue> queues = new ArrayList<>();
     private final PriorityQueue<PartitionQueue> heads = new PriorityQueue<>(this::compare);
 
@@ -83,17 +85,19 @@ private final Waits waits;
                 ? order
                 : Long.compare(one.head().validTime(), other.head().validTime());
         order = order != 0 ? order : Long.compare(deletedAt(one), deletedAt(other));
-order = order != 0 ? order : Integer.compare(one.reader().rank(), other.reader().rank());
+        order = order != 0
+                ? order
+                : Integer.compare(one.reader().rank(), other.reader().rank());
         return order != 0
                 ? order
                 : Integer.compare(one.partition().partition(), other.partition().partition());
     }
 
     private static long deletedAt(PartitionQueue queue) {
-return queue.hasUntimedDeletion() ? queue.head().time() : -1;
-}
+        return queue.hasUntimedDeletion() ? queue.head().time() : -1;
+    }
 
-/** Behind any row of such a table there may be an older one, so streams wait for all of them. */
+    /** Behind any row of such a table there may be an older one, so streams wait for all of them. */
     private static boolean isReadFirst(PartitionQueue queue) {
         return queue.reader().isTable() && queue.order() == Order.UNORDERED;
     }
@@ -114,11 +118,14 @@ return queue.hasUntimedDeletion() ? queue.head().time() : -1;
         long known = leastComplete == null ? askedAt : completeAt(leastComplete);
         if (needsNoWait || known >= awaitedMoment()) {
             return first.hasUntimedDeletion() ? writtenBefore(first) : first;
-} else if (first.hasUntimedDeletion()) {
-// A steady flow of deletions must not hold up the rows whose wait had ended before.
-return heads.stream().filter(queue -> !queue.hasUntimedDeletion()).min(this::compare)
- .filter(queue -> awaitedMoment(queue) <= Math.min(known, first.arrival())).orElse(null);
-}
+        } else if (first.hasUntimedDeletion()) {
+            // A steady flow of deletions must not hold up the rows whose wait had ended before.
+            return heads.stream()
+                    .filter(queue -> !queue.hasUntimedDeletion())
+                    .min(this::compare)
+                    .filter(queue -> awaitedMoment(queue) <= Math.min(known, first.arrival()))
+                    .orElse(null);
+        }
         // A join keeps the versions of a table, so its rows may always pass those of a stream.
         return heads.stream()
                 .filter(queue -> !isOrderNeeded
@@ -130,10 +137,11 @@ return heads.stream().filter(queue -> !queue.hasUntimedDeletion()).min(this::com
 
     /** The deleted row may lie in another partition, so the table's records with earlier timestamps pass first. */
     private PartitionQueue writtenBefore(PartitionQueue deleting) {
-return heads.stream()
- .filter(queue -> queue.reader().equals(deleting.reader()) && AS_WRITTEN.compare(queue, deleting) < 0)
- .min(this::compare).orElse(deleting);
-}
+        return heads.stream()
+                .filter(queue -> queue.reader().equals(deleting.reader()) && AS_WRITTEN.compare(queue, deleting) < 0)
+                .min(this::compare)
+                .orElse(deleting);
+    }
 
     /** A partition whose first row has let older ones pass, although they arrived this much later. */
     public Optional<PartitionQueue> heldFor(long millis) {
@@ -154,10 +162,10 @@ return heads.stream()
     /** The next row needs ends that were asked for at this moment or later. */
     public long awaitedMoment() {
         return awaitedMoment(heads.element());
-}
+    }
 
-private long awaitedMoment(PartitionQueue queue) {
-return queue.arrival() + 1 + (leastComplete == null ? 0 : Math.max(0, waitOf(queue)));
+    private long awaitedMoment(PartitionQueue queue) {
+        return queue.arrival() + 1 + (leastComplete == null ? 0 : Math.max(0, waitOf(queue)));
     }
 
     /** The next row is late by as much as it is older than this. */

@@ -242,16 +242,15 @@ final class Application {
     /** Records a second, over the last minute at most. */
     double rate() {
         if (input.isPresent()) {
-return input.get().rate();
-}
-return streams.metrics().values()
-                .stream()
-                        .filter(metric -> metric.metricName().name().equals("records-consumed-rate")
-                                && !metric.metricName().tags().containsKey("topic")
-                                && !metric.metricName().tags().get("client-id").endsWith("restore-consumer"))
-                        .map(Metric::metricValue)
-                        .mapToDouble(value -> (double) value)
-                        .sum();
+            return input.get().rate();
+        }
+        return streams.metrics().values().stream()
+                .filter(metric -> metric.metricName().name().equals("records-consumed-rate")
+                        && !metric.metricName().tags().containsKey("topic")
+                        && !metric.metricName().tags().get("client-id").endsWith("restore-consumer"))
+                .map(Metric::metricValue)
+                .mapToDouble(value -> (double) value)
+                .sum();
     }
 
     long stateBytes() {

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.sql.merge;
 
-import io.sluice.sql.source.Key;
-import io.sluice.sql.source.SourceRow;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.sql.source.Key;
+import io.sluice.sql.source.SourceRow;
 import java.util.List;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -42,22 +42,23 @@ class BusyPartitionsTest {
         assertThat(new Watermarks(merge, -1, -1).advance(now).closed()).isEqualTo(TIME);
     }
 
-    @Test void aStreamPassesATableThatKeepsGettingDeletions() {
-PartitionQueue deletions = queue(new PartitionQueue.Reader(0, true, record -> new SourceRow(record, Key.of(new Object[] {"k"}), null, now, null, null, false, -1)));
-
-assertThat(passesBeside(deletions, Order.PRODUCED, 0)).isTrue();
-}
-
-private PartitionQueue queue(boolean isTable, long time) {
-return queue(new PartitionQueue.Reader(0, isTable, record -> Simulation.row(record, time)));
-}
-
-private PartitionQueue queue(PartitionQueue.Reader reader) {
-        PartitionQueue queue = new PartitionQueue(
-                new TopicPartition("t", merge.queues().size()), reader,
+    @Test
+    void aStreamPassesATableThatKeepsGettingDeletions() {
+        PartitionQueue deletions = queue(new PartitionQueue.Reader(
                 0,
-                -1,
-                now);
+                true,
+                record -> new SourceRow(record, Key.of(new Object[] {"k"}), null, now, null, null, false, -1)));
+
+        assertThat(passesBeside(deletions, Order.PRODUCED, 0)).isTrue();
+    }
+
+    private PartitionQueue queue(boolean isTable, long time) {
+        return queue(new PartitionQueue.Reader(0, isTable, record -> Simulation.row(record, time)));
+    }
+
+    private PartitionQueue queue(PartitionQueue.Reader reader) {
+        PartitionQueue queue =
+                new PartitionQueue(new TopicPartition("t", merge.queues().size()), reader, 0, -1, now);
         queue.fetchedAll(true);
         merge.add(queue);
         return queue;
