@@ -36,7 +36,8 @@ public final class StateFolder {
     /** A store that has been written to holds at least so much. RocksDB's own is an eighth of the write buffer. */
     private static final long ARENA_BLOCK_BYTES = 128 << 10;
 
-    private static final int OPEN_FILES = 64;
+    /** A store of the largest default size fits, because opening a file reads all its indexes and filters. */
+    private static final int OPEN_FILES = 1_024;
 
     private final Path root;
     private final long cacheBytes;
@@ -86,6 +87,8 @@ public final class StateFolder {
         options.setWriteBufferManager(buffers);
         options.setWriteBufferSize(WRITE_BUFFER_BYTES);
         options.setMaxOpenFiles(OPEN_FILES);
+        // Each shard gets a part of that limit, and the files of a full one would close each other.
+        options.setTableCacheNumshardbits(0);
         options.setInfoLogLevel(InfoLogLevel.ERROR_LEVEL);
         options.setAllowFAllocate(false);
     }
