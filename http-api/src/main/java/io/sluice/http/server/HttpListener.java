@@ -8,6 +8,7 @@ import akka.actor.ClassicActorSystemProvider;
 import akka.actor.typed.ActorSystem;
 import akka.http.javadsl.Http;
 import akka.http.javadsl.settings.ServerSettings;
+import akka.io.Inet;
 import akka.japi.Pair;
 import akka.stream.ActorAttributes;
 import akka.stream.Attributes;
@@ -21,12 +22,16 @@ import akka.util.ByteString;
 import io.sluice.cluster.ListenerFailure;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
 
 /** A port that speaks HTTP/1.1, and on each connection what a response switches it to. */
 final class HttpListener {
@@ -60,7 +65,7 @@ final class HttpListener {
             Optional<Https> https) {
         Lines lines = new Lines();
         Flow<ByteString, ByteString, NotUsed> http = http(system, settings, requests);
-        return accept(system, address, settings, connection -> serve(connection, http, lines, https)
+        return accept(system, address, settings, (connection, socket) -> serve(connection, socket, http, lines, https)
                         .run(system))
                 .thenApply(bound -> {
                     stopNodeOnFailure(system, "the HTTP listener", bound.second());
@@ -88,16 +93,26 @@ final class HttpListener {
             ClassicActorSystemProvider system,
             InetSocketAddress address,
             ServerSettings settings,
-            Function<Tcp.IncomingConnection, CompletionStage<Done>> serve) {
+            BiFunction<Tcp.IncomingConnection, Socket, CompletionStage<Done>> serve) {
+        // Only an option sees the socket. Akka accepts the next connection after this one has been passed on.
+        AtomicReference<Socket> accepted = new AtomicReference<>();
+        List<Inet.SocketOption> options = new ArrayList<>();
+        settings.getSocketOptions().forEach(options::add);
+        options.add(new Inet.AbstractSocketOption() {
+            @Override
+            public void afterConnect(Socket socket) {
+                accepted.set(socket);
+            }
+        });
         return Tcp.get(system)
                 .bind(
                         address.getAddress().getHostAddress(),
                         address.getPort(),
                         settings.getBacklog(),
-                        settings.getSocketOptions(),
+                        options,
                         /* halfClose= */ true,
                         Optional.<Duration>empty())
-                .mapAsyncUnordered(settings.getMaxConnections(), serve::apply)
+                .mapAsyncUnordered(settings.getMaxConnections(), connection -> serve.apply(connection, accepted.get()))
                 // Akka would allocate an array with a slot for each possible connection.
                 .addAttributes(ActorAttributes.maxFixedBufferSize(0))
                 .toMat(Sink.ignore(), (bound, ended) -> bound.thenApply(binding -> Pair.create(binding, ended)))
@@ -129,11 +144,12 @@ final class HttpListener {
 
     private static RunnableGraph<CompletionStage<Done>> serve(
             Tcp.IncomingConnection connection,
+            Socket socket,
             Flow<ByteString, ByteString, NotUsed> http,
             Lines lines,
             Optional<Https> https) {
         InetAddress address = connection.remoteAddress().getAddress();
-        var bytes = LingeringClose.around(connection, lines, CLOSE_WITHIN);
+        var bytes = LingeringClose.around(connection, socket, lines, CLOSE_WITHIN);
         Optional<TlsStage> tls = https.map(shared -> new TlsStage(shared, address));
         return tls.map(stage -> bytes.join(BidiFlow.fromGraph(stage)))
                 .orElse(bytes)

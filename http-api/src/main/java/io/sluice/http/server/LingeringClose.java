@@ -11,13 +11,14 @@ import akka.stream.SubscriptionWithCancelException;
 import akka.stream.javadsl.BidiFlow;
 import akka.stream.javadsl.Flow;
 import akka.stream.javadsl.Tcp;
-import akka.stream.scaladsl.TcpAttributes;
 import akka.stream.stage.AbstractInOutHandler;
 import akka.stream.stage.AsyncCallback;
 import akka.stream.stage.GraphStage;
 import akka.stream.stage.GraphStageLogic;
 import akka.stream.stage.TimerGraphStageLogic;
 import akka.util.ByteString;
+import java.io.IOException;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -29,7 +30,15 @@ import java.util.concurrent.CompletionStage;
  */
 final class LingeringClose extends GraphStage<BidiShape<ByteString, ByteString, ByteString, ByteString>> {
     /** A large answer is written in parts, so that a slow reader can be told from one that has stopped. */
-    private static final int WRITE_BYTES = 128 << 10;
+    private static final int WRITE_BYTES = 64 << 10;
+
+    /** Akka does not report when it has written the last byte, so a closing connection asks its socket. */
+    private static final Duration POLL = Duration.ofMillis(50);
+
+    private enum Timer {
+        POLL,
+        CLOSE
+    }
 
     private final Inlet<ByteString> fromTcp = Inlet.create("close.fromTcp");
     private final Outlet<ByteString> toServer = Outlet.create("close.toServer");
@@ -38,10 +47,12 @@ final class LingeringClose extends GraphStage<BidiShape<ByteString, ByteString, 
     private final BidiShape<ByteString, ByteString, ByteString, ByteString> shape =
             BidiShape.of(fromTcp, toServer, fromServer, toTcp);
     private final CompletableFuture<Done> closed = new CompletableFuture<>();
+    private final Socket socket;
     private final Lines lines;
     private final Duration closeWithin;
 
-    private LingeringClose(Lines lines, Duration closeWithin) {
+    private LingeringClose(Socket socket, Lines lines, Duration closeWithin) {
+        this.socket = socket;
         this.lines = lines;
         this.closeWithin = closeWithin;
     }
@@ -53,14 +64,9 @@ final class LingeringClose extends GraphStage<BidiShape<ByteString, ByteString, 
      * @param closeWithin how long the peer has to close its side after the last byte
      */
     static Flow<ByteString, ByteString, CompletionStage<Done>> around(
-            Tcp.IncomingConnection connection, Lines lines, Duration closeWithin) {
-        LingeringClose stage = new LingeringClose(lines, closeWithin);
-        return connection
-                .flow()
-                // Without a buffer, demand means that the kernel has taken all earlier bytes.
-                .addAttributes(TcpAttributes.tcpWriteBufferSize(0))
-                .join(BidiFlow.fromGraph(stage))
-                .mapMaterializedValue(nothing -> stage.closed);
+            Tcp.IncomingConnection connection, Socket socket, Lines lines, Duration closeWithin) {
+        LingeringClose stage = new LingeringClose(socket, lines, closeWithin);
+        return connection.flow().join(BidiFlow.fromGraph(stage)).mapMaterializedValue(nothing -> stage.closed);
     }
 
     @Override
@@ -89,6 +95,8 @@ final class LingeringClose extends GraphStage<BidiShape<ByteString, ByteString, 
 
         @Override
         public void preStart() {
+            // The last bytes may still wait when all ports are closed.
+            setKeepGoing(true);
             lines.opened(this);
         }
 
@@ -107,26 +115,54 @@ final class LingeringClose extends GraphStage<BidiShape<ByteString, ByteString, 
         public void finish() {
             inStream.invoke(() -> {
                 stopping = true;
-                if (isClosed(toTcp)) {
-                    completeStage();
-                }
+                awaitClose();
             });
         }
 
         @Override
         public void abort() {
             inStream.invoke(() -> {
-                if (isClosed(toTcp) || isAvailable(toTcp)) {
+                if (socket.isOutputShutdown() || isAvailable(toTcp)) {
                     completeStage();
                 } else {
-                    failStage(new StreamTcpException("the peer does not read its last bytes"));
+                    reset();
                 }
             });
         }
 
         @Override
         public void onTimer(Object key) {
-            completeStage();
+            if (key == Timer.CLOSE) {
+                completeStage();
+            } else {
+                awaitClose();
+            }
+        }
+
+        private void awaitClose() {
+            if (!isClosed(toTcp)) {
+                return;
+            }
+            if (socket.isClosed() || (stopping && socket.isOutputShutdown())) {
+                completeStage();
+            } else if (socket.isOutputShutdown()) {
+                scheduleOnce(Timer.CLOSE, closeWithin);
+            } else {
+                scheduleOnce(Timer.POLL, POLL);
+            }
+        }
+
+        private void reset() {
+            try {
+                if (isClosed(toTcp) && isClosed(fromTcp)) {
+                    // No failure can reach Akka through the stream any more, so its waiting write must fail.
+                    socket.setSoLinger(true, 0);
+                    socket.shutdownOutput();
+                }
+                failStage(new StreamTcpException("the peer does not read its last bytes"));
+            } catch (IOException gone) {
+                failStage(gone);
+            }
         }
 
         private void read() {
@@ -147,13 +183,11 @@ final class LingeringClose extends GraphStage<BidiShape<ByteString, ByteString, 
                 unsent = unsent.drop(WRITE_BYTES);
             } else if (!isClosed(fromServer)) {
                 pull(fromServer);
-            } else if (stopping) {
-                completeStage();
             } else {
                 complete(toTcp);
                 complete(toServer);
-                scheduleOnce("close", closeWithin);
                 read();
+                awaitClose();
             }
         }
 
@@ -176,6 +210,7 @@ final class LingeringClose extends GraphStage<BidiShape<ByteString, ByteString, 
             @Override
             public void onUpstreamFinish() {
                 complete(toServer);
+                awaitClose();
             }
 
             @Override

@@ -10,6 +10,7 @@ import akka.Done;
 import akka.NotUsed;
 import akka.actor.ActorSystem;
 import akka.http.javadsl.settings.ServerSettings;
+import akka.io.TcpSO;
 import akka.stream.javadsl.Flow;
 import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.Source;
@@ -25,6 +26,7 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
@@ -66,7 +68,7 @@ class TcpIT {
                         SYSTEM,
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                         ServerSettings.create(SYSTEM).withMaxConnections(connectionsMax),
-                        connection -> LingeringClose.around(connection, lines, closeWithin)
+                        (connection, socket) -> LingeringClose.around(connection, socket, lines, closeWithin)
                                 .join(server)
                                 .run(SYSTEM))
                 .toCompletableFuture()
@@ -208,6 +210,35 @@ class TcpIT {
             });
 
             assertThatThrownBy(client.getInputStream()::readAllBytes).isInstanceOf(SocketException.class);
+        }
+    }
+
+    @Test
+    void aClientThatHasFinishedSendingAndDoesNotReadLosesTheConnection() throws IOException {
+        CompletableFuture<Socket> accepted = new CompletableFuture<>();
+        listener = HttpListener.accept(
+                        SYSTEM,
+                        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                        ServerSettings.create(SYSTEM).withSocketOptions(List.of(TcpSO.sendBufferSize(1024))),
+                        (connection, socket) -> {
+                            accepted.complete(socket);
+                            return LingeringClose.around(connection, socket, lines, closeWithin)
+                                    .join(Flow.of(ByteString.class)
+                                            .fold(ByteString.fromArray(LARGE, 0, 60_000), ByteString::concat))
+                                    .run(SYSTEM);
+                        })
+                .toCompletableFuture()
+                .join()
+                .first();
+        try (Socket client = new Socket()) {
+            client.setReceiveBufferSize(1024);
+            client.connect(listener.localAddress());
+            client.shutdownOutput();
+
+            await().untilAsserted(() -> {
+                lines.tick();
+                assertThat(accepted).isCompletedWithValueMatching(Socket::isClosed);
+            });
         }
     }
 
