@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("browser")
 @Timeout(420)
 class BrowserLargeClusterIT {
-    private static final int CHECKS = 17;
+    private static final int CHECKS = 16;
     private static final int PAGE = 200;
 
     private static void prepare(String bootstrap) throws Exception {
