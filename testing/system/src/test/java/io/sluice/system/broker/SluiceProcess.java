@@ -4,6 +4,7 @@ package io.sluice.system.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.testing.Checkout;
+import io.sluice.testing.QuickJvm;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -148,9 +149,9 @@ public final class SluiceProcess implements Broker {
                             : List.of("--config", config.toString()));
             command.addAll(options);
             var builder = new ProcessBuilder(command).redirectErrorStream(true);
-            if (!javaOptions.isEmpty()) {
-                builder.environment().put("SLUICE_JAVA_OPTS", javaOptions);
-            }
+            String inherited = builder.environment().getOrDefault("SLUICE_JAVA_OPTS", "");
+            builder.environment()
+                    .put("SLUICE_JAVA_OPTS", QuickJvm.withCoverage(javaOptions.isEmpty() ? inherited : javaOptions));
             return new SluiceProcess(builder.start());
         }
     }
