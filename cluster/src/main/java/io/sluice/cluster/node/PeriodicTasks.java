@@ -2,6 +2,7 @@
 package io.sluice.cluster.node;
 
 import akka.actor.Cancellable;
+import akka.actor.Scheduler;
 import akka.actor.typed.ActorRef;
 import io.sluice.actors.partition.PartitionCommand;
 import io.sluice.actors.partition.PartitionHandle;
@@ -25,6 +26,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import scala.concurrent.ExecutionContext;
 
 /** The work that a running node does at intervals: retention, compaction, claims, reports and the lag of groups. */
 final class PeriodicTasks {
@@ -124,13 +126,15 @@ final class PeriodicTasks {
         List<Runnable> group = tasks.computeIfAbsent(interval, first -> new CopyOnWriteArrayList<>());
         group.add(task);
         if (group.size() == 1) {
-            // A setting may be 0, and Akka would then repeat the task without a pause.
-            Duration delay = interval.isZero() ? Duration.ofMillis(1) : interval;
-            tickers.add(parts.system
-                    .scheduler()
-                    .scheduleWithFixedDelay(
-                            delay, delay, () -> group.forEach(PeriodicTasks::run), parts.system.executionContext()));
+            tickers.add(repeat(
+                    parts.system.classicSystem().scheduler(), parts.system.executionContext(), interval, group));
         }
+    }
+
+    static Cancellable repeat(Scheduler scheduler, ExecutionContext executor, Duration interval, List<Runnable> group) {
+        // A setting may be 0, and Akka would then repeat the task without a pause.
+        Duration delay = interval.isZero() ? Duration.ofMillis(1) : interval;
+        return scheduler.scheduleWithFixedDelay(delay, delay, () -> group.forEach(PeriodicTasks::run), executor);
     }
 
     private static void run(Runnable task) {
