@@ -14,6 +14,8 @@ import ch.qos.logback.core.util.FileSize;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.ZoneId;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -67,8 +69,6 @@ public final class Logging {
             context.getLogger("akka.stream.Materializer").setLevel(Level.ERROR);
             // tells of every message of a newer node that is not known here; the serializer tells of the first
             context.getLogger("akka.remote.artery.Deserializer").setLevel(Level.OFF);
-            // While the process has too many open files, it reports each attempt to accept, without a pause.
-            context.getLogger("akka.io.TcpListener").setLevel(Level.OFF);
             // These comment on clients' schemas, so a client could fill the log.
             context.getLogger("org.apache.avro").setLevel(Level.OFF);
             context.getLogger("com.networknt").setLevel(Level.OFF);
@@ -76,6 +76,7 @@ public final class Logging {
         if (own == Level.OFF) {
             return;
         }
+        AcceptFailureAppender.install(context, CompletableFuture.delayedExecutor(1, TimeUnit.MINUTES));
         root.addAppender(console(context, !own.isGreaterOrEqual(Level.INFO)));
         if (file != null) {
             root.addAppender(file(context, file));
