@@ -195,7 +195,7 @@ public final class DerivedLogins {
                                 || settings.passwords(listener.name()).containsKey(user.name()));
     }
 
-    /** A token may have this as its signature. The worker's {@code NodeRegistry} can compute it from a stored login. */
+    /** A token may have this as its signature. The worker's {@code JobCredentials} can compute it from a stored login. */
     private String hashedPassword(String name) {
         return HexFormat.of().formatHex(ScramMechanism.SHA_256.hash((TOKEN + sign(PASSWORD, name)).getBytes(UTF_8)));
     }

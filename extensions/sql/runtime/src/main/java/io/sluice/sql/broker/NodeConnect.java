@@ -2,17 +2,16 @@
 package io.sluice.sql.broker;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.sluice.engine.child.NodeClient;
 import io.sluice.schemas.Json;
 import io.sluice.sql.broker.RequestException.Reason;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
-import java.util.function.Supplier;
 import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.utils.Utils;
 
@@ -21,12 +20,10 @@ public final class NodeConnect {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final long PAUSE_MS = 500;
 
-    private final Supplier<HttpClient> http;
-    private final String node;
+    private final NodeClient node;
     private final String authorization;
 
-    NodeConnect(Supplier<HttpClient> http, String node, String authorization) {
-        this.http = http;
+    NodeConnect(NodeClient node, String authorization) {
         this.node = node;
         this.authorization = authorization;
     }
@@ -38,7 +35,7 @@ public final class NodeConnect {
      * @throws RequestException with the message of Connect
      */
     public JsonNode call(String method, String path, JsonNode body) {
-        HttpRequest request = HttpRequest.newBuilder(URI.create(node + path))
+        HttpRequest request = HttpRequest.newBuilder(URI.create(node.url() + path))
                 .timeout(PATIENCE)
                 .header("Authorization", authorization)
                 .header("Content-Type", "application/json")
@@ -46,10 +43,10 @@ public final class NodeConnect {
                 .build();
         Deadline deadline = Deadline.after(PATIENCE);
         try {
-            HttpResponse<String> response = http.get().send(request, BodyHandlers.ofString());
+            HttpResponse<String> response = node.http().send(request, BodyHandlers.ofString());
             while (isRetriable(response) && !deadline.hasPassed()) {
                 Utils.sleep(PAUSE_MS);
-                response = http.get().send(request, BodyHandlers.ofString());
+                response = node.http().send(request, BodyHandlers.ofString());
             }
             JsonNode answer = Json.MAPPER.readTree(response.body());
             if (response.statusCode() >= 300) {

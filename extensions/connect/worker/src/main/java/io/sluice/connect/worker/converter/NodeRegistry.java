@@ -1,21 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.connect.worker.converter;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.sluice.engine.child.JobCredentials;
+import io.sluice.engine.child.NodeClient;
 import io.sluice.engine.login.NodeTrust;
 import io.sluice.schemas.client.RegistryClient;
-import java.net.URI;
-import java.net.http.HttpClient;
 import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
@@ -24,14 +18,14 @@ import org.apache.kafka.connect.storage.Converter;
 
 /** Connects converters to the registry of this worker's node, each with the login of its connector. */
 public final class NodeRegistry {
-    private static final Pattern JAAS = Pattern.compile("username=\"([\\w.-]+)\" password=\"(\\w+)\"");
     private static final Set<String> CONVERTER = Set.of(SchemaConverter.class.getName(), "SchemaConverter", "Schema");
 
     private final Map<String, String> worker;
-    private HttpClient http;
+    private final NodeClient node;
 
     public NodeRegistry(Map<String, String> worker) {
         this.worker = worker;
+        this.node = new NodeClient(worker, NodeRegistry::tls);
     }
 
     /**
@@ -53,32 +47,13 @@ public final class NodeRegistry {
         return converter;
     }
 
-    private synchronized RegistryClient client(String jaas) {
+    private RegistryClient client(String jaas) {
         try {
-            URI node = URI.create(worker.get("sluice.node.url"));
-            if (http == null) {
-                var builder = HttpClient.newBuilder()
-                        .version(HttpClient.Version.HTTP_1_1)
-                        .proxy(HttpClient.Builder.NO_PROXY);
-                if (node.getScheme().equals("https")) {
-                    builder.sslContext(tls(worker));
-                }
-                http = builder.build();
-            }
-            return new RegistryClient(http, node, Optional.of(authorization(jaas)));
+            String authorization = JobCredentials.connectorAuthorization(jaas);
+            return new RegistryClient(node.http(), node.url(), Optional.of(authorization));
         } catch (GeneralSecurityException | RuntimeException e) {
             throw new TaskFailure("The worker can't log in to the schema registry of its node: " + e.getMessage());
         }
-    }
-
-    /** The node's {@code DerivedLogins} computes the same. */
-    private static String authorization(String jaas) throws GeneralSecurityException {
-        Matcher login = JAAS.matcher(jaas);
-        if (!login.find()) {
-            throw new GeneralSecurityException("the connector has no derived login");
-        }
-        byte[] hash = MessageDigest.getInstance("SHA-256").digest(("derived token" + login.group(2)).getBytes(UTF_8));
-        return "Bearer sluice." + HexFormat.of().formatHex(hash) + "." + login.group(1);
     }
 
     /** With the certificate of the worker's Kafka clients, if they have one. */
