@@ -1,17 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster;
 
-import io.sluice.actors.group.GroupAccess;
 import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.actors.replication.LinkKeys;
 import io.sluice.actors.replication.ReplicaSource;
 import io.sluice.actors.subscription.Subscriptions;
-import io.sluice.actors.transaction.TransactionAccess;
 import io.sluice.actors.transaction.TransactionCoordinators;
 import io.sluice.cluster.directory.DiskSpace;
 import io.sluice.cluster.group.Backlogs;
 import io.sluice.cluster.leadership.ClusterView;
-import io.sluice.cluster.metadata.Controller;
 import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.produce.RecordProducer;
 import io.sluice.cluster.quota.Quotas;
@@ -69,19 +66,11 @@ public interface Node extends ClusterView {
                 .toArray(CompletableFuture[]::new));
     }
 
-    Controller controller();
-
     /** The coordinators of consumer groups that run on this node. */
     io.sluice.actors.group.GroupCoordinators groups();
 
-    /** Consumer groups, wherever in the cluster their coordinators are. */
-    GroupAccess groupAccess();
-
     /** The transaction coordinators that run on this node. */
     TransactionCoordinators transactions();
-
-    /** The transaction coordinators of the whole cluster. */
-    TransactionAccess transactionAccess();
 
     /** Ends transactions in the partitions that this node leads, including those of {@code __consumer_offsets}. */
     MarkerWriter markers();

@@ -7,6 +7,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import io.sluice.cluster.node.NodeStart;
 import java.util.Arrays;
 
 // THINK HARD ABOUT THE LAYERING OF THE PROJECT BEFORE CHANGING THIS FILE
@@ -35,6 +36,22 @@ class ClusterArchitectureTest {
             .should()
             .dependOnClassesThat()
             .resideInAPackage("io.sluice.cluster.node..");
+
+    @ArchTest
+    static final ArchRule PRODUCERS_DO_NOT_KNOW_THE_WHOLE_NODE = noClasses()
+            .that()
+            .resideInAPackage("io.sluice.cluster.produce..")
+            .should()
+            .dependOnClassesThat()
+            .areAssignableTo(Node.class);
+
+    @ArchTest
+    static final ArchRule A_NODE_DOES_NOT_KNOW_WHAT_STARTS_IT = noClasses()
+            .that()
+            .areAssignableTo(Node.class)
+            .should()
+            .dependOnClassesThat()
+            .areAssignableTo(NodeStart.class);
 
     @ArchTest
     static final ArchRule CONFIGURATION_IS_PURE = noClasses()

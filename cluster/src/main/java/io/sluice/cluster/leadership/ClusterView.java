@@ -1,13 +1,16 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.leadership;
 
+import io.sluice.actors.group.GroupAccess;
 import io.sluice.actors.partition.PartitionHandle;
+import io.sluice.actors.transaction.TransactionAccess;
 import io.sluice.cluster.config.BrokerSettings;
+import io.sluice.cluster.metadata.Controller;
 import io.sluice.cluster.metadata.InternalTopics;
 import io.sluice.cluster.metadata.MetadataImage;
 import java.util.UUID;
 
-/** A node's view of topics and their leaders, for those of its parts that must not depend on the whole node. Thread-safe. */
+/** A node's view of topics, leaders and coordinators, for those of its parts that must not depend on the whole node. Thread-safe. */
 public interface ClusterView {
     int id();
 
@@ -23,4 +26,12 @@ public interface ClusterView {
     Leadership leadership(UUID topicId, int partition);
 
     InternalTopics internalTopics();
+
+    Controller controller();
+
+    /** Consumer groups, wherever in the cluster their coordinators are. */
+    GroupAccess groupAccess();
+
+    /** The transaction coordinators of the whole cluster. */
+    TransactionAccess transactionAccess();
 }

@@ -52,8 +52,8 @@ public final class NodeStart {
     private final Restore restore;
     private final CompletableFuture<Void> failed = new CompletableFuture<>();
 
-    NodeStart(NodeParts parts, RunningNode node) {
-        this.parts = parts;
+    private NodeStart(RunningNode node) {
+        this.parts = node.parts;
         this.node = node;
         this.restore = new Restore(parts.context, parts.tier::get, parts.groups.access, parts.controllers::isHere);
     }
@@ -85,7 +85,8 @@ public final class NodeStart {
             directory.protect(options.settings().security().kafkaAuthenticates());
             system = actorSystem(options, ports);
             NodeParts parts = new NodeParts(options, directory, system, ports);
-            RunningNode node = new RunningNode(parts);
+            RunningNode node =
+                    new RunningNode(parts, (opened, replicas, clients) -> new NodeStart(opened).run(replicas, clients));
             parts.services.open(options.services(), node, parts.context);
             return node;
         } catch (StartupException refused) {
@@ -100,7 +101,7 @@ public final class NodeStart {
         }
     }
 
-    CompletionStage<Void> run(SluiceNode.Address replicas, List<Endpoint> clients) {
+    private CompletionStage<Void> run(SluiceNode.Address replicas, List<Endpoint> clients) {
         ActorRef<MetadataReplayer.Command> replayer = parts.system.systemActorOf(
                 MetadataReplayer.create(
                         parts.images, parts.batches, parts.snapshotting(), parts.options.levels(), this::unreadable),

@@ -69,11 +69,17 @@ final class RunningNode implements SluiceNode {
     static final long CLOSE_PARTITIONS_TIMEOUT_MS = 30_000;
     private static final Duration LAST_TASKS_TIMEOUT = Duration.ofSeconds(10);
 
+    /** Takes an open node into its cluster. */
+    interface Starter {
+        CompletionStage<Void> start(RunningNode node, SluiceNode.Address replicas, List<Endpoint> clients);
+    }
+
     final NodeParts parts;
     final BrokerRegistration registration;
     private final AtomicBoolean stopping = new AtomicBoolean();
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
     private final CompletableFuture<Void> downed = new CompletableFuture<>();
+    private final Starter starter;
     private final NodeHealth health;
     private final PeriodicTasks tasks;
     private final NodePartitions directory;
@@ -84,8 +90,9 @@ final class RunningNode implements SluiceNode {
     private volatile boolean started;
     private volatile InetSocketAddress http;
 
-    RunningNode(NodeParts parts) {
+    RunningNode(NodeParts parts, Starter starter) {
         this.parts = parts;
+        this.starter = starter;
         this.health = new NodeHealth(parts);
         this.directory = new NodePartitions(this, parts.images);
         this.subscriptions = parts.subscriptions(directory);
@@ -187,7 +194,7 @@ final class RunningNode implements SluiceNode {
     @Override
     public CompletionStage<Void> enter(Address replicas, List<Endpoint> clients) {
         tasks.watchPorts();
-        return new NodeStart(parts, this).run(replicas, clients);
+        return starter.start(this, replicas, clients);
     }
 
     @Override

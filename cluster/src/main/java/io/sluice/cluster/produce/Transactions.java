@@ -6,7 +6,7 @@ import io.sluice.actors.group.GroupPlacement;
 import io.sluice.actors.group.GroupRequest.PartitionKey;
 import io.sluice.actors.group.GroupResponse.CommittedOffset;
 import io.sluice.actors.transaction.TransactionRequest;
-import io.sluice.cluster.Node;
+import io.sluice.cluster.leadership.ClusterView;
 import io.sluice.cluster.metadata.InternalTopic;
 import io.sluice.cluster.metadata.TransactionVersion;
 import io.sluice.cluster.security.acl.Access;
@@ -23,15 +23,15 @@ public final class Transactions {
     /** The coordinator aborts a transaction after this time, in case its node has died. No call may take longer. */
     public static final int TIMEOUT_MS = 30_000;
 
-    private final Node node;
+    private final ClusterView node;
     private final RecordProducer records;
     private final InstantSource clock;
     private final Executor executor;
 
     /** @param executor never refuses work: a transaction that has begun must be ended */
-    public Transactions(Node node, InstantSource clock, Executor executor) {
+    public Transactions(ClusterView node, RecordProducer records, InstantSource clock, Executor executor) {
         this.node = node;
-        this.records = node.producer();
+        this.records = records;
         this.clock = clock;
         this.executor = executor;
     }

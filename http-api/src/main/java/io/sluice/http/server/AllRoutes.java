@@ -97,7 +97,7 @@ final class AllRoutes {
                 new ProducerRoutes(producer),
                 new TransactionRoutes(
                         node,
-                        new Transactions(node, services.clock(), work -> services.system()
+                        new Transactions(node, node.producer(), services.clock(), work -> services.system()
                                 .executionContext()
                                 .execute(work)),
                         services.bodies(),

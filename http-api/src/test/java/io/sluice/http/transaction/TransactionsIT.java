@@ -147,7 +147,7 @@ class TransactionsIT {
         TransactionBody body = TransactionBody.parse(
                 object("'token': " + previous.get("token") + ", " + WORK).getBytes(StandardCharsets.UTF_8),
                 new BodyForm(false, Encoding.UTF8, Encoding.UTF8, SchemaEncoder.NONE));
-        CompletableFuture<?> attempt = new Transactions(node, InstantSource.system(), Runnable::run)
+        CompletableFuture<?> attempt = new Transactions(node, node.producer(), InstantSource.system(), Runnable::run)
                 .commit(OpenSecurity.access(), "test", body.writer(), body.transaction(), TIMEOUT_MS)
                 .thenApply(outcome -> TransactionAnswers.of(body, outcome));
         frozen.get();
