@@ -15,14 +15,19 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The limits that only a node has, each with a small value. The module {@code sql} tests those of statements and rows. */
 @Tag("slow")
 @Tag("sql")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SqlLimitsIT {
     private static final String TEXTS = "CREATE STREAM texts (k STRING KEY, text STRING)"
             + " WITH (kafka_topic = 'texts', partitions = 1, value_format = 'JSON')";
@@ -34,6 +39,8 @@ class SqlLimitsIT {
     final Clusters own = new Clusters();
 
     private static SqlNode sql;
+    private static Stream<String> kept = Stream.empty();
+    private static String left;
 
     @BeforeAll
     static void start() throws Exception {
@@ -51,6 +58,11 @@ class SqlLimitsIT {
         sql.run(
                 "CREATE STREAM notes (at BIGINT, text STRING) WITH (kafka_topic = 'notes', partitions = 1, value_format = 'JSON', timestamp = 'at')");
         sql.run(TEXTS);
+    }
+
+    @AfterAll
+    static void stopReading() {
+        kept.close();
     }
 
     @Test
@@ -156,31 +168,33 @@ class SqlLimitsIT {
     }
 
     @Test
-    void aUserHasAMostNumberOfLiveRunsAndOneEndsAfterItsLastReader() throws Exception {
+    @Order(1)
+    void aUserHasAMostNumberOfLiveRuns() throws Exception {
         String third = "SELECT k, text FROM texts EMIT CHANGES";
-        try (Stream<String> kept = sql.follow("SELECT k FROM texts EMIT CHANGES", "")) {
-            String left;
-            try (Stream<String> second = sql.follow("SELECT text FROM texts EMIT CHANGES", "")) {
-                left = id(second);
-                assertThat(outcome(sql.follow("SELECT text FROM texts EMIT CHANGES", "")))
-                        .contains(run(left));
-                assertThat(outcome(sql.follow(third, ""))).contains("live.per.user.max");
-                assertThat(sql.node().get("/v1/topics?internal=true").toString())
-                        .contains(run(left));
-            }
+        kept = sql.follow("SELECT k FROM texts EMIT CHANGES", "");
+        try (Stream<String> second = sql.follow("SELECT text FROM texts EMIT CHANGES", "")) {
+            left = id(second);
 
-            // The node notices a closed connection when it writes.
-            sql.run("INSERT INTO texts VALUES ('a', 'a'); INSERT INTO texts VALUES ('b', 'b')");
-            await().atMost(Duration.ofMinutes(3)).until(() -> !sql.node()
-                    .get("/v1/topics?internal=true")
-                    .toString()
-                    .contains(run(left)));
-
-            assertThat(outcome(sql.follow("SELECT text FROM texts EMIT CHANGES", left)))
-                    .contains("run-gone");
-            sql.run("INSERT INTO texts VALUES ('still', 'x')");
-            assertThat(kept.anyMatch(line -> line.contains("still"))).isTrue();
+            assertThat(outcome(sql.follow("SELECT text FROM texts EMIT CHANGES", "")))
+                    .contains(run(left));
+            assertThat(outcome(sql.follow(third, ""))).contains("live.per.user.max");
+            assertThat(sql.node().get("/v1/topics?internal=true").toString()).contains(run(left));
         }
+        // The node notices a closed connection when it writes.
+        sql.run("INSERT INTO texts VALUES ('a', 'a'); INSERT INTO texts VALUES ('b', 'b')");
+    }
+
+    /** This continues the first test. The others run in between, because a run outlives its reader by a minute. */
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void aLiveRunEndsAfterItsLastReader() throws Exception {
+        await().atMost(Duration.ofMinutes(3))
+                .until(() -> !sql.node().get("/v1/topics?internal=true").toString().contains(run(left)));
+
+        assertThat(outcome(sql.follow("SELECT text FROM texts EMIT CHANGES", left)))
+                .contains("run-gone");
+        sql.run("INSERT INTO texts VALUES ('still', 'x')");
+        assertThat(kept.anyMatch(line -> line.contains("still"))).isTrue();
     }
 
     @Test
