@@ -35,7 +35,7 @@ class FailoverIT {
 
     @BeforeEach
     void threeNodesUnderLoad() throws Exception {
-        cluster = clusters.start(3, builder -> {});
+        cluster = clusters.start(3, builder -> builder.set("offsets.topic.num.partitions", 6));
         workload = Workload.start(new Workload.Options(cluster.bootstrap(), TOPIC, 6, 3, 2, 1));
         leaders = new Leaders(cluster, TOPIC, workload.groups());
         workload.awaitProgress(JOINS_WITHIN);

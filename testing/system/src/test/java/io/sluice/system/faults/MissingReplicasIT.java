@@ -59,7 +59,7 @@ class MissingReplicasIT {
     @Test
     void ofTwoReplicasEitherMayGo() throws Exception {
         // Given
-        TestCluster cluster = clusters.start(3, builder -> {});
+        TestCluster cluster = clusters.start(3, builder -> builder.set("offsets.topic.num.partitions", 6));
         try (Workload workload = Workload.start(new Workload.Options(cluster.bootstrap(), TOPIC, 3, 2, 1, 1))) {
             workload.awaitWrittenAndRead(WITHIN);
             workload.awaitCommits(WITHIN);

@@ -56,7 +56,7 @@ class BackupIT {
         bootstrap = "127.0.0.1:" + port;
         try {
             run(inCheckout("deploy/local-cluster.sh start --kafka " + port + " --akka " + (port + 3) + " --http "
-                    + (port + 6)));
+                    + (port + 6) + " -D offsets.topic.num.partitions=3"));
             sluice("topics create kept --replicas 3 && echo before | sluice produce kept"
                     + " && sluice consume kept --group readers");
 
@@ -69,7 +69,7 @@ class BackupIT {
             assertRestored();
             assertThat(sluice("cluster status")).contains("all partitions are served", "nodes       3,");
         } finally {
-            new ProcessBuilder("bash", "-c", inCheckout("deploy/local-cluster.sh stop"))
+            new ProcessBuilder("bash", "-c", inCheckout("for n in 1 2 3; do deploy/local-cluster.sh kill $n; done"))
                     .directory(folder.toFile())
                     .inheritIO()
                     .start()

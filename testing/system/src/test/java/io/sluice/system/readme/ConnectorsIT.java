@@ -49,7 +49,7 @@ class ConnectorsIT {
         user.export("SLUICE_JAVA_OPTS", ConnectNode.QUICK_JVM);
 
         Terminal postgres = postgres("postgres", "-c wal_level=logical");
-        Terminal node = user.type("./sluice start");
+        Terminal node = user.type("./sluice start -D 'sluice.connect.java.options=" + ConnectNode.QUICK_JVM + "'");
         // All plugins at once, because a later one would restart the worker.
         for (String install : guide.stream()
                 .filter(ConnectorsIT::installs)

@@ -88,7 +88,8 @@ class SchemasGuideIT {
     }
 
     private void start(String options) throws Exception {
-        user.follow(new Step("./sluice start " + options, true, "Sluice ... ready"));
+        String quickWorker = "-D 'sluice.connect.java.options=" + ConnectNode.QUICK_JVM + "' ";
+        user.follow(new Step("./sluice start " + quickWorker + options, true, "Sluice ... ready"));
     }
 
     private void follow(String part) throws Exception {
