@@ -14,14 +14,20 @@ import java.util.Map;
 import java.util.function.DoublePredicate;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows docs/guides/two-data-centres.md with two nodes, each with its own worker. */
+/** Follows docs/guides/two-data-centres.md with two nodes, each with its own worker. Each step builds on the last. */
 @Tag("connect")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class TwoDataCentresIT {
     private static final String LOOK_OFTEN = "refresh.topics.interval.seconds=1";
 
@@ -31,7 +37,7 @@ class TwoDataCentresIT {
     private MirrorPeer west;
     private GuideCommands guide;
 
-    @BeforeEach
+    @BeforeAll
     void start(@TempDir Path folder) throws Exception {
         eastNode = ConnectNode.start(folder.resolve("east"));
         westNode = ConnectNode.start(folder.resolve("west"));
@@ -41,7 +47,7 @@ class TwoDataCentresIT {
                 "two-data-centres.md", Map.of("east:9092", eastNode.bootstrap(), "west:9092", westNode.bootstrap()));
     }
 
-    @AfterEach
+    @AfterAll
     void close() throws Exception {
         for (AutoCloseable part : Arrays.asList(east, west, eastNode, westNode)) {
             if (part != null) {
@@ -51,7 +57,8 @@ class TwoDataCentresIT {
     }
 
     @Test
-    void twoClustersMirrorEachOtherUntilOneIsLost() throws Exception {
+    @Order(1)
+    void twoClustersMirrorEachOther() throws Exception {
         for (MirrorPeer peer : List.of(east, west)) {
             peer.create("orders", 1, Map.of());
             write(peer, "orders", 500, System.currentTimeMillis());
@@ -64,59 +71,83 @@ class TwoDataCentresIT {
         assertThereIsNoLoop();
         assertAPlannedSwitchIsExact();
         assertStatusShowsTheAge();
-        assertForceKeepsTheLastOffsets();
-        guide.assertAllWereUsed();
     }
 
     @Test
-    @Tag("soak")
+    @Order(2)
     void aMirrorWithTheNameOfADeletedOneBeginsAgain() throws Exception {
         // Given a mirror that was brought up to date, and deleted with its copy
-        east.create("orders", 1, Map.of());
-        write(east, "orders", 10, System.currentTimeMillis());
-        guide.command("mirror create east").run("");
-        await().until(() -> west.read("east.orders").size() == 10);
-        east.create("later", 2, Map.of());
-        assertThat(guide.command("mirror create east").run(""))
-                .containsExactly("updated the mirror east, which copies 2 topics from " + eastNode.bootstrap());
-        assertThat(westNode.sluice("mirror", "delete", "east", "--yes").exitCode())
-                .isZero();
-        west.admin().deleteTopics(List.of("east.orders")).all().get();
+        Command create = mirror("create", "again", "--from", eastNode.bootstrap(), "--topics", "notes.*");
+        east.create("notes", 1, Map.of());
+        write(east, "notes", 10, System.currentTimeMillis());
+        create.run("");
+        await().until(() -> west.read("again.notes").size() == 10);
+        east.create("notes-later", 2, Map.of());
+        assertThat(create.run(""))
+                .containsExactly("updated the mirror again, which copies 2 topics from " + eastNode.bootstrap());
+        mirror("delete", "again", "--yes").run("");
+        west.admin().deleteTopics(List.of("again.notes")).all().get();
 
         // When
-        guide.command("mirror create east").run("");
+        create.run("");
 
         // Then
-        await().untilAsserted(() -> assertThat(west.read("east.orders")).isEqualTo(east.read("orders")));
+        await().untilAsserted(() -> assertThat(west.read("again.notes")).isEqualTo(east.read("notes")));
+        mirror("delete", "again", "--yes").run("");
     }
 
     @Test
-    @Tag("soak")
+    @Order(3)
     void aRecordThatFitsOnlyCompressedHoldsTheMirrorUpAndIsNotLost() throws Exception {
         // Given
-        east.create("orders", 1, Map.of());
-        guide.command("mirror create east").run("");
+        Command create = mirror("create", "large", "--from", eastNode.bootstrap(), "--topics", "scans");
+        east.create("scans", 1, Map.of());
+        create.run("");
         try (var producer = east.producer(Map.of("compression.type", "gzip"))) {
-            producer.send(new ProducerRecord<>("orders", "x".repeat(2_000_000))).get();
+            producer.send(new ProducerRecord<>("scans", "x".repeat(2_000_000))).get();
         }
-        westNode.awaitTasks("east.records", "FAILED");
-        assertThat(guide.command("mirror status").tryRun("").lines().get(0)).contains("failed: ", "larger than");
+        westNode.awaitTasks("large.records", "FAILED");
+        // The task runs for a moment whenever the node restarts it.
+        await().untilAsserted(() -> assertThat(mirror("status", "large").tryRun("").lines())
+                .anyMatch(line -> line.matches(".*failed: .*larger than.*")));
 
         // When
-        guide.command("mirror create east")
-                .with("producer.override.compression.type=gzip")
-                .run("");
+        create.with("producer.override.compression.type=gzip").run("");
 
         // Then it arrives once, and --verify notices a record that is not the mirror's
-        await().untilAsserted(() -> assertThat(west.read("east.orders")).isEqualTo(east.read("orders")));
-        write(west, "east.orders", 1, System.currentTimeMillis());
-        Command.Result status = guide.command("mirror status")
-                .with("--verify", "--quiet-for", "0", "--json")
+        await().untilAsserted(() -> assertThat(west.read("large.scans")).isEqualTo(east.read("scans")));
+        write(west, "large.scans", 1, System.currentTimeMillis());
+        Command.Result status = mirror("status", "large", "--verify", "--quiet-for", "0", "--json")
                 .tryRun("");
         assertThat(status.exitCode()).as("%s", status).isEqualTo(1);
         assertThat(ConnectNode.JSON.readTree(String.join("\n", status.lines())).path("missing"))
                 .extracting(JsonNode::asText)
-                .containsExactly("orders-0 differs from its copy: the source has 1 record, and the copy has 2 records");
+                .containsExactly("scans-0 differs from its copy: the source has 1 record, and the copy has 2 records");
+        mirror("delete", "large", "--yes").run("");
+    }
+
+    @Test
+    @Order(4)
+    void forceKeepsTheLastOffsetsOfALostCluster() throws Exception {
+        await().until(() -> west.offsets("billing").containsKey(new TopicPartition("east.orders", 0)));
+        List<MirrorPeer.Stored> unread = east.unread("orders", "billing").subList(0, 200);
+        eastNode.close();
+        assertThat(guide.command("mirror status").tryRun("").errors())
+                .hasLineCount(1)
+                .startsWith("sluice: the source: cannot reach");
+        awaitAgeInSeconds(Double::isNaN);
+
+        guide.command("mirror finish east").run("");
+
+        assertThat(west.unread("east.orders", "billing")).containsAll(unread);
+        await().untilAsserted(
+                        () -> assertThat(westNode.get("/v1/connectors").ok().path("connectors"))
+                                .isEmpty());
+        guide.assertAllWereUsed();
+    }
+
+    private Command mirror(String... words) {
+        return ConnectNode.command("mirror").with(words).with("--bootstrap", westNode.bootstrap());
     }
 
     private void assertThereIsNoLoop() throws Exception {
@@ -169,23 +200,6 @@ class TwoDataCentresIT {
     private void awaitAgeInSeconds(DoublePredicate expected) {
         await().untilAsserted(() -> assertThat(westNode.metric("sluice_mirror_age_seconds{mirror=\"east\""))
                 .matches(expected::test));
-    }
-
-    private void assertForceKeepsTheLastOffsets() throws Exception {
-        await().until(() -> west.offsets("billing").containsKey(new TopicPartition("east.orders", 0)));
-        List<MirrorPeer.Stored> unread = east.unread("orders", "billing").subList(0, 200);
-        eastNode.close();
-        assertThat(guide.command("mirror status").tryRun("").errors())
-                .hasLineCount(1)
-                .startsWith("sluice: the source: cannot reach");
-        awaitAgeInSeconds(Double::isNaN);
-
-        guide.command("mirror finish east").run("");
-
-        assertThat(west.unread("east.orders", "billing")).containsAll(unread);
-        await().untilAsserted(
-                        () -> assertThat(westNode.get("/v1/connectors").ok().path("connectors"))
-                                .isEmpty());
     }
 
     private void stop(String connector) {
