@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
@@ -54,7 +53,6 @@ abstract class JdbcSinkCases {
     }
 
     @Test
-    @Tag("soak")
     void recordsWithSchemasCreateTheirTable() {
         String topic = "typed." + schema() + ".types";
         sluice.create(withSchemas("typed", "--from", url("shop"), "--tables=types", "decimal.handling.mode=precise"));
@@ -72,7 +70,6 @@ abstract class JdbcSinkCases {
     }
 
     @Test
-    @Tag("soak")
     void aTableIsCopiedThroughJsonSchema() {
         copyThroughRegistry("json-schema", "by_json");
     }

@@ -19,12 +19,16 @@ import org.junit.jupiter.api.io.TempDir;
 class PostgresSinkIT extends JdbcSinkCases {
     private Postgres postgres;
 
+    /** A second cluster. Sinks that must fail run here, because a failed task ends every wait of the first. */
+    private OwnConnectors other;
+
     @BeforeAll
-    void start(@TempDir Path database, @TempDir Path data) throws IOException {
+    void start(@TempDir Path database, @TempDir Path data, @TempDir Path otherData) throws IOException {
         postgres = new Postgres(database);
         sql("postgres", "CREATE DATABASE shop; CREATE DATABASE copy;");
         sql("postgres", "ALTER USER postgres PASSWORD '" + OwnConnectors.PASSWORD + "'");
         sluice = new OwnConnectors(data, "jdbc postgres");
+        other = new OwnConnectors(otherData, "jdbc");
         startSink("postgres-types.sql");
     }
 
@@ -32,6 +36,7 @@ class PostgresSinkIT extends JdbcSinkCases {
     void stop() {
         try {
             sluice.close();
+            other.close();
         } finally {
             postgres.close();
         }
@@ -75,67 +80,57 @@ class PostgresSinkIT extends JdbcSinkCases {
     }
 
     @Test
-    @Tag("soak")
-    void sinksOfTheSameNameInTwoClustersBothWriteTheirRecords(@TempDir Path data) throws IOException {
+    void sinksOfTheSameNameInTwoClustersBothWriteTheirRecords() {
         sql("copy", "CREATE TABLE shared (n int)");
-        try (var other = new OwnConnectors(data, "jdbc")) {
-            for (OwnConnectors cluster : List.of(sluice, other)) {
-                cluster.createTopics("shared");
-                cluster.send("shared", null, "{'n':1}");
-                cluster.create("shared", "--to", url("copy"), "--topics", "shared");
-            }
-
-            awaitRows("SELECT n FROM shared", "1", "1");
+        for (OwnConnectors cluster : List.of(sluice, other)) {
+            cluster.createTopics("shared");
+            cluster.send("shared", null, "{'n':1}");
+            cluster.create("shared", "--to", url("copy"), "--topics", "shared");
         }
+
+        awaitRows("SELECT n FROM shared", "1", "1");
     }
 
     @Test
-    @Tag("soak")
-    void aTopicThatWasCreatedAgainFailsTheSinkInsteadOfLosingRecords(@TempDir Path data) throws IOException {
+    void aTopicThatWasCreatedAgainFailsTheSinkInsteadOfLosingRecords() {
         sql("copy", "CREATE TABLE renewed (n int)");
-        try (var own = new OwnConnectors(data, "jdbc")) {
-            own.createTopics("renewed");
-            own.send("renewed", null, "{'n':1}", null, "{'n':2}");
-            own.create("renewed", "--to", url("copy"), "--topics", "renewed");
-            awaitRows("SELECT n FROM renewed", "1", "2");
+        other.createTopics("renewed");
+        other.send("renewed", null, "{'n':1}", null, "{'n':2}");
+        other.create("renewed", "--to", url("copy"), "--topics", "renewed");
+        awaitRows("SELECT n FROM renewed", "1", "2");
 
-            // A worker that saw the topic missing would rebalance, and read its offsets again.
-            String worker = Long.toString(own.node.worker().orElseThrow().pid());
-            Command.of("kill", "-STOP", worker).run("");
-            own.node.send("DELETE", "/v1/topics/renewed", null).ok();
-            own.send("renewed", null, "{'n':3}");
-            Command.of("kill", "-CONT", worker).run("");
+        // A worker that saw the topic missing would rebalance, and read its offsets again.
+        String worker = Long.toString(other.node.worker().orElseThrow().pid());
+        Command.of("kill", "-STOP", worker).run("");
+        other.node.send("DELETE", "/v1/topics/renewed", null).ok();
+        other.send("renewed", null, "{'n':3}");
+        Command.of("kill", "-CONT", worker).run("");
 
-            assertThat(own.node.awaitTasks("renewed", "FAILED").toString()).contains("If the topic was created again");
-            // The new topic grows past the stored offset.
-            own.send("renewed", null, "{'n':4}", null, "{'n':5}");
-            own.node.send("POST", "/connect/connectors/renewed/tasks/0/restart", null);
-            await().until(() ->
-                    own.node.awaitTasks("renewed", "FAILED").toString().contains("an earlier topic"));
-            own.node.sluice("connect", "offsets", "renewed", "--reset", "--yes");
-            awaitRows("SELECT n FROM renewed", "1", "2", "3", "4", "5");
-        }
+        assertThat(other.node.awaitTasks("renewed", "FAILED").toString()).contains("If the topic was created again");
+        // The new topic grows past the stored offset.
+        other.send("renewed", null, "{'n':4}", null, "{'n':5}");
+        other.node.send("POST", "/connect/connectors/renewed/tasks/0/restart", null);
+        await().until(() ->
+                other.node.awaitTasks("renewed", "FAILED").toString().contains("an earlier topic"));
+        other.node.sluice("connect", "offsets", "renewed", "--reset", "--yes");
+        awaitRows("SELECT n FROM renewed", "1", "2", "3", "4", "5");
     }
 
     @Test
-    @Tag("soak")
-    void aBrokenTriggerFailsTheSinkInsteadOfRefusingEveryRecord(@TempDir Path data) throws IOException {
+    void aBrokenTriggerFailsTheSinkInsteadOfRefusingEveryRecord() {
         sql("copy", """
                 CREATE TABLE broken (n int);
                 CREATE FUNCTION typo() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN EXECUTE 'SELEKT'; END $$;
                 CREATE TRIGGER typo BEFORE INSERT ON broken FOR EACH ROW EXECUTE FUNCTION typo();""");
-        try (var own = new OwnConnectors(data, "jdbc")) {
-            own.createTopics("broken");
-            own.create("broken", "--to", url("copy"), "--topics", "broken");
+        other.createTopics("broken");
+        other.create("broken", "--to", url("copy"), "--topics", "broken");
 
-            own.send("broken", null, "{'n':1}");
+        other.send("broken", null, "{'n':1}");
 
-            assertThat(own.node.awaitTasks("broken", "FAILED").toString()).contains("SELEKT");
-        }
+        assertThat(other.node.awaitTasks("broken", "FAILED").toString()).contains("SELEKT");
     }
 
     @Test
-    @Tag("soak")
     void aResetOfTheOffsetsWritesTheRecordsAgain() {
         sql("copy", "CREATE TABLE again (n int)");
         sluice.createTopics("again");
