@@ -155,7 +155,6 @@ class ConnectorsIT {
 
     @Test
     @Order(5)
-    @Tag("soak")
     void theOtherCommandsChangeAConnectorThatPublishesItsOwnTables() throws Exception {
         // Given: a partitioned table, and one that its name would match as a pattern
         sql("""
