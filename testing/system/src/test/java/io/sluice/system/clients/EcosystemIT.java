@@ -3,6 +3,7 @@ package io.sluice.system.clients;
 
 import static org.apache.kafka.common.IsolationLevel.READ_COMMITTED;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.sluice.system.broker.Broker;
 import io.sluice.system.cluster.Clusters;
@@ -66,11 +67,17 @@ class EcosystemIT {
     }
 
     @Test
-    @Tag("soak")
-    void debeziumCapturesEachChangeOnceWhileBrokersAndWorkersAreKilled(@TempDir Path database) throws Exception {
+    void debeziumCapturesEachChangeOnce(@TempDir Path database) throws Exception {
         try (var postgres = new Postgres(database);
                 var workers = new ConnectWorkers(cluster.bootstrap(), folder, "shop")) {
-            new KillScenario(cluster, reference, new DebeziumPipeline(reference, postgres, workers)).run();
+            var pipeline = new DebeziumPipeline(reference, postgres, workers);
+
+            pipeline.feed();
+
+            await().ignoreExceptionsMatching(Reference::isTemporary).untilAsserted(pipeline::assertOutputMatchesInput);
+            if (Integer.getInteger("sluice.program.kills", 0) > 0) {
+                new KillScenario(cluster, reference, pipeline).run();
+            }
         }
     }
 
