@@ -110,7 +110,6 @@ class ClusterToolsIT {
 
     @Test
     @Order(1)
-    @Tag("soak")
     void kafkaLeaderElectionMakesThePreferredReplicaLead() throws Exception {
         // Given a partition that another replica leads than the one that is preferred now
         create("elected", "1:2");
@@ -144,7 +143,6 @@ class ClusterToolsIT {
 
     @Test
     @Order(2)
-    @Tag("soak")
     void aFourthNodeGetsItsShareAndIsEmptiedAndTakenOut() throws Exception {
         // Given
         topics("--create", "--topic", "spread", "--partitions", "12", "--replication-factor", "3")
@@ -177,7 +175,7 @@ class ClusterToolsIT {
                 .isZero());
         Command.Result early = unregister(4);
         assertThat(fourth.stop()).as("exit code").isZero();
-        Command.Result late = unregister(4);
+        Command.Result late = await().until(() -> unregister(4), result -> result.exitCode() == 0);
         // Then
         assertThat(early.exitCode()).as("it was still there: %s", early).isNotZero();
         assertThat(late.text()).as("%s", late).contains("Broker 4 is no longer registered.");
