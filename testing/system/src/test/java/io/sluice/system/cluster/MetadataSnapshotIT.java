@@ -18,36 +18,48 @@ import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.config.ConfigResource;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Metadata that is in snapshots: nodes that missed records which are deleted by now, and damaged snapshots. */
 @Tag("slow")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class MetadataSnapshotIT {
     private static final Duration WITHIN = Duration.ofMinutes(2);
     private static final int BYTES_BETWEEN = 3_000;
     private static final int CHANGES = 60;
 
     @RegisterExtension
-    final Clusters clusters = new Clusters();
+    static final Clusters CLUSTERS = new Clusters();
 
     private final Set<String> made = new TreeSet<>();
+    private TestCluster cluster;
+
+    @BeforeAll
+    void start() {
+        cluster = CLUSTERS.start(
+                3, builder -> builder.set("metadata.log.max.record.bytes.between.snapshots", BYTES_BETWEEN)
+                        .set("log.retention.check.interval.ms", 1_000));
+    }
 
     @Test
     @Timeout(300)
-    @Tag("soak")
+    @Order(1)
     void aNodeThatWasAwayForLongCatchesUpBySnapshot() throws Exception {
         // Given: node 3 missed records that the others have deleted since
-        TestCluster cluster = clusters.start(
-                3, builder -> builder.set("metadata.log.max.record.bytes.between.snapshots", BYTES_BETWEEN)
-                        .set("log.retention.check.interval.ms", 1_000));
         TestNode away = cluster.node(3);
-        create(cluster, "before", 1);
+        create("before", 1);
         away.kill();
-        create(cluster, "missed", 2);
-        change(cluster, "before-0");
+        create("missed", 2);
+        change("before-0");
         for (int id : List.of(1, 2)) {
             await("node " + id + " has two snapshots")
                     .atMost(WITHIN)
@@ -65,10 +77,10 @@ class MetadataSnapshotIT {
 
         // And: it votes with what it has, and what it has outlasts the others and its own end
         cluster.node(1).kill();
-        create(cluster, "without-1", 2);
+        create("without-1", 2);
         cluster.node(1).start();
         away.kill();
-        create(cluster, "without-3", 1);
+        create("without-3", 1);
         away.start();
         for (TestNode node : cluster.nodes()) {
             awaitTopics(node);
@@ -77,13 +89,12 @@ class MetadataSnapshotIT {
 
     @Test
     @Timeout(300)
+    @Order(2)
     void damagedSnapshotsAreReplacedByTheLogOrByAnothers() throws Exception {
         // Given
-        TestCluster cluster = clusters.start(
-                3, builder -> builder.set("metadata.log.max.record.bytes.between.snapshots", BYTES_BETWEEN));
         TestNode node = cluster.node(2);
-        create(cluster, "topic", 2);
-        change(cluster, "topic-0");
+        create("topic", 2);
+        change("topic-0");
         await("two snapshots").atMost(WITHIN).until(() -> snapshots(node).size() == 2);
 
         // When: the newest is damaged
@@ -112,7 +123,7 @@ class MetadataSnapshotIT {
                 .contains("fetched a metadata snapshot up to offset");
     }
 
-    private void create(TestCluster cluster, String prefix, int count) throws Exception {
+    private void create(String prefix, int count) throws Exception {
         try (var admin = cluster.admin()) {
             for (int i = 0; i < count; i++) {
                 String name = prefix + "-" + i;
@@ -125,7 +136,7 @@ class MetadataSnapshotIT {
     }
 
     /** A record each. */
-    private static void change(TestCluster cluster, String topic) throws Exception {
+    private void change(String topic) throws Exception {
         try (var admin = cluster.admin()) {
             var resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
             for (int i = 0; i < CHANGES; i++) {
