@@ -10,28 +10,45 @@ import io.sluice.system.cluster.TestCluster;
 import io.sluice.system.cluster.TestNode;
 import io.sluice.testing.QuickJvm;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.MemberDescription;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A query runs on one node, and the other knows how it is doing. */
+/** Two nodes share their definitions. A query runs on one, and the other knows how it is doing. */
 @Tag("slow")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class QueryPlacementIT {
     private static final Duration HALF_A_SESSION = Duration.ofSeconds(5);
     private static final String PROCESSES = "sluice-sql";
+    private static final int TYPES = 15;
 
     @RegisterExtension
-    final Clusters clusters = new Clusters();
+    static final Clusters CLUSTERS = new Clusters();
+
+    private static TestCluster cluster;
+
+    @BeforeAll
+    static void start() {
+        cluster = CLUSTERS.start(2, builder -> builder.voters(1)
+                .set("sluice.sql.java.options", QuickJvm.OPTIONS)
+                .set("offsets.topic.num.partitions", 2)
+                .set("transaction.state.log.num.partitions", 2));
+    }
 
     @Test
+    @Order(1)
     void everyNodeDescribesAQueryBeforeAndAfterItsProcessStops() throws Exception {
         // Given
-        TestCluster cluster =
-                clusters.start(2, builder -> builder.voters(1).set("sluice.sql.java.options", QuickJvm.OPTIONS));
         SqlNode sql = new SqlNode(cluster.node(1));
         sql.run("""
                 CREATE STREAM sales (shop STRING, n INT) WITH (kafka_topic = 'sales', partitions = 2, value_format = 'JSON');
@@ -40,7 +57,7 @@ class QueryPlacementIT {
         String group = sql.query("TOTALS").get("group").asText();
         try (Admin admin = cluster.admin()) {
             await().ignoreExceptions().until(() -> members(admin, PROCESSES).size() == 2);
-            awaitDescribed(cluster);
+            awaitDescribed();
             MemberDescription runner = await().until(() -> members(admin, group), all -> all.size() == 1)
                     .iterator()
                     .next();
@@ -59,11 +76,46 @@ class QueryPlacementIT {
                     .as("it has left, so nobody waits for its session")
                     .filteredOn(member -> before.contains(member.consumerId()))
                     .hasSize(1));
-            awaitDescribed(cluster);
+            awaitDescribed();
         }
     }
 
-    private static void awaitDescribed(TestCluster cluster) {
+    @Test
+    @Order(2)
+    void definitionsThatRaceOnBothNodesTakeEffectOneAfterTheOther() throws Exception {
+        // Given
+        for (TestNode node : cluster.nodes()) {
+            new SqlNode(node).awaitRows("SHOW TYPES");
+        }
+
+        // When
+        FutureTask<List<String>> second = new FutureTask<>(() -> createTypes(2));
+        new Thread(second).start();
+        List<String> winners = new ArrayList<>(createTypes(1));
+        winners.addAll(second.get());
+
+        // Then
+        assertThat(winners).hasSize(TYPES);
+        for (TestNode node : cluster.nodes()) {
+            assertThat(new SqlNode(node).rows("SHOW TYPES")).containsExactlyInAnyOrderElementsOf(winners);
+        }
+    }
+
+    /** Returns the types that this node has created, as rows of {@code SHOW TYPES}. */
+    private static List<String> createTypes(int node) throws Exception {
+        List<String> created = new ArrayList<>();
+        for (int name = 0; name < TYPES; name++) {
+            String type = "DECIMAL(9, " + node + ")";
+            String outcome = new SqlNode(cluster.node(node)).refusal("CREATE TYPE t" + name + " AS " + type);
+            assertThat(outcome).isIn("accepted", "The type T" + name + " exists already");
+            if (outcome.equals("accepted")) {
+                created.add("['T" + name + "','" + type + "']");
+            }
+        }
+        return created;
+    }
+
+    private static void awaitDescribed() {
         await().untilAsserted(() -> {
             new SqlNode(cluster.node(1)).run("INSERT INTO sales VALUES ('north', 1)");
             for (TestNode node : cluster.nodes()) {

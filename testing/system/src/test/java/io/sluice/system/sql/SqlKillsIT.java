@@ -17,8 +17,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -145,48 +143,6 @@ class SqlKillsIT {
 
     private static String row(Object... values) {
         return Stream.of(values).map(Object::toString).collect(joining(",", "[", "]"));
-    }
-
-    @Test
-    void definitionsThatRaceOnAllNodesTakeEffectOneAfterTheOther() throws Exception {
-        // Given
-        cluster = clusters.start(NODES, builder -> builder.set("sluice.sql.java.options", QuickJvm.OPTIONS));
-        for (TestNode node : cluster.nodes()) {
-            on(node.id()).run("SHOW TYPES");
-        }
-        int names = 15;
-        ExecutorService threads = Executors.newFixedThreadPool(NODES);
-
-        // When
-        List<Future<List<String>>> created = new ArrayList<>();
-        for (TestNode node : cluster.nodes()) {
-            created.add(threads.submit(() -> create(names, node.id())));
-        }
-        threads.shutdown();
-
-        // Then
-        List<String> winners = new ArrayList<>();
-        for (Future<List<String>> own : created) {
-            winners.addAll(own.get());
-        }
-        assertThat(winners).hasSize(names);
-        for (TestNode node : cluster.nodes()) {
-            assertThat(on(node.id()).rows("SHOW TYPES")).containsExactlyInAnyOrderElementsOf(winners);
-        }
-    }
-
-    /** The types that this node has created, as rows of {@code SHOW TYPES}. */
-    private List<String> create(int names, int node) throws Exception {
-        List<String> created = new ArrayList<>();
-        for (int name = 0; name < names; name++) {
-            String type = "DECIMAL(9, " + node + ")";
-            String outcome = on(node).refusal("CREATE TYPE t" + name + " AS " + type);
-            assertThat(outcome).isIn("accepted", "The type T" + name + " exists already");
-            if (outcome.equals("accepted")) {
-                created.add("['T" + name + "','" + type + "']");
-            }
-        }
-        return created;
     }
 
     private SqlNode on(int node) {
