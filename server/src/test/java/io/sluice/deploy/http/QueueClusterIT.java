@@ -31,7 +31,7 @@ class QueueClusterIT {
     private static final int RECORDS = 120;
 
     @Test
-    @Tag("soak")
+    @Tag("slow")
     void everyRecordIsAcceptedOnce(@TempDir Path data) throws Exception {
         List<SluiceBroker> brokers =
                 ThreeBrokers.start(data, (builder, index) -> builder.config("offsets.topic.num.partitions", "1")

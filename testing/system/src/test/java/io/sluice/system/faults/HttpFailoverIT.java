@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Writers and workers that use REST while nodes are killed. They retry as docs/reference/http.md and docs/guides/queues.md say. */
-@Tag("soak")
+@Tag("slow")
 @Timeout(600)
 class HttpFailoverIT {
     private static final String JOBS = "jobs";
@@ -53,6 +53,7 @@ class HttpFailoverIT {
     private int committed;
 
     @Test
+    @Tag("soak")
     void eachTransactionIsCommittedOnceWhileItsNodeIsKilled() throws Exception {
         start(NODES);
 
@@ -66,6 +67,7 @@ class HttpFailoverIT {
     }
 
     @Test
+    @Tag("soak")
     void noJobIsLostOrComesAgainAfterItWasAcceptedWhileItsNodeIsKilled() throws Exception {
         start(NODES);
 
@@ -90,6 +92,8 @@ class HttpFailoverIT {
 
     private void start(int replicas) throws Exception {
         cluster = clusters.start(NODES, builder -> builder.set("share.coordinator.state.topic.num.partitions", NODES)
+                .set("offsets.topic.num.partitions", NODES)
+                .set("transaction.state.log.num.partitions", NODES)
                 .set("group.share.record.lock.duration.ms", 15_000));
         try (Admin admin = cluster.admin()) {
             // The first queue and the writer create the internal topics.
