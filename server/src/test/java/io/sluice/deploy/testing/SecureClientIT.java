@@ -145,7 +145,7 @@ class SecureClientIT {
     }
 
     @Test
-    @Tag("soak")
+    @Tag("slow")
     void streamsOutliveTokensOfFiveSeconds() throws Exception {
         List<String> values =
                 IntStream.range(0, 150).mapToObj(Integer::toString).toList();
