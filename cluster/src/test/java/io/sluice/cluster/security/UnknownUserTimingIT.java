@@ -9,11 +9,12 @@ import io.sluice.cluster.security.SaslExchange.Failed;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The time of a refusal must not reveal whether a user exists. This compares two medians of the same run. */
-@org.junit.jupiter.api.Tag("soak")
+@Tag("slow")
 class UnknownUserTimingIT {
     private static final int TRIES = 1000;
 
