@@ -9,6 +9,9 @@ import java.util.concurrent.atomic.LongAdder;
 public final class Limits {
     public static final Limits DEFAULT = new Limits(Map.of());
 
+    /** A thread that parses or plans needs this stack, because both recurse as deep as {@code nesting.max} allows. */
+    public static final long STACK_BYTES = 16 << 20;
+
     /** One limit, with the name of its setting. */
     public enum Limit {
         STATEMENT_BYTES("sluice.sql.statement.bytes.max", 256 * 1024),

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.sql;
 
+import java.util.concurrent.FutureTask;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -72,9 +73,11 @@ class LimitsTest {
     void deepNestingOfAnyKindIsRefusedBeforeTheStackOverflows(String before, String after) {
         String statement = SOURCE + "SELECT " + before.repeat(10_000) + "a" + after.repeat(10_000) + " FROM s";
 
-        assertThatThrownBy(() -> new Planning(Limits.DEFAULT).run(statement))
-                .isInstanceOf(SqlException.class)
-                .hasMessageContaining("sluice.sql.nesting.max");
+        FutureTask<?> planning = new FutureTask<>(() -> new Planning(Limits.DEFAULT).run(statement));
+
+new Thread(null, planning, "planner", Limits.STACK_BYTES).start();
+
+assertThatThrownBy(planning::get).cause().isInstanceOf(SqlException.class).hasMessageContaining("sluice.sql.nesting.max");
     }
 
     @Test

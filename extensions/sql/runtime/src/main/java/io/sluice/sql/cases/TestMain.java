@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.sql.cases;
 
+import io.sluice.sql.Limits;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import io.sluice.sql.type.RowException;
@@ -64,7 +65,7 @@ public final class TestMain {
     /** A crash or a hang becomes the reason of the failure. */
     static Optional<String> contained(Callable<Optional<String>> run, Duration timeout) throws InterruptedException {
         FutureTask<Optional<String>> task = new FutureTask<>(run);
-        Thread thread = new Thread(task, "case");
+        Thread thread = new Thread(null, task, "case", Limits.STACK_BYTES);
         thread.setDaemon(true);
         thread.start();
         try {

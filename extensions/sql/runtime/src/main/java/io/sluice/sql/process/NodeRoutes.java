@@ -57,8 +57,7 @@ import java.util.stream.Stream;
  * </pre>
  */
 final class NodeRoutes {
-    /** The parser and the planner recurse as deep as {@code nesting.max} allows. */
-    static final long STACK_BYTES = 16 << 20;
+    
 
     private static final Duration SEND_GRACE = Duration.ofSeconds(30);
 
@@ -92,7 +91,7 @@ final class NodeRoutes {
         System.setProperty("sun.net.httpserver.maxIdleConnections", Integer.toString(Integer.MAX_VALUE));
         HttpServer server =
                 HttpServer.create(new InetSocketAddress(InetAddress.getByAddress(new byte[] {127, 0, 0, 1}), 0), 256);
-        server.setExecutor(Executors.newCachedThreadPool(work -> new Thread(null, work, "sql-request", STACK_BYTES)));
+        server.setExecutor(Executors.newCachedThreadPool(work -> new Thread(null, work, "sql-request", Limits.STACK_BYTES)));
         server.createContext("/", this::handle);
         server.start();
         return server.getAddress().getPort();

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.sql.process;
 
+import io.sluice.sql.Limits;
 import io.sluice.sql.broker.RequestException;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
@@ -25,7 +26,7 @@ final class Task {
     }
 
     void start() {
-        Thread thread = new Thread(null, this::repeat, "sql-" + name, NodeRoutes.STACK_BYTES);
+        Thread thread = new Thread(null, this::repeat, "sql-" + name, Limits.STACK_BYTES);
         thread.setDaemon(true);
         thread.start();
     }

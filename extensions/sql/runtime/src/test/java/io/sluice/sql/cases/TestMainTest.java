@@ -138,6 +138,15 @@ class TestMainTest {
     }
 
     @Test
+    void aCaseHasTheLargeStackOfARequest() throws Exception {
+        assertThat(TestMain.contained(() -> recurse(80_000), Duration.ofMinutes(1))).isEmpty();
+    }
+
+    private static Optional<String> recurse(int calls) {
+        return calls == 0 ? Optional.empty() : recurse(calls - 1);
+    }
+
+    @Test
     void aHangIsAFailure() throws Exception {
         Optional<String> failure = TestMain.contained(
                 () -> {
