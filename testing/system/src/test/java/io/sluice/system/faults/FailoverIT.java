@@ -18,7 +18,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What three nodes are for: one of them goes away under load, in each way in which it can, and clients hardly notice. */
-@Tag("slow")
 @Timeout(300)
 class FailoverIT {
     private static final String TOPIC = "orders";
