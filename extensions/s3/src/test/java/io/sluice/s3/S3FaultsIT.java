@@ -114,7 +114,7 @@ class S3FaultsIT {
 
         assertThatThrownBy(() -> store.get("key", 0))
                 .isExactlyInstanceOf(IOException.class)
-                .hasMessageContaining("5 bytes early");
+                .hasMessageFindingMatch("5 bytes early|Premature EOF"); // Newer JDKs notice it first.
         assertThatThrownBy(() -> store.read("key", 0, ByteBuffer.allocate(10))).isExactlyInstanceOf(IOException.class);
     }
 
