@@ -79,7 +79,7 @@ public final class AppendChecks {
         if (origin == AppendOrigin.CLIENT && size > config.maxMessageBytes()) {
             return tooLarge(size, config);
         }
-        if (size > config.segmentBytes()) {
+        if (origin != AppendOrigin.REPLICATION && size > config.segmentBytes()) {
             return new Rejected(
                     ErrorCode.RECORD_LIST_TOO_LARGE,
                     "batch of " + size + " bytes is larger than segment.bytes=" + config.segmentBytes());

@@ -133,7 +133,8 @@ public final class Preparation {
                 return fault;
             }
         }
-        if (batches.remaining() > config.segmentBytes()) {
+        // The leader may have written its batches before segment.bytes was lowered.
+        if (origin != AppendOrigin.REPLICATION && batches.remaining() > config.segmentBytes()) {
             return new Rejected(
                     ErrorCode.RECORD_LIST_TOO_LARGE,
                     batches.remaining() + " bytes of batches are larger than segment.bytes=" + config.segmentBytes());
