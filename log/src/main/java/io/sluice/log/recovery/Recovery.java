@@ -189,15 +189,12 @@ public final class Recovery {
     }
 
     private void scanAll(long recoveryPoint) throws IOException {
-        boolean torn = false;
         for (int i = 0; i < logs.size(); i++) {
             long next = nextBaseOffset(i, Long.MAX_VALUE);
-            if (torn) {
-                dropBehindTear(logs.get(i));
-            } else if (next <= recoveryPoint) {
+            if (next <= recoveryPoint) {
                 segments.add(existing(i, next));
             } else {
-                torn = scanOne(i, next, recoveryPoint);
+                scanOne(i, next, recoveryPoint);
             }
         }
         if (!segments.isEmpty()) {
@@ -206,17 +203,21 @@ public final class Recovery {
         }
     }
 
-    private void dropBehindTear(LogFiles.Entry log) throws IOException {
-        LOG.warn(
-                "{}: deleting {} ({} bytes), because the segment before it was not completely written to disk (power loss)",
-                path,
-                log.name(),
-                log.sizeBytes());
-        SegmentFiles.delete(files, path, baseOffset(log), "");
+    /** This precedes the cut: after a crash in between, the hole would look like a gap that compaction left. */
+    private void dropBehindTear(int torn) throws IOException {
+        while (logs.size() > torn + 1) {
+            LogFiles.Entry log = logs.remove(torn + 1);
+            LOG.warn(
+                    "{}: deleting {} ({} bytes), because the segment before it was not completely written to disk (power loss)",
+                    path,
+                    log.name(),
+                    log.sizeBytes());
+            SegmentFiles.delete(files, path, baseOffset(log), "");
+            files.forceDirectory(path);
+        }
     }
 
-    /** True if the segment is torn, and not the last one. */
-    private boolean scanOne(int log, long nextBase, long recoveryPoint) throws IOException {
+    private void scanOne(int log, long nextBase, long recoveryPoint) throws IOException {
         LogFiles.Entry entry = logs.get(log);
         Path file = path.resolve(entry.name());
         long base = baseOffset(entry);
@@ -240,6 +241,7 @@ public final class Recovery {
                         result.sizeBytes(),
                         result.endOffset(),
                         damage.cause());
+                dropBehindTear(log);
                 open.truncate(result.sizeBytes());
             } else if (result.endOffset() > nextBase) {
                 throw new LogCorruptException(file + ": position " + result.sizeBytes() + ", offset "
@@ -254,7 +256,6 @@ public final class Recovery {
                     damage == null && !last ? nextBase : result.endOffset(),
                     scanned.index,
                     scanned.maxTimestampMs));
-            return damage != null && !last;
         }
     }
 
