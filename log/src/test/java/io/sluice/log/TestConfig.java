@@ -18,6 +18,7 @@ public final class TestConfig {
     private long timestampBeforeMaxMs = LogConfig.DEFAULTS.timestampBeforeMaxMs();
     private long timestampAfterMaxMs = LogConfig.DEFAULTS.timestampAfterMaxMs();
     private long flushMessages = Long.MAX_VALUE;
+    private long flushMs = LogConfig.DEFAULTS.flushMs();
 
     public TestConfig segmentBytes(int bytes) {
         segmentBytes = bytes;
@@ -85,6 +86,11 @@ public final class TestConfig {
         return this;
     }
 
+    public TestConfig flushMs(long ms) {
+        flushMs = ms;
+        return this;
+    }
+
     public LogConfig build() {
         LogConfig d = LogConfig.DEFAULTS;
         return new LogConfig(
@@ -106,7 +112,7 @@ public final class TestConfig {
                 d.maxCompactionLagMs(),
                 minDirtyRatio,
                 flushMessages,
-                d.flushMs(),
+                flushMs,
                 d.minInsyncReplicas(),
                 TierConfig.NEVER);
     }

@@ -14,6 +14,7 @@ import io.sluice.log.batch.BatchHeader;
 import io.sluice.log.batch.Compression;
 import io.sluice.log.batch.Decompressors;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Random;
 import java.util.zip.CRC32C;
 import net.jqwik.api.ForAll;
@@ -248,6 +249,17 @@ class AppendChecksTest {
         assertRefused(client(records(1).transactional().build()), ErrorCode.INVALID_RECORD, "producer id");
         assertThat(checks.check(records(1).control().build(), AppendOrigin.COORDINATOR, LogConfig.DEFAULTS, NOW_MS))
                 .isNull();
+    }
+
+    @Test
+    void aLaterBatchCannotOpenATransactionThatTheCoordinatorWasNotAskedAbout() {
+        BatchBuilder plain = records(1).producer(7, (short) 1, 0);
+        BatchBuilder older = records(1).producer(7, (short) 0, 0).transactional();
+        for (BatchBuilder first : List.of(plain, older)) {
+            ByteBuffer later = records(1).producer(7, (short) 1, 1).transactional().build();
+
+            assertRefused(client(together(first.build(), later)), ErrorCode.INVALID_RECORD, "same transaction");
+        }
     }
 
     private static BatchBuilder records(int count) {

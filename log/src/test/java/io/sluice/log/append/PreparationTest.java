@@ -12,11 +12,13 @@ import io.sluice.log.LogView.Bound;
 import io.sluice.log.PartitionLog;
 import io.sluice.log.TestConfig;
 import io.sluice.log.batch.BatchBuilder;
+import io.sluice.log.batch.Compression;
 import io.sluice.log.compaction.MemoryFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Instant;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -40,6 +42,26 @@ class PreparationTest {
         PartitionLog log = open(new TestConfig().segmentBytes(segmentBytes));
 
         assertRejected(log.prepare(twoBatches(), AppendOrigin.CLIENT, 1), ErrorCode.RECORD_LIST_TOO_LARGE);
+    }
+
+    @Test
+    void aRecompressedBatchStaysInItsTransaction() throws IOException {
+        PartitionLog log = open(new TestConfig().compression(Compression.GZIP));
+
+        log.prepareEnrolled(batch(0).producer(7, (short) 0, 0).transactional().build(), 1);
+        log.write();
+        log.advanceHighWatermark(1);
+
+        assertThat(log.view().highWatermark()).isEqualTo(1);
+        assertThat(log.view().lastStableOffset()).isZero();
+    }
+
+    @Test
+    void aBatchThatRecompressionMakesTooLargeIsRefused() throws IOException {
+        ByteBuffer small = batch(0).compression(Compression.GZIP).build();
+        PartitionLog log = open(new TestConfig().compression(Compression.NONE).maxMessageBytes(small.remaining()));
+
+        assertRejected(log.prepare(small, AppendOrigin.CLIENT, 1), ErrorCode.MESSAGE_TOO_LARGE);
     }
 
     private static PartitionLog open(TestConfig config) throws IOException {

@@ -302,6 +302,44 @@ class LogCompactionTest {
         assertThat(names(files)).noneMatch(name -> name.endsWith(".cleaned") || name.endsWith(".swap"));
     }
 
+    @Test
+    void aBatchLargerThanTheBuffersSurvivesCompactionAndRecovery() throws Exception {
+        // Given
+        CompactedLog log = log(4 << 20, 1, PLENTY);
+        ByteBuffer large = BatchBuilder.create().add(1, bytes("large"), new byte[1 << 20]).build();
+        for (ByteBuffer batch : List.of(plain("a"), plain("a"), large, plain("b"))) {
+            log.log.prepare(batch, AppendOrigin.COORDINATOR, 1);
+        }
+        log.log.write();
+        log.reopen(files.afterProcessDeath());
+        log.roll();
+
+        // When
+        log.compactOnce();
+
+        // Then
+        assertThat(log.readAll().keySet()).containsExactly(1L, 2L, 3L);
+    }
+
+    @Test
+    void aCompactionThatATruncationOvertookIsDiscarded() throws Exception {
+        // Given
+        CompactedLog log = log(1_000, 5, PLENTY);
+        log.append(200);
+        CompactionJob job = log.log.planCompaction();
+        job.run();
+        log.log.truncateTo(log.log.view().logEndOffset() - 1);
+        log.append(20);
+        NavigableMap<Long, CompactedLog.Seen> before = log.readAll();
+
+        // When
+        log.log.applyCompaction(job);
+
+        // Then
+        assertThat(log.readAll()).isEqualTo(before);
+        assertThat(names(files)).noneMatch(name -> name.endsWith(".cleaned"));
+    }
+
     /** On real files: one thread writes and puts in place, one compacts, two read through views that are soon out of date. */
     @Test
     void appendsAndReadsGoOnMeanwhile(@TempDir Path folder) throws Exception {

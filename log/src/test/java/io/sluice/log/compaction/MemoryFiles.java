@@ -64,7 +64,7 @@ public final class MemoryFiles implements LogFiles {
     }
 
     /** Turns over a bit. */
-    synchronized void damage(Path file, int at) {
+    public synchronized void damage(Path file, int at) {
         names.get(file).now[at] ^= 1;
     }
 

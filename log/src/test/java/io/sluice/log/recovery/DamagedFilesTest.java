@@ -2,9 +2,11 @@
 package io.sluice.log.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.log.AppendOrigin;
 import io.sluice.log.LogContext;
+import io.sluice.log.LogCorruptException;
 import io.sluice.log.LogLimits;
 import io.sluice.log.LogModel;
 import io.sluice.log.LogView.Bound;
@@ -48,6 +50,66 @@ class DamagedFilesTest {
             assertThat(offsets(open(files.afterProcessDeath()))).as("killed at step %d", steps).containsExactly(0L);
             assertThat(offsets(open(files.afterPowerLoss(random)))).as("no power at step %d", steps).containsExactly(0L);
         }
+    }
+
+    @Test
+    void aWrongCrcAtTheEndOfASegmentDoesNotDeleteTheLaterOnes() throws IOException {
+        written();
+        disk.damage(segment(0), BATCH_BYTES + 70);
+
+        assertThatThrownBy(() -> open(disk))
+                .isInstanceOf(LogCorruptException.class)
+                .hasMessageContaining("intact segments follow");
+        assertThat(disk.readWhole(segment(2))).isNotNull();
+    }
+
+    @Test
+    void segmentsThatOverlapAreRefused() throws IOException {
+        written();
+        disk.replace(segment(2), segment(1));
+
+        assertThatThrownBy(() -> open(disk))
+                .isInstanceOf(LogCorruptException.class)
+                .hasMessageContaining("overlaps the next segment");
+    }
+
+    @Test
+    void aCleanStopIsNotTrustedIfTheLastSegmentIsMissing() throws IOException {
+        written().close();
+        disk.delete(segment(4));
+
+        assertThat(open(disk).view().logEndOffset()).isEqualTo(4);
+    }
+
+    @Test
+    void aDamagedLogStartDeletesNothing() throws IOException {
+        written().deleteRecordsBefore(1);
+        disk.damage(FOLDER.resolve("log-start"), 18); // It now says 257.
+
+        assertThat(offsets(open(disk))).contains(1L, 2L, 3L, 4L, 5L);
+    }
+
+    @Test
+    void aDamagedTimestampInAnIndexDoesNotExpireItsSegment() throws IOException {
+        written().close();
+        disk.damage(FOLDER.resolve(SegmentFiles.index(0)), 26); // This makes it 35 years older.
+        PartitionLog log = open(disk);
+        log.advanceHighWatermark(6);
+
+        log.maintain();
+
+        assertThat(offsets(log)).hasSize(6);
+    }
+
+    @Test
+    void aDamagedLengthDoesNotMakeAReaderSkipRecords() throws IOException {
+        written().close();
+        disk.damage(segment(0), 9);
+        PartitionLog log = open(disk);
+
+        assertThatThrownBy(() -> log.view().read(1, 1_000, true, Bound.LOG_END))
+                .isInstanceOf(LogCorruptException.class)
+                .hasMessageContaining("no complete batch at position 0");
     }
 
     private PartitionLog written() throws IOException {
