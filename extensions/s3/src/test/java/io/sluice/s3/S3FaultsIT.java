@@ -203,6 +203,23 @@ class S3FaultsIT {
         }
     }
 
+    @Test
+    void aServerWithAnUntrustedCertificateIsRefused() throws IOException {
+        serve(true, Patience.WITHIN, exchange -> answer(exchange, 200, "<ListBucketResult/>"));
+        store.close();
+        HttpsURLConnection.setDefaultSSLSocketFactory(trusted);
+        connect(true, Patience.WITHIN);
+
+        assertThatThrownBy(() -> store.list("a/", "")).hasMessageContaining("Java trusts the server's certificate");
+    }
+
+    @Test
+    void anObjectWithoutAVersionIsNotTakenForAMissingOne() throws IOException {
+        serve(exchange -> answer(exchange, 200, "content"));
+
+        assertThatThrownBy(() -> store.get("key", 0)).hasMessageContaining("no ETag");
+    }
+
     private static LogFile largeFile(Path folder) throws IOException {
         try (RandomAccessFile zeros = new RandomAccessFile(folder.resolve("log").toFile(), "rw")) {
             zeros.setLength(LARGE_BYTES);
@@ -228,6 +245,10 @@ class S3FaultsIT {
         server.setExecutor(threads);
         server.createContext("/", handler);
         server.start();
+        connect(tls, timeout);
+    }
+
+    private void connect(boolean tls, Duration timeout) {
         String endpoint =
                 (tls ? "https" : "http") + "://127.0.0.1:" + server.getAddress().getPort();
         store = new S3Store(new S3Settings(

@@ -2,7 +2,11 @@
 package io.sluice.log.tier;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sluice.log.LogCorruptException;
+import io.sluice.log.TierConfig;
+import io.sluice.log.TierMark;
 import io.sluice.log.file.LogFiles;
 import io.sluice.log.segment.SegmentFiles;
 import java.io.IOException;
@@ -140,5 +144,54 @@ class EvictionTest {
 
         assertThat(rig.log.view().localStartOffset()).isGreaterThan(40);
         assertThat(rig.files.listings()).isEqualTo(before);
+    }
+
+    @Test
+    void aFailedEvictionKeepsItsSegmentsAndIsRepeated() throws IOException {
+        TieredRig rig = uploaded(40);
+        rig.faults.failOn("replace tier"::equals);
+        rig.tiered.evictBefore(Long.MAX_VALUE);
+        background.forEach(Runnable::run);
+        List<String> afterFailure = names(rig);
+        rig.faults.failOn(operation -> false);
+
+        rig.log.maintain();
+
+        assertThat(afterFailure).contains(SegmentFiles.log(0));
+        assertThat(names(rig)).contains("tier").doesNotContain(SegmentFiles.log(0));
+    }
+
+    @Test
+    void aMarkOfAnEarlierGenerationEvictsNothing() throws IOException {
+        TieredRig rig = uploaded(40);
+        TierMark earlier = rig.tiered.mark();
+        rig.tiered.acknowledge(new TierMark(2, 0, 0));
+
+        rig.tiered.acknowledge(earlier);
+        rig.tiered.evictBefore(Long.MAX_VALUE);
+
+        assertThat(rig.log.view().localStartOffset()).isZero();
+    }
+
+    @Test
+    void aMarkThatArrivesAfterTieringWasTurnedOffEvictsNothing() throws IOException {
+        TieredRig rig = uploaded(40);
+        TierMark late = rig.tiered.mark();
+        rig.log.configure(rig.tiered.config().withTier(new TierConfig(1, false, false, -1, 0, Long.MAX_VALUE)));
+        rig.log.maintain();
+
+        rig.tiered.acknowledge(late);
+
+        assertThat(rig.log.view().localStartOffset()).isZero();
+    }
+
+    @Test
+    void aDamagedSegmentIsNotUploaded() throws IOException {
+        TieredRig rig = new TieredRig();
+        rig.append(40);
+        rig.files.damage(FOLDER.resolve(SegmentFiles.log(0)), 200);
+
+        assertThatThrownBy(rig::upload).isInstanceOf(LogCorruptException.class).hasMessageContaining("CRC");
+        assertThat(rig.store.keys()).containsExactly(rig.objects().manifestKey());
     }
 }

@@ -18,6 +18,7 @@ import io.sluice.log.TieredLog;
 import io.sluice.log.batch.Batch;
 import io.sluice.log.batch.BatchBuilder;
 import io.sluice.log.compaction.MemoryFiles;
+import io.sluice.log.file.FaultyLogFiles;
 import io.sluice.log.transaction.AbortedBatches;
 import io.sluice.testing.store.MemoryStore;
 import java.io.IOException;
@@ -39,6 +40,7 @@ final class TieredRig {
     final MemoryStore store = new MemoryStore();
     final Deque<Runnable> downloads = new ArrayDeque<>();
     MemoryFiles files = new MemoryFiles();
+    FaultyLogFiles faults;
     Executor background = Runnable::run;
     long nowMs = START_MS;
     LogContext context;
@@ -63,8 +65,9 @@ final class TieredRig {
     /** Starts with empty caches. */
     void open(MemoryFiles left) throws IOException {
         files = left;
+        faults = new FaultyLogFiles(files, 1);
         context = LogContext.of(
-                files, () -> Instant.ofEpochMilli(nowMs), task -> background.execute(task), LogLimits.DEFAULTS);
+                faults, () -> Instant.ofEpochMilli(nowMs), task -> background.execute(task), LogLimits.DEFAULTS);
         tier = new Tier(
                 store,
                 context,

@@ -248,4 +248,28 @@ class TieredViewTest {
         }
         assertThat(crashes).isGreaterThan(10);
     }
+
+    @Test
+    void deletedRecordsAreOutOfRangeWhileTheStoreStillHasThem() throws IOException {
+        TieredRig rig = new TieredRig();
+        rig.append(40);
+        rig.uploadAndEvict();
+
+        rig.log.deleteRecordsBefore(5);
+
+        assertThatThrownBy(() -> rig.batchesAt(4)).isInstanceOf(OffsetOutOfRangeException.class);
+    }
+
+    @Test
+    void aMissingManifestIsAnErrorAndNotOutOfRange() throws IOException {
+        TieredRig rig = new TieredRig();
+        rig.append(40);
+        rig.uploadAndEvict();
+
+        rig.store.delete(rig.objects().manifestKey());
+
+        assertThatThrownBy(() -> rig.batchesAt(0))
+                .isInstanceOf(LogCorruptException.class)
+                .hasMessageContaining("is missing in the store");
+    }
 }
