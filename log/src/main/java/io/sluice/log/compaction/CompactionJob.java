@@ -108,10 +108,6 @@ public final class CompactionJob {
         this.hash = new KeyHash(settings.seed());
     }
 
-    public CompactionPlan plan() {
-        return plan;
-    }
-
     /**
      * Writes all cleaned segments. Whatever happens, lets go of the segments that it reads; if it fails, deletes what it has written.
      *

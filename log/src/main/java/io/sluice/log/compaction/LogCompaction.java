@@ -87,11 +87,6 @@ public final class LogCompaction {
         return new LogCompaction(context, folder, segments, firstDirty);
     }
 
-    /** Below it no key has two records. */
-    public long firstDirtyOffset() {
-        return firstDirtyOffset;
-    }
-
     /**
      * The job that is due now: to be run on another thread, then handed to {@link #apply}, or to {@link #discard} if it failed.
      *

@@ -32,11 +32,6 @@ public final class Throttle {
         this.freeAtNs = nanoTime.getAsLong();
     }
 
-    /** A throttle that lets everything pass. */
-    public static Throttle unlimited() {
-        return new Throttle(UNLIMITED, () -> 0);
-    }
-
     /** Waits until these bytes fit the rate. */
     void pass(long bytes) {
         if (bytesPerSecond == UNLIMITED) {

@@ -68,10 +68,6 @@ public final class SegmentBuilder {
         return sizeBytes;
     }
 
-    public long maxTimestampMs() {
-        return maxTimestampMs;
-    }
-
     /** Returns when what is written will survive a power loss. */
     public void force() throws IOException {
         file.force();
