@@ -26,4 +26,8 @@ public record PartitionSpec(
             TopicPartition partition, Path folder, LogConfig config, ReplicaSet set, ReplicaOrigin origin) {
         this(partition, folder, config, set, origin, null);
     }
+
+    PartitionSpec withConfig(LogConfig changed) {
+        return new PartitionSpec(partition, folder, changed, set, origin, snapshots);
+    }
 }

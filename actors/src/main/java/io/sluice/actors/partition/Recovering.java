@@ -93,7 +93,7 @@ final class Recovering extends Phase {
 
     private Behavior<PartitionCommand> replicating(PartitionStore store) {
         try {
-            Behavior<PartitionCommand> next = new Replicating(actor, node, spec, store);
+            Behavior<PartitionCommand> next = new Replicating(actor, node, spec.withConfig(config), store);
             later.forEach(actor.getSelf()::tell);
             return next;
         } catch (IOException | RuntimeException failure) {

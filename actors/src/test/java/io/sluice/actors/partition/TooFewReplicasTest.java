@@ -19,6 +19,7 @@ import io.sluice.log.TierConfig;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -85,6 +86,18 @@ class TooFewReplicasTest {
         assertThat(error(waiting)).isEqualTo(ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND);
         assertThat(error(append(handle, ALL))).isEqualTo(ErrorCode.NOT_ENOUGH_REPLICAS);
         assertThat(handle.view().logEndOffset()).isEqualTo(end);
+    }
+
+    @Test
+    void aMinimumThatIsRaisedWhileTheLogOpensApplies() throws Exception {
+        rig.opening = new CountDownLatch(1);
+        var replica = rig.spawn(0, Limits.DEFAULTS, minInsync(1), new ReplicaSet(1, List.of(1), 2));
+        replica.tell(PartitionCommand.Campaign.INSTANCE);
+
+        replica.tell(new PartitionCommand.Configure(minInsync(2)));
+        rig.opening.countDown();
+
+        assertThat(error(append(rig.awaitLead(), ALL))).isEqualTo(ErrorCode.NOT_ENOUGH_REPLICAS);
     }
 
     private static ErrorCode error(CompletableFuture<AppendResult> append) throws Exception {
