@@ -95,11 +95,16 @@ abstract class Phase extends AbstractOnMessageBehavior<PartitionCommand> {
     /** Deletes a log that is not open, see {@link Replication#forgetLog}. */
     final void delete(PartitionCommand.Delete delete) {
         if (!delete.topicGone()) {
-            ReplicaKey key =
-                    new ReplicaKey(spec.partition().topicId(), spec.partition().partition());
-            node.states().put(key, node.states().get(key).withoutLog(), failure -> {});
+            forgetStoredLog(() -> {});
         }
         deleteFolderInBackground();
+    }
+
+    /** Does the work of {@link Replication#forgetLog} for a replica whose replication does not run. */
+    final void forgetStoredLog(Runnable then) {
+        ReplicaKey key =
+                new ReplicaKey(spec.partition().topicId(), spec.partition().partition());
+        node.states().put(key, node.states().get(key).withoutLog(), failure -> then.run());
     }
 
     final void deleteFolderInBackground() {

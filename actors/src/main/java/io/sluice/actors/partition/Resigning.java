@@ -61,9 +61,9 @@ final class Resigning extends Phase {
 
     private void close() {
         ActorRef<PartitionCommand> self = actor.getSelf();
-        if (delete != null && !delete.topicGone() && replication != null && !forgotten) {
+        if (delete != null && !delete.topicGone() && !forgotten) {
             forgotten = true;
-            replication.forgetLog(() -> self.tell(PartitionEvent.Drained.INSTANCE));
+            forgetLog(() -> self.tell(PartitionEvent.Drained.INSTANCE));
             return;
         }
         deleted = delete != null;
@@ -72,6 +72,14 @@ final class Resigning extends Phase {
             node.background().execute(() -> self.tell(new PartitionEvent.Closed(closeOrDelete(deleting))));
         } catch (RejectedExecutionException stopping) {
             self.tell(new PartitionEvent.Closed(closeOrDelete(deleting)));
+        }
+    }
+
+    private void forgetLog(Runnable then) {
+        if (replication == null) {
+            forgetStoredLog(then);
+        } else {
+            replication.forgetLog(then);
         }
     }
 
@@ -103,8 +111,8 @@ final class Resigning extends Phase {
         }
         if (delete != null) {
             if (!deleted) {
-                if (!delete.topicGone() && replication != null) {
-                    replication.forgetLog(() -> {});
+                if (!delete.topicGone()) {
+                    forgetLog(() -> {});
                 }
                 deleteFolderInBackground();
             }
