@@ -87,6 +87,7 @@ final class GroupMemberLogic extends TimerGraphStageLogic {
     private String memberId = "";
     private int generation = -1;
     private boolean leads;
+    private boolean grownSinceJoin;
     private int tries;
     private Map<String, List<Integer>> assigned = Map.of();
     private GroupAssignment next;
@@ -232,6 +233,7 @@ final class GroupMemberLogic extends TimerGraphStageLogic {
             memberId = answer.memberId();
             generation = answer.generation();
             leads = answer.leader().equals(memberId);
+            grownSinceJoin = false;
             sync(leads ? spread(answer) : Map.of());
         } else if (answer.error() == ErrorCode.MEMBER_ID_REQUIRED) {
             memberId = answer.memberId();
@@ -431,7 +433,12 @@ final class GroupMemberLogic extends TimerGraphStageLogic {
     }
 
     private void topicHasGrown() {
-        if (state == State.READING && leads) {
+        grownSinceJoin = true;
+        rejoinIfGrown();
+    }
+
+    private void rejoinIfGrown() {
+        if (grownSinceJoin && state == State.READING && leads) {
             rejoin();
         }
     }
@@ -458,10 +465,12 @@ final class GroupMemberLogic extends TimerGraphStageLogic {
 
     private void heartbeat(int ofGeneration, Outcome outcome) {
         boolean stale = ofGeneration != generation || (state != State.READING && state != State.STARTING);
-        if (stale || outcome.error() == ErrorCode.NONE) {
+        if (stale) {
             return;
         }
-        if (outcome.error() == ErrorCode.REBALANCE_IN_PROGRESS) {
+        if (outcome.error() == ErrorCode.NONE) {
+            rejoinIfGrown();
+        } else if (outcome.error() == ErrorCode.REBALANCE_IN_PROGRESS) {
             rejoin();
         } else if (THOUGHT_DEAD.contains(outcome.error())) {
             stopReading();
