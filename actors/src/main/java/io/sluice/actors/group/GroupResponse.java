@@ -88,6 +88,11 @@ public sealed interface GroupResponse extends Response {
      * @param error of all of them; the map is empty then
      */
     record Committed(ErrorCode error, Map<PartitionKey, ErrorCode> partitions) implements GroupResponse {
+        /** Returns {@code NONE} only if every partition has succeeded. */
+        public ErrorCode firstError() {
+            return partitions.values().stream().reduce(error, (first, next) -> first == ErrorCode.NONE ? next : first);
+        }
+
         @Override
         public GroupResponse failed(ErrorCode failure) {
             return new Committed(failure, Map.of());

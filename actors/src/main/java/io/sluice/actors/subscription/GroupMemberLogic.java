@@ -514,8 +514,13 @@ final class GroupMemberLogic extends TimerGraphStageLogic {
         }
         Positions delivered = current.positions();
         if (!delivered.equals(committed) && !delivered.offsets().isEmpty()) {
-            committed = delivered;
-            CompletableFuture<?> unused = engine.groups().ask(commit(delivered), SubscriptionSettings.GROUP_TIMEOUT_MS);
+            // What the coordinator has is unknown until it confirms this commit.
+            committed = Positions.EMPTY;
+            CompletableFuture<?> unused = ask(commit(delivered), SubscriptionSettings.GROUP_TIMEOUT_MS, answer -> {
+                if (answer.firstError() == ErrorCode.NONE) {
+                    committed = delivered;
+                }
+            });
         }
     }
 
@@ -550,10 +555,7 @@ final class GroupMemberLogic extends TimerGraphStageLogic {
             }
         }
         CompletableFuture<?> unused = ask(commit(positions), SubscriptionSettings.GROUP_TIMEOUT_MS, answer -> {
-            ErrorCode error = answer.error();
-            for (ErrorCode ofPartition : answer.partitions().values()) {
-                error = error == ErrorCode.NONE ? ofPartition : error;
-            }
+            ErrorCode error = answer.firstError();
             if (error == ErrorCode.NONE) {
                 done.complete(null);
             } else {

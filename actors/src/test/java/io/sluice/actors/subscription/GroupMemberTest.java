@@ -2,6 +2,7 @@
 package io.sluice.actors.subscription;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.actors.group.GroupAccess;
 import io.sluice.actors.group.GroupRequest;
@@ -75,5 +76,28 @@ class GroupMemberTest implements GroupAccess {
         syncAllowed.complete(null);
 
         assertThat(member.values(1)).containsExactly("new");
+    }
+
+    @Test
+    void anAutomaticCommitThatWasRefusedIsSentAgain() throws Exception {
+        LogRig log = rigs.open(1);
+        log.append(0, "a");
+        Subscriber member = join(log, true);
+        assertThat(member.values(1)).containsExactly("a");
+        commitRefused.get(90, TimeUnit.SECONDS);
+
+        member.control.stop();
+
+        left.get(90, TimeUnit.SECONDS);
+        assertThat(committed).isEqualTo(1);
+    }
+
+    @Test
+    void aCommitFailsIfOneOfItsPartitionsIsRefused() throws Exception {
+        Subscriber member = join(rigs.open(1), false);
+
+        var commit = member.control.commit(member.started()).toCompletableFuture();
+
+        assertThatThrownBy(() -> commit.get(90, TimeUnit.SECONDS)).hasMessageContaining("POLICY_VIOLATION");
     }
 }
