@@ -28,6 +28,9 @@ final class MemoryStore implements PartitionStore {
     final BlockingQueue<Boolean> plannedWithAllReplicas = new LinkedBlockingQueue<>();
     volatile boolean diskFull;
     volatile boolean broken;
+    /** The method of this name throws. */
+    volatile String failing = "";
+
     volatile boolean closed;
     volatile boolean deleted;
     volatile int forces;
@@ -48,7 +51,8 @@ final class MemoryStore implements PartitionStore {
     }
 
     @Override
-    public AppendResult prepare(ByteBuffer batches, AppendOrigin origin, int leaderEpoch) {
+    public AppendResult prepare(ByteBuffer batches, AppendOrigin origin, int leaderEpoch) throws IOException {
+        mayFail("prepare");
         if (!batches.hasRemaining()) {
             return new AppendResult.Rejected(ErrorCode.CORRUPT_MESSAGE, "empty");
         }
@@ -104,7 +108,8 @@ final class MemoryStore implements PartitionStore {
     }
 
     @Override
-    public void force() {
+    public void force() throws IOException {
+        mayFail("force");
         forces++;
     }
 
@@ -125,6 +130,7 @@ final class MemoryStore implements PartitionStore {
 
     @Override
     public long deleteRecordsBefore(long offset) throws IOException {
+        mayFail("deleteRecordsBefore");
         if (offset > highWatermark) {
             throw new OffsetOutOfRangeException("beyond the high watermark");
         }
@@ -133,7 +139,8 @@ final class MemoryStore implements PartitionStore {
     }
 
     @Override
-    public void truncateTo(long offset) {
+    public void truncateTo(long offset) throws IOException {
+        mayFail("truncateTo");
         logEnd = offset;
     }
 
@@ -165,7 +172,8 @@ final class MemoryStore implements PartitionStore {
     }
 
     @Override
-    public void close() {
+    public void close() throws IOException {
+        mayFail("close");
         PartitionRig.awaitLatch(closing);
         closed = true;
     }
@@ -173,6 +181,13 @@ final class MemoryStore implements PartitionStore {
     @Override
     public void delete() {
         deleted = true;
+    }
+
+    private void mayFail(String method) throws IOException {
+        if (failing.equals(method)) {
+            String message = method + " failed";
+            throw diskFull ? new DiskFullException(message, null) : new IOException(message);
+        }
     }
 
     private record View(long logStartOffset, long highWatermark, long logEndOffset, int lastEpoch) implements LogView {

@@ -47,6 +47,8 @@ final class PartitionRig implements PartitionObserver, AutoCloseable {
     final BlockingQueue<String> failures = new LinkedBlockingQueue<>();
     final BlockingQueue<TopicPartition> stopped = new LinkedBlockingQueue<>();
     final ExecutorService background = Executors.newFixedThreadPool(2);
+    final BlockingQueue<ReplicaState> notStored = new LinkedBlockingQueue<>();
+    volatile IOException storeFailure;
     volatile IOException openFailure;
     /** Opening a log waits for it. */
     volatile CountDownLatch opening = new CountDownLatch(0);
@@ -55,6 +57,8 @@ final class PartitionRig implements PartitionObserver, AutoCloseable {
     volatile CountDownLatch storing = new CountDownLatch(0);
 
     volatile LeaderService services = LeaderService.NONE;
+    volatile ReplicaOrigin origin = ReplicaOrigin.UNQUESTIONED;
+    volatile LogSnapshots snapshots;
     volatile AppendValidator validator;
     volatile ReplicaLink link = ReplicaLink.NONE;
     volatile Enroller enroller = Enroller.NONE;
@@ -100,7 +104,8 @@ final class PartitionRig implements PartitionObserver, AutoCloseable {
                 Path.of("t", "" + partition),
                 config,
                 set,
-                ReplicaOrigin.UNQUESTIONED);
+                origin,
+                snapshots);
         return kit.spawn(
                 Partition.create(node, spec),
                 MailboxSelector.fromConfig("rig-mailbox").withDispatcherFromConfig("rig-dispatcher"));
@@ -225,6 +230,12 @@ final class PartitionRig implements PartitionObserver, AutoCloseable {
 
         @Override
         public void put(ReplicaKey key, ReplicaState state, Stored done) {
+            IOException failure = storeFailure;
+            if (failure != null) {
+                notStored.add(state);
+                done.done(failure);
+                return;
+            }
             states.put(key, state);
             CountDownLatch gate = storing;
             if (gate.getCount() == 0) {

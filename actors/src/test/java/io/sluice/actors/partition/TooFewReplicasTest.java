@@ -100,6 +100,20 @@ class TooFewReplicasTest {
         assertThat(error(append(rig.awaitLead(), ALL))).isEqualTo(ErrorCode.NOT_ENOUGH_REPLICAS);
     }
 
+    @Test
+    void anAppendThatIsNotReplicatedInTimeIsNotAcknowledged() throws Exception {
+        ActorRef<PartitionCommand> replica = leaderOfTwo();
+        PartitionHandle handle = rig.awaitLead();
+        CompletableFuture<AppendResult> waiting = new CompletableFuture<>();
+        handle.append(ByteBuffer.allocate(7), AppendOrigin.CLIENT, ALL, 0, waiting::complete);
+        await().until(() -> handle.view().logEndOffset() > 0);
+
+        replica.tell(PartitionEvent.ExpireCommits.INSTANCE);
+
+        assertThat(error(waiting)).isEqualTo(ErrorCode.REQUEST_TIMED_OUT);
+        assertThat(handle.view().highWatermark()).isZero();
+    }
+
     private static ErrorCode error(CompletableFuture<AppendResult> append) throws Exception {
         return append.get(90, TimeUnit.SECONDS) instanceof AppendResult.Rejected rejected
                 ? rejected.error()

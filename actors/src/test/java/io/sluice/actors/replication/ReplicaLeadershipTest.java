@@ -232,4 +232,16 @@ class ReplicaLeadershipTest {
                 .map(effect -> ((ReplicaEffect.Acknowledging) effect).nodes())
                 .toList();
     }
+
+    @Test
+    void aFetchOfANewerEpochDeposesTheLeaderAndCommitsNothing() {
+        ReplicaCore core = rig.leader(1);
+        log.grow(0, 50);
+        core.appended(50);
+
+        core.receive(2, new ReplicaMessage.Fetch(1, 50, 1, ReplicaMessage.Fetch.LEADER, 50, 0, true, false, 0));
+
+        assertThat(core.role()).isEqualTo(ReplicaCore.Role.WAITING);
+        assertThat(core.highWatermark()).isZero();
+    }
 }
