@@ -336,4 +336,27 @@ class OffsetsTest {
         assertThat(fetched.error()).isEqualTo(ErrorCode.NONE);
         assertThat(fetched.offsets()).isEmpty();
     }
+
+    @Test
+    void noOffsetExpiresWhileASubscriptionCannotBeRead() {
+        commitAsNobody("orders", 1, 1, "");
+        a.sessionMs = 1_800_000;
+        a.protocols = List.of(new Protocol("range", Scene.text("?")));
+        scene.stabilize(a);
+
+        scene.pass(scene.settings.offsetsRetentionCheckIntervalMs());
+
+        assertThat(all()).containsOnlyKeys(ORDERS_0);
+    }
+
+    @Test
+    void noOffsetExpiresDuringARebalance() {
+        commitAsNobody("old-topic", 1, 1, "");
+        scene.pass(scene.settings.offsetsRetentionCheckIntervalMs() - 1_000);
+        a.join();
+
+        scene.pass(2_000);
+
+        assertThat(all()).containsOnlyKeys(OLD_0);
+    }
 }

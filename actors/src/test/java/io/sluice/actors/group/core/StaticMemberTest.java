@@ -150,4 +150,16 @@ class StaticMemberTest {
         assertThat(second.get().error()).isEqualTo(ErrorCode.NONE);
         assertThat(scene.group().size()).isEqualTo(2);
     }
+
+    @Test
+    void silentStaticLeaderIsReplacedByAMemberThatHasJoined() {
+        fixed.sessionMs = 1_800_000;
+        scene.stabilize(fixed);
+        Pending<Joined> joining = dynamic.join();
+
+        scene.pass(Scene.REBALANCE_MS);
+
+        assertThat(joining.get().leader()).isEqualTo(dynamic.memberId);
+        assertThat(joining.get().members()).hasSize(2);
+    }
 }

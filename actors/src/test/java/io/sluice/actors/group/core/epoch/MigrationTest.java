@@ -229,4 +229,38 @@ class MigrationTest {
         assertThat(coordinator.type()).isEqualTo(GroupType.CLASSIC);
         assertThat(coordinator.committed()).hasSize(1);
     }
+
+    @Test
+    void classicMemberOfAnEarlierGenerationGetsNoAssignment() {
+        String old = classicGroup(null, EVERYTHING);
+        coordinator.send(join("new"));
+        rejoin(old);
+
+        var synced = coordinator.ask(new Sync(GROUP, 1, old, null, null, null, Map.of()));
+
+        assertThat(synced.error()).isEqualTo(ErrorCode.ILLEGAL_GENERATION);
+    }
+
+    @Test
+    void memberIdsAreNotValidInTheOtherProtocol() {
+        String old = classicGroup(null, EVERYTHING);
+        int epoch = coordinator.send(join("new")).memberEpoch();
+
+        assertThat(List.of(
+                        heartbeat("new", epoch),
+                        coordinator.ask(classicJoin("new", null)).error(),
+                        coordinator.send(beat(old, 1)).error()))
+                .containsOnly(ErrorCode.UNKNOWN_MEMBER_ID);
+    }
+
+    @Test
+    void fencedStaticMemberCannotRemoveItsSuccessor() {
+        String old = classicGroup("i", EVERYTHING);
+        coordinator.send(join("new").instance("i"));
+
+        var left = coordinator.ask(new Leave(GROUP, List.of(new Leaver(old, "i", null))));
+
+        assertThat(left.members().get(0).error()).isEqualTo(ErrorCode.FENCED_INSTANCE_ID);
+        assertThat(coordinator.describe().members()).hasSize(1);
+    }
 }

@@ -151,4 +151,18 @@ class ShareMembershipTest {
 
         assertThat(coordinator.describe().initialized()).isEqualTo(PartitionSet.EMPTY);
     }
+
+    @Test
+    void failedDeletionIsCompletedBeforeOffsetsCanBeReset() {
+        joinAndLeave();
+        coordinator.stateResult = CompletableFuture.completedFuture(ErrorCode.NOT_COORDINATOR);
+        coordinator.ask(new DeleteShareOffsets(GROUP, List.of("t")));
+        coordinator.stateResult = CompletableFuture.completedFuture(ErrorCode.NONE);
+        assertThat(coordinator.ask(RESET).error()).isEqualTo(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS);
+
+        coordinator.pass(100);
+
+        assertThat(coordinator.stateCalls).containsExactly("delete [0, 1] at 4", "delete [0, 1] at 5");
+        assertThat(coordinator.ask(RESET).error()).isEqualTo(ErrorCode.NONE);
+    }
 }
