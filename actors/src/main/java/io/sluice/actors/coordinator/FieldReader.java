@@ -84,11 +84,6 @@ public final class FieldReader {
         return take(unsignedVarint() - 1);
     }
 
-    /** An array with an int32 length. */
-    public <T> List<T> array(Function<FieldReader, T> element) {
-        return elements(int32(), element);
-    }
-
     /** An array of a flexible version. A null array is read as an empty one. */
     public <T> List<T> compactArray(Function<FieldReader, T> element) {
         int length = unsignedVarint();

@@ -1,19 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.share;
 
-import io.sluice.log.ErrorCode;
 import java.util.concurrent.CompletableFuture;
 
 /** Reaches share partitions from any node. Thread-safe; nothing blocks. */
 public interface ShareAccess {
-    /** For a node without share groups. */
-    ShareAccess NONE = new ShareAccess() {
-        @Override
-        public <R extends ShareResponse> CompletableFuture<R> ask(ShareRequest<R> request, int timeoutMs) {
-            return CompletableFuture.completedFuture(request.failed(ErrorCode.COORDINATOR_NOT_AVAILABLE, null));
-        }
-    };
-
     /**
      * Sends a request to the leader of its partition, once. The requests of one thread arrive in order.
      *

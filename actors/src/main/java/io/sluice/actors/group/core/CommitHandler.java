@@ -79,7 +79,7 @@ final class CommitHandler {
         if (commit.generation() < 0 && group.is(GroupState.EMPTY)) {
             return ErrorCode.NONE;
         } else if (!asMember) {
-            return group.is(GroupState.EMPTY) ? ErrorCode.NONE : ErrorCode.UNKNOWN_MEMBER_ID;
+            return ErrorCode.UNKNOWN_MEMBER_ID;
         }
         ErrorCode error = Membership.check(group, commit.memberId(), commit.instanceId(), commit.generation());
         if (error == ErrorCode.NONE && group.is(GroupState.COMPLETING_REBALANCE)) {

@@ -346,11 +346,6 @@ final class Group {
         return pendingMembers.isEmpty() && waiting == members.size();
     }
 
-    /** Members that wait for the rebalance to complete. */
-    int waiting() {
-        return waiting;
-    }
-
     /**
      * A member waits for the rebalance to complete.
      *
