@@ -19,8 +19,6 @@ import java.util.function.Consumer;
  *
  * @param settings all that the configuration says; the node's id is among it
  * @param dataDirectory made if it is not there; wins over what the settings say
- * @param akkaHost where Akka remoting listens
- * @param akkaPort 0 for any free one
  * @param advertisedHost what is registered as this broker's Kafka address; {@link SluiceNode#advertise} changes it later
  * @param advertisedPort the same
  * @param replicaFetches brings records from the replicas of other nodes
@@ -31,8 +29,6 @@ import java.util.function.Consumer;
 public record NodeOptions(
         BrokerSettings settings,
         Path dataDirectory,
-        String akkaHost,
-        int akkaPort,
         String advertisedHost,
         int advertisedPort,
         ReplicaFetches.Factory replicaFetches,
@@ -47,8 +43,6 @@ public record NodeOptions(
         return new NodeOptions(
                 settings,
                 dataDirectory,
-                settings.cluster().listen().host(),
-                settings.cluster().listen().port(),
                 "127.0.0.1",
                 9092,
                 ReplicaFetches.ALONE,
@@ -57,13 +51,6 @@ public record NodeOptions(
                 MetadataLevels.KNOWN,
                 List.of(),
                 Buckets.NONE);
-    }
-
-    public NodeOptions withAkka(String host, int port) {
-        return with(copy -> {
-            copy.akkaHost = host;
-            copy.akkaPort = port;
-        });
     }
 
     public NodeOptions withAdvertised(String host, int port) {
@@ -109,8 +96,6 @@ public record NodeOptions(
         return new NodeOptions(
                 settings,
                 dataDirectory,
-                copy.akkaHost,
-                copy.akkaPort,
                 copy.advertisedHost,
                 copy.advertisedPort,
                 copy.replicaFetches,
@@ -122,8 +107,6 @@ public record NodeOptions(
     }
 
     private final class Builder {
-        String akkaHost = akkaHost();
-        int akkaPort = akkaPort();
         String advertisedHost = advertisedHost();
         int advertisedPort = advertisedPort();
         ReplicaFetches.Factory replicaFetches = replicaFetches();

@@ -207,8 +207,8 @@ class SluiceNodeTest {
     void aPortInUseIsRefusedInOneLineAndTheDirectoryIsFreeAgain() throws Exception {
         // Given
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            NodeOptions options =
-                    NodeOptions.of(BrokerSettings.defaults(), data).withAkka("127.0.0.1", taken.getLocalPort());
+            NodeOptions options = NodeOptions.of(
+                    BrokerSettings.parse(Map.of("sluice.cluster.listen", "127.0.0.1:" + taken.getLocalPort())), data);
 
             // When, then
             assertThatThrownBy(() -> await(NodeStart.start(options)))

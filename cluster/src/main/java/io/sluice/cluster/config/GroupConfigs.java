@@ -34,11 +34,6 @@ public final class GroupConfigs {
         this.defaults = new GroupConfig(values);
     }
 
-    /** The settings of a group that has none of its own. */
-    public GroupConfig defaults() {
-        return defaults;
-    }
-
     public GroupConfig of(MetadataImage image, String groupId) {
         Map<String, String> own = new HashMap<>(image.groupConfig(groupId));
         for (ConfigKey key : WITH_DYNAMIC_DEFAULT) {

@@ -2,7 +2,6 @@
 package io.sluice.cluster.membership;
 
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -131,10 +130,6 @@ public final class Leaderships {
             hash[0] += mixed ^ (mixed >>> 29);
         });
         return new Digest(count[0], hash[0]);
-    }
-
-    Set<UUID> topics() {
-        return new HashSet<>(topics.keySet());
     }
 
     private void forEachOf(int broker, Visitor visitor) {

@@ -103,14 +103,15 @@ public final class ClusterPort implements AutoCloseable {
 
     /** Takes the port. Connections wait until {@link #relayTo}. */
     public static ClusterPort bind(NodeOptions options) throws IOException {
+        var listen = options.settings().cluster().listen();
         ServerSocketChannel server = ServerSocketChannel.open();
         try {
-            server.socket().bind(new InetSocketAddress(options.akkaHost(), options.akkaPort()), BACKLOG);
+            server.socket().bind(new InetSocketAddress(listen.host(), listen.port()), BACKLOG);
             return new ClusterPort(options, server);
         } catch (IOException failure) {
             server.close();
             throw new StartupException(
-                    "can't listen on " + options.akkaHost() + ":" + options.akkaPort()
+                    "can't listen on " + listen.host() + ":" + listen.port()
                             + " for traffic between nodes: is the port in use? Choose another one with --akka",
                     failure);
         }

@@ -10,7 +10,6 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.cluster.NodeOptions;
 import io.sluice.cluster.StartupException;
 import io.sluice.cluster.config.BrokerSettings;
-import io.sluice.cluster.config.ClusterSettings.HostPort;
 import io.sluice.cluster.config.Findings;
 import io.sluice.cluster.config.ListenerSettings;
 import io.sluice.cluster.config.SecuritySettings;
@@ -40,7 +39,7 @@ public final class NodePorts {
     public NodePorts(NodeOptions options) {
         settings = options.settings().security();
         exposure = OpenPorts.check(
-                options.settings(), new HostPort(options.akkaHost(), options.akkaPort()), OpenPorts::ofThisMachine);
+                options.settings(), options.settings().cluster().listen(), OpenPorts::ofThisMachine);
         for (ListenerSettings listener : withTls(settings)) {
             sources.put(listener.name(), new TlsSource(listener, options.metrics(), options.clock()));
         }
