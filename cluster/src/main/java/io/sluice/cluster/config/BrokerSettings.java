@@ -336,11 +336,6 @@ public final class BrokerSettings {
         return longValue("offsets.retention.check.interval.ms");
     }
 
-    /** {@code producer.id.expiration.ms} as the broker was started with it. */
-    public long producerIdExpirationMs() {
-        return longValue("producer.id.expiration.ms");
-    }
-
     public int transactionMaxTimeoutMs() {
         return intValue("transaction.max.timeout.ms");
     }

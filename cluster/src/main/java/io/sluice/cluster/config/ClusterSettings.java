@@ -37,18 +37,6 @@ public record ClusterSettings(
     private static final Pattern FORM = Pattern.compile("(?:\\[([0-9a-fA-F:.%]+)\\]|([^:/\\[\\]\\s]+)):(\\d{1,5})");
     private static final int PORT_MAX = 65_535;
 
-    /** Settings that allow a node that starts no longer silence than any other. */
-    public ClusterSettings(
-            HostPort listen,
-            List<HostPort> seeds,
-            Optional<KubernetesApi> discovery,
-            List<Integer> voters,
-            int heartbeatIntervalMs,
-            int heartbeatPauseMs,
-            int minorityGraceMs) {
-        this(listen, seeds, discovery, voters, heartbeatIntervalMs, heartbeatPauseMs, 0, minorityGraceMs);
-    }
-
     /** An address; an IPv6 host is written in brackets, and is without them here. */
     public record HostPort(String host, int port) {
         @Override

@@ -131,11 +131,6 @@ public final class ConfigChanges {
                         .orElse(outcome);
     }
 
-    /** The same for a group for which nothing is set yet. */
-    public Outcome group(List<ConfigOp> ops) {
-        return group(Map.of(), false, ops);
-    }
-
     /** Whether a broker key may be changed while the broker runs. */
     public static boolean isDynamic(String brokerKey) {
         return ConfigCatalog.BROKER.find(brokerKey).map(ConfigKey::dynamic).orElse(false);

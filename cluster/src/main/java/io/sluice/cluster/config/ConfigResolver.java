@@ -70,16 +70,7 @@ public final class ConfigResolver {
 
     /** Every key of a group. */
     public List<ResolvedConfig> group(MetadataImage image, String groupId) {
-        return groupKeys(image, image.groupConfig(groupId));
-    }
-
-    /** Every key of a group for which nothing is set. */
-    public List<ResolvedConfig> group(MetadataImage image) {
-        return groupKeys(image, Map.of());
-    }
-
-    private List<ResolvedConfig> groupKeys(MetadataImage image, Map<String, String> configs) {
-        ConfigLayer own = new ConfigLayer(ConfigSource.GROUP, configs);
+        ConfigLayer own = new ConfigLayer(ConfigSource.GROUP, image.groupConfig(groupId));
         List<ConfigLayer> layers = brokerLayers(image);
         return ConfigCatalog.GROUP.all().stream()
                 .map(key -> ResolvedConfig.of(key, own, layers))
