@@ -77,6 +77,8 @@ class SecuritySettingsTest {
                 "listener.name.ssl.plain.sasl.server.callback.handler.class=a.B | must be one of",
                 "authorizer.class.name=a.B | StandardAuthorizer",
                 "listeners=SSL://:1 ssl.enabled.protocols=TLSv1.1 | TLSv1.2, TLSv1.3",
+                "listeners=A://:1 listener.security.protocol.map=A:SSL,A:PLAINTEXT | already has the protocol SSL",
+                "listeners=A://:1 listener.security.protocol.map=A:TLS | the protocol must be PLAINTEXT, SSL",
                 "sluice.http.proxies=proxy | must be an IP address",
                 "sluice.http.authentication= | must be auto, none, or",
                 "sluice.http.authentication=none,basic | must be auto, none, or",
@@ -171,5 +173,12 @@ class SecuritySettingsTest {
                         .distinct())
                 .map(ConfigChanges.Outcome::error)
                 .containsExactly(ErrorCode.INVALID_REQUEST);
+    }
+
+    @Test
+    void anEmptyPasswordDefinesNoUser() {
+        SecuritySettings settings = parse(JAAS + "=" + PLAIN + "user_a=\"\" user_b=x;");
+
+        assertThat(settings.listener("PLAINTEXT").passwords()).containsOnlyKeys("b");
     }
 }

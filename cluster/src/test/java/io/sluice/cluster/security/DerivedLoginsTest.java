@@ -91,6 +91,9 @@ class DerivedLoginsTest {
             connector | GROUP            | connect-ab                     | ''
             connector | GROUP            | sluice-connect                 | ''
             connector | TRANSACTIONAL_ID | sluice-connect-a-12            | WRITE DESCRIBE
+            connector | TRANSACTIONAL_ID | sluice-connect-b-12            | ''
+            connector | TRANSACTIONAL_ID | sluice-connect-a-b             | ''
+            connector | CLUSTER          | kafka-cluster                  | ''
             connector | TRANSACTIONAL_ID | sluice-connect-a-1-0           | ''
             connector | TRANSACTIONAL_ID | sluice-connect-a-              | ''
             ann       | TOPIC            | __connect_offsets              | ''
@@ -194,5 +197,23 @@ class DerivedLoginsTest {
 
         assertThat(exchange).isEmpty();
         assertThatThrownBy(() -> node.security.permanentKey("a")).hasMessageContaining("sluice cluster upgrade");
+    }
+
+    @Test
+    void aPrincipalOfAnotherTypeDoesNotGetTheLoginOfTheUserWithItsName() {
+        node.setPassword("connect", "secret");
+
+        assertThat(logins.knows(CONNECT.principal())).isFalse();
+        assertThatThrownBy(() -> logins.ofConnector(CONNECT.principal(), "a")).hasMessageContaining("is not a user");
+    }
+
+    @Test
+    void deletingTheUserEndsTheSessionOfItsConnector() {
+        Identity identity = logins.ofConnector(ANN, "a").identity();
+        assertThat(node.security.isCurrent(identity)).isTrue();
+
+        node.replay(new MetadataRecord.UserSet("ann", List.of()));
+
+        assertThat(node.security.isCurrent(identity)).isFalse();
     }
 }

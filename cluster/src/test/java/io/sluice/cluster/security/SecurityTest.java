@@ -113,4 +113,20 @@ class SecurityTest {
         assertThat(rotated.rotated(Secret.random()).verify("cookie", data, signature))
                 .isFalse();
     }
+
+    @ParameterizedTest
+    @CsvSource({"user_root=from-file, true", "user_root=changed, false", "user_other=from-file, false"})
+    void aSessionOfAConfiguredUserSurvivesARestartOnlyWithItsPassword(String option, boolean current) {
+        MetadataRecord secret = new MetadataRecord.ClusterSecretSet(ClusterSecret.create(Secret::random));
+        node.replay(secret);
+        Identity identity = ((Login.Accepted) overHttp("root", "from-file")).identity();
+
+        try (TestSecurity restarted = new TestSecurity(Map.of(
+                "listener.name.sasl_plaintext.plain.sasl.jaas.config",
+                "org.apache.kafka.common.security.plain.PlainLoginModule required " + option + ";"))) {
+            restarted.replay(secret);
+
+            assertThat(restarted.security.isCurrent(identity)).isEqualTo(current);
+        }
+    }
 }

@@ -126,6 +126,7 @@ class TokensIT {
         "iss, other, wrong issuer",
         "iss,, wrong issuer",
         "sub,, no claim sub",
+        "sub, ' ', no claim sub",
         "exp, text, malformed"
     })
     void aWrongOrMissingClaimIsRefused(String claim, String value, String reason) throws IOException {
@@ -208,5 +209,22 @@ class TokensIT {
         content = issuer.jwks() + " ".repeat(Jwks.BYTES_MAX);
         start(Map.of());
         assertThat(check(token(issuer))).isInstanceOf(Login.Unavailable.class);
+    }
+
+    @Test
+    void anOversizedTokenIsRefusedDespiteItsSignature() throws IOException {
+        start(Map.of());
+        Map<String, Object> claims = TokenIssuer.claims("alice", node.now, HOUR);
+        claims.put("padding", "x".repeat(65_536));
+
+        assertThat(check(issuer.sign(claims))).isInstanceOf(Login.Refused.class);
+    }
+
+    @Test
+    void aMessageWithoutATokenIsRefused() throws IOException {
+        start(Map.of());
+
+        assertThat(send(node.exchange("OAUTHBEARER"), "n,a=alice,\1extension=x\1\1"))
+                .isInstanceOf(Failed.class);
     }
 }

@@ -287,4 +287,12 @@ class TlsSourceTest {
         assertThat(log.containing("expires at")).hasSize(2);
         assertThat(meters.get("sluice.tls.certificate.expiry").gauge().value()).isEqualTo(86_400);
     }
+
+    @Test
+    void aClientWithoutARequiredCertificateIsNotEvenAnonymous() {
+        settings.put("ssl.client.auth", "required");
+        TlsSource source = open();
+
+        assertThat(source.principal(source.serverEngine().getSession())).isEmpty();
+    }
 }

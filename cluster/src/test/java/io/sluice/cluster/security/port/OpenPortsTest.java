@@ -32,6 +32,8 @@ class OpenPortsTest {
                 LOGIN + " sluice.cluster.listen=10.0.0.7:2551 sluice.security.open=cluster | 10.0.0.7 | NONE | ''",
                 LOGIN + ",PLAINTEXT://:9093 | 10.0.0.7 | NETWORK | kafka=0.0.0.0:9093",
                 LOGIN + ",PLAINTEXT://:9093" + ACLS + " | 10.0.0.7 | NONE | ''",
+                LOGIN + ",PLAINTEXT://:9093 allow.everyone.if.no.acl.found=true" + ACLS
+                        + " | 10.0.0.7 | NETWORK | kafka=0.0.0.0:9093",
                 LOGIN + ",PLAINTEXT://:9093 super.users=User:ANONYMOUS" + ACLS
                         + " | 10.0.0.7 | NETWORK | kafka=0.0.0.0:9093"
             })
