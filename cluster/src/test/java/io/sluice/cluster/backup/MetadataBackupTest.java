@@ -2,6 +2,7 @@
 package io.sluice.cluster.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.cluster.controller.ControllerRequest;
 import io.sluice.cluster.controller.TieredMetadata;
@@ -14,6 +15,7 @@ import io.sluice.cluster.metadata.MetadataRecord;
 import io.sluice.cluster.metadata.SecuritySamples;
 import io.sluice.cluster.metadata.TierImage;
 import io.sluice.log.ErrorCode;
+import io.sluice.log.LogConfig;
 import io.sluice.log.tier.FolderStore;
 import io.sluice.log.tier.ObjectStore;
 import java.io.IOException;
@@ -147,5 +149,23 @@ class MetadataBackupTest {
         }
 
         assertThat(MetadataBackup.search(store)).isEqualTo(Map.of("c", List.of("tiered")));
+    }
+
+    @Test
+    void aTopicThatItsBrokersNeverCleanedIsNotCleanedAfterARestore() throws IOException {
+        lost.alter(ResourceType.BROKER, "", false, "log.cleanup.policy=");
+
+        restore(saved().records());
+
+        LogConfig config = restored.rules.logConfig(restored.image(), restored.topic("tiered"));
+        assertThat(config.delete()).isFalse();
+    }
+
+    @Test
+    void aBackupInTheFolderOfAnotherClusterIsRefused(@TempDir Path folder) throws IOException {
+        ObjectStore store = new FolderStore(folder);
+        store.put("copy/" + MetadataBackup.KEY, ObjectStore.Content.of(backup()));
+
+        assertThatThrownBy(() -> MetadataBackup.read(store, "copy")).hasMessageContaining("belongs to cluster c");
     }
 }

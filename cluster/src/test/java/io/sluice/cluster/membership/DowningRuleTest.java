@@ -120,4 +120,12 @@ class DowningRuleTest {
         assertThat(rule.isCutOff(Set.of(TWO), Set.of(TWO), 0)).isFalse();
         assertThat(rule.isCutOff(Set.of(TWO), Set.of(TWO), 1_000)).isTrue();
     }
+
+    @Test
+    void aBrokerWithoutAVoteDoesNotMakeAMinorityAMajority() {
+        Set<Process> members = Set.of(TWO, THREE, FOUR);
+
+        assertThat(rule.isCutOff(members, Set.of(TWO, THREE), 0)).isFalse();
+        assertThat(rule.isCutOff(members, Set.of(TWO, THREE), GRACE_MS)).isTrue();
+    }
 }

@@ -174,4 +174,15 @@ class MetadataSnapshotsTest {
             }
         }
     }
+
+    @Test
+    void aFileWhoseNameClaimsMoreThanItHasDoesNotReplaceTheLog() throws Exception {
+        open().take(snapshot(10, 1));
+        Files.copy(folder.resolve(files().get(0)), folder.resolve("00000000000000000020-0000000001.image"));
+
+        MetadataSnapshots again = open();
+
+        assertThat(again.newest()).isEqualTo(new Point(10, 1));
+        assertThat(again.deletableBefore()).isZero();
+    }
 }

@@ -56,4 +56,15 @@ class PartitionFoldersTest {
         // Then
         assertThat(data.resolve("topics/orders")).doesNotExist();
     }
+
+    @Test
+    void anOperatorsCopiesAndFilesAreNoOrphans() throws Exception {
+        String id = PartitionFolders.text(DELETED);
+        for (String name : List.of("copy-" + id, "0-" + id + ".old", "0-" + id + "-old")) {
+            Files.createDirectories(data.resolve("topics/orders").resolve(name));
+        }
+        Files.createFile(data.resolve("topics/notes"));
+
+        assertThat(new PartitionFolders(data).orphans(ClusterImage.EMPTY)).isEmpty();
+    }
 }
