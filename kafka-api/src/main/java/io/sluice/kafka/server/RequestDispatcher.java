@@ -219,7 +219,7 @@ final class RequestDispatcher {
     private void fail(
             Connection connection, ApiMessageType type, RequestContext context, Reply reply, Throwable cause) {
         failed(connection, context, cause);
-        ApiMessage answer = errorAnswer(type);
+        ApiMessage answer = errorAnswer(type, context.apiVersion());
         if (answer == null) {
             reply.close(type.name + " failed");
         } else {
@@ -232,8 +232,11 @@ final class RequestDispatcher {
         log.failed(connection, context.apiKey(), context.apiVersion(), cause);
     }
 
-    /** An empty response with UNKNOWN_SERVER_ERROR, or null where the response has no error code of its own. */
-    private static ApiMessage errorAnswer(ApiMessageType type) {
+    /** An empty response with UNKNOWN_SERVER_ERROR, or null if this version has no error code of its own. */
+    private static ApiMessage errorAnswer(ApiMessageType type, short version) {
+        if (type.responseSchemas()[version].get("error_code") == null) {
+            return null;
+        }
         ApiMessage answer = type.newResponse();
         try {
             Method setter = answer.getClass().getMethod("setErrorCode", short.class);
