@@ -77,16 +77,20 @@ final class RequestMemory {
         return false;
     }
 
-    /** Reserves beyond the capacity: for the small allowance that every connection has, and for what is read already. */
+    /** Reserves beyond the capacity: for the small allowance that every connection has. */
     synchronized void reserveAllowance(int bytes) {
         lane(bytes).used += bytes;
     }
 
     /** Gives back what was reserved as one. */
     void release(int bytes) {
+        release(lane(bytes), bytes);
+    }
+
+    private void release(Lane lane, int bytes) {
         List<Map.Entry<Waiter, Integer>> served;
         synchronized (this) {
-            lane(bytes).used -= bytes;
+            lane.used -= bytes;
             served = grant();
         }
         tell(served);
@@ -154,10 +158,7 @@ final class RequestMemory {
 
     /** So many bytes more (or fewer, if negative) were read from a socket before their turn. They can't be refused. */
     void parked(int bytes) {
-        if (bytes > 0) {
-            reserveAllowance(bytes);
-        } else {
-            release(-bytes);
-        }
+        // They come read by read and leave all at once, so their number must not choose the lane.
+        release(ordinary, -bytes);
     }
 }

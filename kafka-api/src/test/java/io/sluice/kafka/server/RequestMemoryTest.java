@@ -149,4 +149,20 @@ class RequestMemoryTest {
         assertThat(granted).containsExactly("alive=100");
         assertThat(memory.used()).isEqualTo(100);
     }
+
+    @Test
+    void bytesThatWereParkedInPiecesLeaveBothLanesAsTheyWere() {
+        int mib = 1 << 20;
+        RequestMemory shared = new RequestMemory(8L * mib, 6 * mib);
+        for (int i = 0; i < 4; i++) {
+            shared.parked(mib);
+        }
+        assertThat(shared.used()).isEqualTo(4L * mib);
+
+        shared.parked(-4 * mib);
+
+        assertThat(shared.tryReserve(6 * mib)).isTrue();
+        assertThat(shared.reserve(2 * mib, waiter("large"))).isFalse();
+        assertThat(shared.tryReserve(mib)).isTrue();
+    }
 }
