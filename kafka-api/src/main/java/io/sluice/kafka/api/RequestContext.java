@@ -104,16 +104,6 @@ public record RequestContext(
             this(id, "PLAINTEXT", clientAddress, reachedAddress, eventLoop);
         }
 
-        /** The same with given states. */
-        public ConnectionInfo(
-                String id,
-                InetSocketAddress clientAddress,
-                InetSocketAddress reachedAddress,
-                EventLoop eventLoop,
-                ConnectionStates states) {
-            this(id, "PLAINTEXT", clientAddress, reachedAddress, eventLoop, states, ConnectionControl.NONE);
-        }
-
         /** See {@link ConnectionControl#provenNode}. */
         public void provenNode(int node) {
             control.provenNode(node);

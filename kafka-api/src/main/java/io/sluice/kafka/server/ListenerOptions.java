@@ -9,7 +9,6 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * How to listen. But for their addresses all listeners of a broker share everything.
@@ -41,28 +40,6 @@ public record ListenerOptions(
     private static final int BLOCKING_THREADS = 2;
 
     private static final String DEFAULT_NAME = "PLAINTEXT";
-
-    /** One listener with the name {@code PLAINTEXT}. The node's settings for that name decide how its clients log in. */
-    public ListenerOptions(
-            String host,
-            int port,
-            Optional<HostPort> advertised,
-            int eventLoops,
-            int blockingThreads,
-            ListenerLimits limits,
-            Transport transport,
-            InstantSource clock,
-            MeterRegistry meters) {
-        this(
-                List.of(new Listener(DEFAULT_NAME, host, port)),
-                advertised.map(told -> Map.of(DEFAULT_NAME, told)).orElse(Map.of()),
-                eventLoops,
-                blockingThreads,
-                limits,
-                transport,
-                clock,
-                meters);
-    }
 
     /** What the broker's settings say. */
     public static ListenerOptions of(BrokerSettings settings, MeterRegistry meters) {
@@ -98,16 +75,6 @@ public record ListenerOptions(
         return settings.networkThreads()
                 .orElse(Math.min(
                         EVENT_LOOPS_DEFAULT, Math.max(1, Runtime.getRuntime().availableProcessors() - 1)));
-    }
-
-    /** The name or address that the first listener binds; empty for all addresses. */
-    public String host() {
-        return listeners.get(0).host();
-    }
-
-    /** The port of the first listener; 0 for any free one. */
-    public int port() {
-        return listeners.get(0).port();
     }
 
     public ListenerOptions withLimits(ListenerLimits newLimits) {
