@@ -3,6 +3,7 @@ package io.sluice.kafka.access;
 
 import static io.sluice.cluster.security.acl.Operation.ALTER_CONFIGS;
 import static io.sluice.cluster.security.acl.Operation.CREATE;
+import static io.sluice.cluster.security.acl.Operation.DELETE;
 import static io.sluice.cluster.security.acl.Operation.DESCRIBE;
 import static io.sluice.cluster.security.acl.Operation.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,12 +11,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.cluster.config.ConfigCatalog;
 import io.sluice.cluster.security.AuditLog;
+import io.sluice.cluster.security.EngineResources;
 import io.sluice.cluster.security.Principal;
 import io.sluice.cluster.security.Session;
 import io.sluice.cluster.security.acl.Access;
 import io.sluice.cluster.security.acl.Acl;
 import io.sluice.cluster.security.acl.AclIndex;
 import io.sluice.cluster.security.acl.Authorizer;
+import io.sluice.cluster.security.acl.EngineRights;
+import io.sluice.cluster.security.acl.Operation;
 import io.sluice.cluster.security.acl.Resource;
 import io.sluice.kafka.api.ConfigResourceType;
 import io.sluice.kafka.api.TopicIds;
@@ -36,22 +40,29 @@ import org.apache.kafka.common.message.DeleteTopicsResponseData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterConfigsResource;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterableConfig;
+import org.apache.kafka.common.message.ListGroupsRequestData;
+import org.apache.kafka.common.message.ListGroupsResponseData;
+import org.apache.kafka.common.message.ListGroupsResponseData.ListedGroup;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The special cases that the table of {@link RightsIT} does not reach. */
 class GuardsTest {
     private static final Principal ALICE = Principal.user("alice");
+    private static final String OF_QUERY = EngineResources.QUERY_PREFIX + "totals";
 
     private final FakeNode node = new FakeNode();
 
     private Check check(int version, Acl... acls) {
         AclIndex index = AclIndex.of(List.of(acls));
+        var session = new Session(ALICE, InetAddress.getLoopbackAddress(), "test");
         var access = new Access(
-                new Session(ALICE, InetAddress.getLoopbackAddress(), "test"),
+                session,
                 new Authorizer(true, Set.of(), false, () -> index),
+                new EngineRights(session.identity(), node::metadata),
                 new AuditLog(new SimpleMeterRegistry(), InstantSource.system()));
         return new Check(access, "test", (short) version, node.image);
     }
@@ -118,5 +129,53 @@ class GuardsTest {
         assertThat(OffsetGuards.commit(check(9), new OffsetCommitRequestData().setGroupId("g"))
                         .runsHandler())
                 .isFalse();
+    }
+
+    private Check withSqlAndClusterRight(int version, Operation operation) {
+        node.topic(EngineResources.SQL_CATALOG.topic(), 1);
+        return check(version, Acl.allow(ALICE, operation, Resource.CLUSTER));
+    }
+
+    @Test
+    void aRightOnTheClusterCreatesNoTopicOfAQuery() {
+        var request = new CreateTopicsRequestData();
+        Stream.of(OF_QUERY, "orders").forEach(name -> request.topics().add(new CreatableTopic().setName(name)));
+
+        TopicGuards.create(withSqlAndClusterRight(7, CREATE), request);
+
+        assertThat(request.topics().valuesList()).extracting(CreatableTopic::name).containsExactly("orders");
+    }
+
+    @Test
+    void aRightOnTheClusterDeletesNoTopicOfAQueryByName() {
+        var request = new DeleteTopicsRequestData();
+        request.topicNames().addAll(List.of(OF_QUERY, "orders"));
+
+        TopicGuards.delete(withSqlAndClusterRight(5, DELETE), request);
+
+        assertThat(request.topicNames()).containsExactly("orders");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aRightOnTheClusterDeletesNoIdThatMayBeOfAQuery(boolean known) {
+        Uuid orders = TopicIds.of(node.topic("orders", 1).id());
+        Uuid other = known ? TopicIds.of(node.topic(OF_QUERY, 1).id()) : new Uuid(7, 7);
+        var request = new DeleteTopicsRequestData();
+        Stream.of(other, orders).forEach(id -> request.topics().add(new DeleteTopicState().setTopicId(id)));
+
+        TopicGuards.delete(withSqlAndClusterRight(6, DELETE), request);
+
+        assertThat(request.topics()).extracting(DeleteTopicState::topicId).containsExactly(orders);
+    }
+
+    @Test
+    void aRightOnTheClusterListsNoGroupOfAQuery() {
+        var served = new ListGroupsResponseData();
+        Stream.of(OF_QUERY, "billing").forEach(id -> served.groups().add(new ListedGroup().setGroupId(id)));
+
+        var verdict = GroupGuards.list(withSqlAndClusterRight(5, DESCRIBE), new ListGroupsRequestData());
+
+        assertThat(verdict.applyTo(served).groups()).extracting(ListedGroup::groupId).containsExactly("billing");
     }
 }

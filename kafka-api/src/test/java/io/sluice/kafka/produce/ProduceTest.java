@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.cluster.leadership.Leadership;
 import io.sluice.cluster.metadata.MetadataImage.BrokerInfo;
+import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.kafka.testing.Batches;
 import io.sluice.kafka.testing.Broker;
 import io.sluice.kafka.testing.FakePartition;
@@ -300,5 +301,25 @@ class ProduceTest {
         PartitionProduceResponse answer = produce(request, NEWEST_BY_NAME);
         assertThat(answer.errorCode()).isEqualTo(error.code());
         assertThat(answer.baseOffset()).isEqualTo(-1);
+    }
+
+    @Test
+    void aTransactionalRequestHasOneProducer() throws Exception {
+        short version = 9;
+        broker.node.image.features.put(MetadataLevels.FEATURE, MetadataLevels.TRANSACTIONS);
+        broker.topic("payments", 2);
+        var topic = new TopicProduceData().setName("payments");
+        for (int i = 0; i < 2; i++) {
+            var records = MemoryRecords.withTransactionalRecords(
+                    Compression.NONE, 7L + i, (short) 0, 0, new SimpleRecord(new byte[3]));
+            topic.partitionData().add(new PartitionProduceData().setIndex(i).setRecords(records));
+        }
+        var request = new ProduceRequestData().setAcks((short) -1).setTransactionalId("t");
+        request.topicData().add(topic);
+
+        var response = client.call(request, new ProduceResponseData(), version);
+
+        var second = response.responses().iterator().next().partitionResponses().get(1);
+        assertThat(second.errorCode()).isEqualTo(ErrorCode.INVALID_PRODUCER_ID_MAPPING.code());
     }
 }

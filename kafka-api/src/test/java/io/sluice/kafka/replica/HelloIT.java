@@ -136,6 +136,29 @@ class HelloIT {
     }
 
     @Test
+    void aConnectionHasOneAttempt() {
+        byte[] nonce = Hello.nonce();
+        HelloReceiver receiver = new HelloReceiver();
+        byte[] challenge = receiver.answer(FROM_TWO, nonce, FakeKeys.SHARED).orElseThrow();
+        byte[] proof = FakeKeys.KEY.sign(Hello.SENDER, Hello.transcript(FROM_TWO, nonce, challenge));
+        assertThat(receiver.answer(FROM_TWO, nonce, FakeKeys.SHARED)).isEmpty();
+
+        assertThat(receiver.answer(FROM_TWO, proof, FakeKeys.SHARED)).isEmpty();
+    }
+
+    @Test
+    void olderNodesCannotShareAConnection() throws Exception {
+        broker.node.linkKeys = FakeKeys.OLDER;
+        send(fetch(FROM_TWO));
+        client.receiveBytes();
+
+        send(fetch(from(3)));
+
+        assertThat(client.isClosedByBroker()).isTrue();
+        assertThat(fetches).hasValue(1);
+    }
+
+    @Test
     void aServerThatEchoesTheProofIsNotTrusted() {
         HelloSender hello = new HelloSender(FROM_TWO, FakeKeys.KEY);
         hello.answered(Hello.nonce());
