@@ -29,6 +29,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Consumers read from a replica in their own rack (KIP-392): what leaders answer them, and what followers do. Racks: broker 1 in a, 2 and 3 in b. */
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
@@ -262,6 +264,16 @@ class ClosestReplicaTest {
             assertThat(answer(diverging, BY_ID).errorCode())
                     .as("of an epoch that it does not know")
                     .isEqualTo(ErrorCode.OFFSET_NOT_AVAILABLE.code());
+        }
+
+        @ParameterizedTest
+        @CsvSource({"1, NONE", "2, OFFSET_NOT_AVAILABLE"})
+        void acceptsPositionsOnlyUpToTheEndOfTheirEpoch(int offset, ErrorCode error) throws Exception {
+            partition.epochStart = 1;
+            FetchRequestData request = request(BY_ID, offset);
+            request.topics().get(0).partitions().get(0).setLastFetchedEpoch(3);
+
+            assertThat(answer(request, BY_ID).errorCode()).isEqualTo(error.code());
         }
 
         @Test

@@ -264,4 +264,33 @@ class FetchTest extends FetchRig {
         assertThat(answer.currentLeader().leaderEpoch()).isEqualTo(9);
         assertThat(response.nodeEndpoints().find(2).port()).isEqualTo(9094);
     }
+
+    @Test
+    void aFileThatWasCutEndsTheConnectionAndKeepsNoSlice() throws Exception {
+        partitions.forEach(partition -> append(partition, Batches.of("a")));
+        partitions.get(1).truncateFile();
+
+        client.send(request(BY_NAME, 0, -1, new long[] {0, 0}, new long[] {1, 0}, new long[] {2, 0}), BY_NAME);
+
+        assertThat(client.isClosedByBroker()).isTrue();
+        assertThat(partitions).allMatch(partition -> partition.openSlices.get() == 0);
+    }
+
+    @Test
+    void aPositionAtTheEndOfItsEpochDoesNotDiverge() throws Exception {
+        append(partitions.get(0), Batches.of("a"));
+        partitions.get(0).leaderEpoch = 1;
+        partitions.get(0).epochStart = 1;
+        append(partitions.get(0), Batches.of("b"));
+
+        assertThat(values(fetchedBefore(1, 0))).containsExactly("b");
+    }
+
+    @Test
+    void anEpochBeforeAllThatTheLogKnowsIsOutOfRange() throws Exception {
+        partitions.get(0).leaderEpoch = 5;
+        append(partitions.get(0), Batches.of("a", "b"));
+
+        assertThat(fetchedBefore(1, 4).errorCode()).isEqualTo(ErrorCode.OFFSET_OUT_OF_RANGE.code());
+    }
 }

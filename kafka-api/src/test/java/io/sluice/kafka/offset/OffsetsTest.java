@@ -283,4 +283,13 @@ class OffsetsTest {
         assertThat(delete("orders", 1, (short) 2).errorCode()).isEqualTo(ErrorCode.POLICY_VIOLATION.code());
         assertThat(delete("__internal", 0, (short) 2).errorCode()).isEqualTo(ErrorCode.INVALID_TOPIC_EXCEPTION.code());
     }
+
+    @Test
+    void aSearchInADamagedLogIsAnErrorAndNotAMiss() throws Exception {
+        orders.localStart = 2;
+        orders.damaged = true;
+        orders.download.complete(null);
+
+        assertThat(offset((short) 9, 1_001).errorCode()).isEqualTo(ErrorCode.KAFKA_STORAGE_ERROR.code());
+    }
 }

@@ -587,6 +587,48 @@ class ReplicaFetchIT {
     }
 
     @Test
+    void recordsOfALaterEpochThanTheAnswerNeverReachTheFollower() throws Exception {
+        ReplicaKey key = replicas.partition(0);
+        replicas.logs.get(key).leaderEpoch = FakeReplicas.EPOCH + 1;
+        replicas.append(key, Batches.of("a"));
+        fetcher(WAITS_LONG);
+
+        follower.fetch(key, LEADER, 0);
+
+        assertThat(follower.interrupted.poll(90, TimeUnit.SECONDS)).isEqualTo(key);
+        assertThat(follower.told).isEmpty();
+    }
+
+    @Test
+    void aLogThatCannotBeReadIsAnsweredWithoutRecords() throws Exception {
+        ReplicaKey key = replicas.partition(0);
+        replicas.append(key, Batches.of("a"));
+        replicas.logs.get(key).unreadable = true;
+        fetcher(WAITS_LONG);
+
+        follower.fetch(key, LEADER, 0);
+
+        assertThat(next(follower).recordsBytes()).isZero();
+        assertThat(follower.interrupted).isEmpty();
+    }
+
+    @Test
+    void aFileThatWasCutEndsTheConnectionWithoutRecords() throws Exception {
+        ReplicaKey key = replicas.partition(0);
+        replicas.manual = true;
+        replicas.append(key, Batches.of("a"));
+        replicas.logs.get(key).truncateFile();
+        fetcher(WAITS_LONG);
+        follower.fetch(key, LEADER, 0);
+
+        replicas.answer(nextAsked());
+
+        assertThat(follower.interrupted.poll(90, TimeUnit.SECONDS)).isEqualTo(key);
+        assertThat(follower.told).isEmpty();
+        assertThat(replicas.openSlices()).isZero();
+    }
+
+    @Test
     void clientsAreNotToldOfIt() throws Exception {
         try (var client = broker.client()) {
             ApiVersionsResponseData versions =

@@ -171,6 +171,11 @@ public final class FakePartition implements PartitionHandle, AutoCloseable {
         done.join();
     }
 
+    /** Empties the file behind the view, as a truncation does to slices that were taken before it. */
+    public void truncateFile() throws IOException {
+        file.truncate(0);
+    }
+
     /** Lets go of the replies that were held back. */
     public void resume() {
         stalled = false;
