@@ -293,4 +293,26 @@ class FetchTest extends FetchRig {
 
         assertThat(fetchedBefore(1, 4).errorCode()).isEqualTo(ErrorCode.OFFSET_OUT_OF_RANGE.code());
     }
+
+    @Test
+    void aClientThatReadsLateIsPausedAndThenGetsEveryResponse() throws Exception {
+        // Given more responses than the sockets hold, with records that are copied into them
+        client.socket().setReceiveBufferSize(128 << 10);
+        partitions.forEach(partition -> append(partition, Batches.ofSize(16_000)));
+        FetchRequestData request = request(BY_NAME, 0, -1, new long[][] {{0, 0}, {1, 0}, {2, 0}, {3, 0}});
+        for (int i = 0; i < 200; i++) {
+            client.send(request, BY_NAME);
+        }
+        Awaitility.await().until(() -> broker.metric("sluice.kafka.responses.slow.stops") > 0);
+
+        // When
+        int last = client.send(request, BY_NAME);
+
+        // Then
+        for (int id = 1; id <= last; id++) {
+            assertThat(all(client.receive(new FetchResponseData(), BY_NAME, id)))
+                    .extracting(partition -> values(partition).size())
+                    .containsExactly(1, 1, 1, 1);
+        }
+    }
 }

@@ -3,6 +3,7 @@ package io.sluice.kafka.produce;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.leadership.Leadership;
 import io.sluice.cluster.metadata.MetadataImage.BrokerInfo;
 import io.sluice.cluster.metadata.MetadataLevels;
@@ -13,6 +14,7 @@ import io.sluice.kafka.testing.RawClient;
 import io.sluice.log.AppendResult;
 import io.sluice.log.ErrorCode;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -321,5 +323,34 @@ class ProduceTest {
 
         var second = response.responses().iterator().next().partitionResponses().get(1);
         assertThat(second.errorCode()).isEqualTo(ErrorCode.INVALID_PRODUCER_ID_MAPPING.code());
+    }
+
+    @Test
+    void aNodeThatIsNotReadyTakesNoRecords() throws Exception {
+        broker.node.ready = false;
+
+        client.send(request(NEWEST_BY_NAME, (short) -1, Batches.of("a")), NEWEST_BY_NAME);
+
+        assertThat(client.isClosedByBroker()).isTrue();
+        assertThat(orders.messages).hasValue(0);
+    }
+
+    @Test
+    void aRequestBeyondTheMemoryOfItsConnectionWaitsForTheOneBefore() throws Exception {
+        try (Broker small = new Broker(BrokerSettings.parse(Map.of("sluice.connection.inflight.max.bytes", "1048576")));
+                RawClient producer = small.client()) {
+            FakePartition partition = small.topic("orders", 1).get(0);
+            partition.stalled = true;
+            int first = producer.send(request(NEWEST_BY_NAME, (short) -1, Batches.ofSize(1 << 20)), NEWEST_BY_NAME);
+            int second = producer.send(request(NEWEST_BY_NAME, (short) -1, Batches.of("b")), NEWEST_BY_NAME);
+            Awaitility.await().until(() -> small.metric("sluice.kafka.request.memory.waits") == 1);
+            assertThat(partition.messages).hasValue(1);
+
+            partition.resume();
+
+            producer.receive(new ProduceResponseData(), NEWEST_BY_NAME, first);
+            producer.receive(new ProduceResponseData(), NEWEST_BY_NAME, second);
+            assertThat(partition.view().highWatermark()).isEqualTo(2);
+        }
     }
 }

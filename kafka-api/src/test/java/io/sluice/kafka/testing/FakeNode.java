@@ -102,6 +102,8 @@ public class FakeNode implements Node {
     /** How far the metadata's replicas are. */
     public volatile Quorum quorum = Quorum.failed(ErrorCode.LEADER_NOT_AVAILABLE);
 
+    public volatile boolean ready = true;
+
     public FakeNode() {
         image.brokers.put(ID, new BrokerInfo(ID, "127.0.0.1", 9092, null, 1));
     }
@@ -245,7 +247,7 @@ public class FakeNode implements Node {
 
     @Override
     public boolean isReady() {
-        return true;
+        return ready;
     }
 
     @Override
