@@ -196,14 +196,18 @@ class LoginsIT {
         Identity.of(Principal.user("old"))
                 .withExpiry(Instant.now().plusSeconds(3600).toEpochMilli())
                 .write(data);
-        String cookie = "__Host-sluice="
-                + SignedText.write(
-                        data.toBytes(), bytes -> node.web.node.security().sign("http session", bytes));
+        String cookie = signedCookie(data);
         assertThat(principal(send(WHO, "Cookie", cookie))).isEqualTo("User:old");
 
         send("DELETE /v1/session", "Cookie", cookie);
 
         problem(send(WHO, "Cookie", cookie), 401, "unauthorized");
+    }
+
+    private static String signedCookie(ByteWriter data) {
+        return "__Host-sluice="
+                + SignedText.write(
+                        data.toBytes(), bytes -> node.web.node.security().sign("http session", bytes));
     }
 
     @Test
@@ -373,5 +377,36 @@ class LoginsIT {
     @Test
     void metricsCanBeOpened() throws Exception {
         assertThat(send("GET /metrics").statusCode()).isEqualTo(200);
+    }
+
+    @Test
+    void aCorrectPasswordIsRefusedWherePasswordsAreTurnedOff(@TempDir Path folder) throws Exception {
+        try (SecureWeb strict = new SecureWeb(folder, Map.of("sluice.http.authentication", "bearer,certificate"))) {
+            strict.setPassword("kim", "secret");
+
+            for (HttpRequest.Builder request : List.of(
+                    strict.request(WHO).header("Authorization", basic("kim", "secret")),
+                    strict.request("POST /v1/session {'user': 'kim', 'password': 'secret'}"))) {
+                assertThat(problem(strict.send(request), 401, "unauthorized").toString())
+                        .contains("does not accept passwords");
+            }
+        }
+    }
+
+    @Test
+    void anExpiredCookieNeitherLogsInNorHindersAnotherLogin() throws Exception {
+        ByteWriter data = new ByteWriter();
+        Identity.of(Principal.user("expired")).withExpiry(1).write(data);
+        String cookie = signedCookie(data);
+
+        problem(send(WHO, "Cookie", cookie), 401, "unauthorized");
+        assertThat(principal(node.send(node.request("next", WHO).header("Cookie", cookie))))
+                .isEqualTo("User:next");
+    }
+
+    @Test
+    void aClientWithoutTlsIsNotAskedForItsPassword() throws Exception {
+        assertThat(challenges("X-Forwarded-For", "192.0.2.1", "X-Forwarded-Proto", "http"))
+                .containsExactly(BEARER);
     }
 }

@@ -80,4 +80,16 @@ class TicketsTest {
         nowMs.addAndGet(10_000);
         assertThat(tickets.redeem(tickets.issue(ANN), PEER)).isEqualTo(ANN);
     }
+
+    @Test
+    void aTicketStaysUsedWhenAnOlderOneOfItsUserExpires() {
+        tickets.redeem(tickets.issue(ANN), PEER);
+        nowMs.addAndGet(5_000);
+        String younger = tickets.issue(ANN);
+        tickets.redeem(younger, PEER);
+
+        nowMs.addAndGet(5_000);
+
+        assertInvalid(younger);
+    }
 }

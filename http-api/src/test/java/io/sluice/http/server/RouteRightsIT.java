@@ -270,6 +270,28 @@ class RouteRightsIT {
                 .doesNotContain("members");
     }
 
+    @Test
+    void describingTheClusterDoesNotShowWhatAGroupReads() throws Exception {
+        String user = newUser("overview");
+        node.allow(user, Operation.DESCRIBE, Resource.CLUSTER);
+        node.allow(user, Operation.DESCRIBE, Resource.topic(onlyRead));
+
+        assertThat(node.send(user, "GET /v1/overview/groups?name=" + onlyRead).body())
+                .contains(onlyRead, "\"members\":null", "\"topics\":[]");
+    }
+
+    @Test
+    void describingTheClusterDoesNotShowWhoIsASuperUser() throws Exception {
+        String user = newUser("curious");
+        String stored = newUser("stored");
+        node.setPassword(stored, "secret");
+        node.allow(user, Operation.DESCRIBE, Resource.CLUSTER);
+        String list = "GET /v1/users?search=" + stored;
+
+        assertThat(node.send(user, list).body()).contains(stored).doesNotContain("superUser");
+        assertThat(node.send(ROOT, list).body()).contains("superUser");
+    }
+
     private static String newUser(String kind) {
         return kind + "-" + NAMES.incrementAndGet();
     }

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Queues of a real node over WebSocket, REST and server-sent events. */
@@ -369,5 +370,13 @@ class QueuesIT {
                 .containsExactly(
                         "job 0 #1", "job 0 #2", "job 1 #1", "job 2", "job 3", "job 4 #1", "job 4 #2", "ACK_REFUSED");
         NODE.awaitCounts("js", 0, 0, 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Origin, https://evil.example", "Sec-Fetch-Mode, navigate"})
+    void aForeignPageOrALinkCannotOpenAStream(String header, String value) throws Exception {
+        var request = NODE.request("root", "/v1/queues/foreign/stream?topics=foreign");
+
+        Web.problem(NODE.web.send(request.header(header, value)), 403, "forbidden");
     }
 }
