@@ -367,4 +367,10 @@ class FilterTest {
             assertThat(e.position()).as("seed %d: %s", seed, text).isBetween(1, text.length() + 1);
         }
     }
+
+    @ParameterizedTest
+    @CsvSource({"$.n <= 2, true", "$.n <= 1.5, false", "$.n != 2, false", "$.paid == false, true"})
+    void boundsAndFalseAreComparedExactly(String filter, boolean passes) throws Exception {
+        assertThat(matches(filter, record(null, "{\"n\": 2, \"paid\": false}"))).isEqualTo(passes);
+    }
 }

@@ -180,4 +180,16 @@ class EncodedBodiesIT {
 
         assertThat(problem.path("detail").asText()).contains("Content-Encoding: gzip");
     }
+
+    @Test
+    void recordsBehindTheEndOfADeflatedBodyAreNotDroppedSilently() throws Exception {
+        byte[] one = encoded("deflate", "[{\"value\": \"twice\"}]".getBytes(UTF_8));
+        ByteArrayOutputStream two = new ByteArrayOutputStream();
+        two.writeBytes(one);
+        two.writeBytes(one);
+
+        JsonNode problem = Web.problem(send(JSON, "deflate", two.toByteArray(), false), 400, "bad-body");
+
+        assertThat(problem.path("detail").asText()).contains("unexpected data after its end");
+    }
 }

@@ -223,4 +223,14 @@ class RestLinesIT {
         assertThat(NODE.page("from-page", "").path("records")).isEqualTo(page.path("records"));
         assertThat(NODE.page("from-stream", "").path("records")).isEqualTo(page.path("records"));
     }
+
+    @Test
+    void aLineThatItsPartitionRefusesIsNotCountedAsWritten() throws Exception {
+        String topic = "{\"name\": \"keyed\", \"configs\": {\"cleanup.policy\": \"compact\"}}";
+        json(web.send("POST", "/v1/topics", topic), 201);
+
+        JsonNode problem = problem(upload("keyed", "{\"value\": \"no key\"}\n"), 422, "refused-record");
+
+        assertThat(problem.get("records").asInt()).isZero();
+    }
 }

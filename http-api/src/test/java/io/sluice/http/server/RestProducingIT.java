@@ -5,8 +5,11 @@ import static io.sluice.http.testing.Web.json;
 import static io.sluice.http.testing.Web.problem;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import akka.util.ByteString;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.http.testing.Web;
+import io.sluice.log.batch.BatchBuilder;
+import io.sluice.log.producer.ProducerStates;
 import java.io.ByteArrayInputStream;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
@@ -208,5 +211,56 @@ class RestProducingIT {
                     .isEqualTo("The body is larger than 2000000 bytes (sluice.http.request.max.bytes).");
         }
         Awaitility.await().until(() -> web.metric("sluice.http.memory.used") == 0);
+    }
+
+    /** Gives each batch one record without a key. */
+    private static HttpResponse<String> sendBatches(String topic, String query, BatchBuilder... batches)
+            throws Exception {
+        ByteString body = ByteString.emptyByteString();
+        for (BatchBuilder batch : batches) {
+            batch.add(5, null, new byte[1]);
+            body = body.concat(ByteString.fromByteBuffer(batch.build()));
+        }
+        var request = NODE.web()
+                .request("/v1/topics/" + topic + "/partitions/0/batches" + query)
+                .header("Content-Type", "application/vnd.sluice.batches")
+                .POST(BodyPublishers.ofByteArray(body.toArray()));
+        return NODE.web().send(request);
+    }
+
+    private static BatchBuilder batch(long producer, int epoch, int sequence) {
+        return BatchBuilder.create().producer(producer, (short) epoch, sequence);
+    }
+
+    @Test
+    void aBatchThatItsPartitionRefusesIsNotAcknowledged() throws Exception {
+        String topic = "{\"name\": \"batch-keyed\", \"configs\": {\"cleanup.policy\": \"compact\"}}";
+        json(web.send("POST", "/v1/topics", topic), 201);
+
+        problem(sendBatches("batch-keyed", "", BatchBuilder.create()), 422, "refused-record");
+    }
+
+    @Test
+    void batchesThatAreThereInPartAreCompletedAndAnsweredOneByOne() throws Exception {
+        NODE.create("batch-again", 1);
+        long producer = ProducerStates.FIRST_NAMED_ID;
+        json(sendBatches("batch-again", "", batch(producer, 0, 0)), 200);
+
+        JsonNode answer = json(sendBatches("batch-again", "", batch(producer, 0, 0), batch(producer, 0, 1)), 200);
+
+        assertThat(answer.path("batches").findValuesAsText("again")).containsExactly("true", "false");
+        assertThat(NODE.page("batch-again", "").path("records")).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"other-producer, 2, 0", "other-epoch, 1, 1"})
+    void aWriterCannotAddABatchOfAnotherTransaction(String topic, long producer, int epoch) throws Exception {
+        NODE.create(topic, 1);
+        BatchBuilder own = batch(1, 0, 0).transactional();
+        BatchBuilder foreign = batch(producer, epoch, 0).transactional();
+
+        JsonNode problem = problem(sendBatches(topic, "?writer=w", own, foreign), 400, "bad-body");
+
+        assertThat(problem.path("detail").asText()).contains("batches of one transaction");
     }
 }

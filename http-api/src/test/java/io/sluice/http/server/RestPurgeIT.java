@@ -2,9 +2,11 @@
 package io.sluice.http.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.http.testing.Web;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -106,5 +108,32 @@ class RestPurgeIT {
 
         assertThat(problem.path("detail").asText()).startsWith("The member before of the body must be");
         assertThat(start("unsaid", 0)).isZero();
+    }
+
+    @Test
+    void anUnclearChoiceOfRecordsDeletesNothing() throws Exception {
+        fill("unclear");
+
+        for (String body : List.of(
+                "{'partitions': [1], 'before': {'offsets': {'0': 1}}}",
+                "{'before': {'offsets': {'0': 1}, 'timestamp': 2500}}",
+                "{'before': {'offsets': {'0': 1.5}}}",
+                "{'before': {'offsets': {'0': -1}}}")) {
+            purge("unclear", "", body.replace('\'', '"'), 400);
+        }
+
+        assertThat(start("unclear", 0)).isZero();
+    }
+
+    @Test
+    void theOffsetsOfGroupsAreNotPurged() throws Exception {
+        NODE.create("consumed", 1);
+        String commit = "{\"topic\": \"consumed\", \"to\": \"earliest\"}";
+        await().until(() ->
+                NODE.web().send("POST", "/v1/groups/g/offsets", commit).statusCode() == 200);
+
+        JsonNode problem = purge("__consumer_offsets", "", "{\"before\": \"latest\"}", 403);
+
+        assertThat(problem.path("detail").asText()).contains("is internal");
     }
 }

@@ -132,6 +132,8 @@ class QueuesIT {
         NODE.produce("damaged", 3);
         NODE.produce("damaged", 1);
         NODE.damage("damaged", "job 2");
+        var read = NODE.request("root", "/v1/topics/damaged/partitions/0/records?offset=1");
+        assertThat(Web.problem(NODE.web.send(read), 500, "internal").toString()).contains("CRC");
 
         try (TestSocket socket = worker("damaged", "damaged", 10)) {
             JsonNode records = socket.expect("records");
@@ -378,5 +380,33 @@ class QueuesIT {
         var request = NODE.request("root", "/v1/queues/foreign/stream?topics=foreign");
 
         Web.problem(NODE.web.send(request.header(header, value)), 403, "forbidden");
+    }
+
+    @Test
+    void aPausedWorkerLocksNothingUntilItResumes() throws Exception {
+        NODE.queue("paused", 2);
+        try (TestSocket paused = worker("paused", "paused", 0)) {
+            paused.say("{'type':'pause','id':'q'}");
+            paused.say("{'type':'credit','id':'q','records':2}");
+            try (TestSocket other = worker("paused", "paused", 1)) {
+                assertThat(other.expect("records").findValuesAsText("o")).containsExactly("0");
+
+                paused.say("{'type':'resume','id':'q'}");
+
+                assertThat(paused.expect("records").findValuesAsText("o")).containsExactly("1");
+            }
+        }
+    }
+
+    @Test
+    void aWorkerThatUnsubscribesReleasesItsRecords() throws Exception {
+        NODE.queue("left", 1);
+        try (TestSocket socket = worker("left", "left", 1)) {
+            socket.expect("records");
+
+            socket.say("{'type':'unsubscribe','id':'q'}");
+
+            NODE.awaitCounts("left", 1, 0, 1);
+        }
     }
 }

@@ -11,6 +11,8 @@ import io.sluice.cluster.produce.Acks;
 import io.sluice.cluster.produce.IdempotentProducer;
 import io.sluice.cluster.produce.ProducerRecord;
 import io.sluice.http.record.Encoding;
+import io.sluice.http.record.SchemaEncoder;
+import io.sluice.http.record.Side;
 import io.sluice.log.batch.Record;
 import java.nio.ByteBuffer;
 import java.util.Base64;
@@ -152,5 +154,18 @@ class ProduceFrameReaderTest {
                     .as(where)
                     .isEqualTo(Base64.getEncoder().encodeToString(bytes));
         }
+    }
+
+    @Test
+    void eachKeyIsEncodedWithItsOwnSchemaUnlessItIsBytesOrNull() throws Exception {
+        ProduceFrame frame = read("""
+                {"type": "produce", "id": "a", "topic": "t", "key": "schema",
+                 "records": [{"k": {}, "ks": 7}, {"kx": "AP8="}, {"k": null}, {"k": {}}]}
+                """);
+
+        assertThat(frame.unencoded())
+                .containsExactly(
+                        new ProduceFrame.Unencoded(0, Side.KEY, 7),
+                        new ProduceFrame.Unencoded(3, Side.KEY, SchemaEncoder.LATEST));
     }
 }
