@@ -109,4 +109,14 @@ class ClientFrameWriterTest {
                         + 3 * (1 + 7 + 36)
                         + ClientFrameWriter.recordBytes(record));
     }
+
+    @Test
+    void onlyTheSideThatHasASchemaIsSentAsJson() throws IOException {
+        Record record = Record.of("a", "1", "2").withKeySchema(7);
+
+        JsonNode frame = written(new ClientFrame.Produce("b", "a", Acks.ALL, "me", 0, List.of(record)));
+
+        assertThat(frame.get("key").asText()).isEqualTo("schema");
+        assertThat(frame.get("records")).isEqualTo(json("[{'k':'MQ==','ks':7,'vx':'Mg=='}]"));
+    }
 }

@@ -316,4 +316,27 @@ class ProducerCoreTest {
         answer("b7", at(0, 1));
         assertFailed("PROTOCOL_ERROR");
     }
+
+    @Test
+    void aRefusedConnectionFailsTheRecordsThatWait() {
+        give(1);
+        core.onLost("cut");
+        core.onRetryDue();
+        core.onRefused(SluiceException.REFUSED, "why");
+        assertFailed(SluiceException.REFUSED);
+    }
+
+    @Test
+    void anErrorOfTheSocketFailsTheRecordsThatWait() {
+        give(1);
+        refuse(null, "UNAUTHORIZED");
+        assertFailed("UNAUTHORIZED");
+    }
+
+    @Test
+    void aRefusalAboutOtherRecordsIsNotBelieved() {
+        give(2);
+        refuse("b7", "NO_LEADER", at(0, 1));
+        assertFailed("PROTOCOL_ERROR");
+    }
 }

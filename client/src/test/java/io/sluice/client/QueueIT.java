@@ -87,4 +87,15 @@ class QueueIT {
                 .anyMatch(frame -> frame.path("ticket").asText().equals("t2")));
         assertThat(server.accepted).hasValue(1);
     }
+
+    @Test
+    void anAcknowledgementAfterTheConnectionHasEndedFails() throws Exception {
+        List<Delivery> held = new CopyOnWriteArrayList<>();
+        work(1, held::add).get();
+        assertThatThrownBy(held.get(0).renew()::get).hasMessageContaining(SluiceException.CONNECTION_LOST);
+
+        var late = held.get(0).accept();
+
+        assertThatThrownBy(late::get).hasMessageContaining(SluiceException.CONNECTION_LOST);
+    }
 }

@@ -363,4 +363,23 @@ class SubscribeIT {
             assertThat(subscriber.end()).isEqualTo("complete");
         }
     }
+
+    @Test
+    void committingARecordSendsThePositionBehindIt() throws Exception {
+        var orders = new FakeTopics(Map.of("orders", 1), 3, null);
+        try (var node = new FakeServer(orders);
+                var member = SluiceClient.builder(node.address()).build()) {
+            RecordPublisher publisher = member.subscribe(
+                    Subscribe.to("orders").from(StartFrom.group("g")).commitEvery(Duration.ZERO));
+            var subscriber = new TestSubscriber(3);
+            publisher.subscribe(subscriber);
+
+            publisher.commit(subscriber.next());
+
+            await().untilAsserted(() -> assertThat(orders.received)
+                    .filteredOn(frame -> frame.has("positions"))
+                    .map(frame -> frame.get("positions").toString())
+                    .containsExactly("{\"orders\":{\"0\":1}}"));
+        }
+    }
 }

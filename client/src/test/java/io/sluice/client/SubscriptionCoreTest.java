@@ -385,6 +385,17 @@ class SubscriptionCoreTest {
     }
 
     @Test
+    void aNodeThatResumesBeforeTheLastRecordIsNotBelieved() {
+        core.onRequest(10);
+        core.onFrame(records(2, 0, 1));
+        core.onLost("cut");
+        core.onRetryDue();
+        core.onOpened();
+        core.onFrame(subscribed("t:0=1"));
+        assertFailed("PROTOCOL_ERROR");
+    }
+
+    @Test
     void aNodeThatSendsTooMuchIsNotBelieved() {
         core.onRequest(1);
         core.onFrame(records(2, 0, 1));
