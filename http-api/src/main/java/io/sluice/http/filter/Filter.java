@@ -124,14 +124,4 @@ public final class Filter implements RecordFilter {
             return null;
         }
     }
-
-    @Override
-    public boolean equals(Object other) {
-        return other instanceof Filter that && text.equals(that.text);
-    }
-
-    @Override
-    public int hashCode() {
-        return text.hashCode();
-    }
 }

@@ -65,49 +65,4 @@ public record SocketOptions(
                 Set.copyOf(ConfigKey.elements(settings.string("sluice.websocket.origins"))),
                 Duration.ofMillis(settings.longValue("sluice.websocket.reauthentication.grace.ms")));
     }
-
-    public SocketOptions withMaxConnections(int all, int perAddress) {
-        return new SocketOptions(
-                all,
-                perAddress,
-                maxSubscriptions,
-                maxFrameBytes,
-                maxRecordsBytes,
-                maxProduceBytes,
-                maxPendingBytes,
-                keepAlive,
-                progressInterval,
-                allowedOrigins,
-                grace);
-    }
-
-    public SocketOptions withIntervals(Duration keepAliveInterval, Duration progress) {
-        return new SocketOptions(
-                maxConnections,
-                maxConnectionsPerAddress,
-                maxSubscriptions,
-                maxFrameBytes,
-                maxRecordsBytes,
-                maxProduceBytes,
-                maxPendingBytes,
-                keepAliveInterval,
-                progress,
-                allowedOrigins,
-                grace);
-    }
-
-    public SocketOptions withMaxBytes(int frame, int records) {
-        return new SocketOptions(
-                maxConnections,
-                maxConnectionsPerAddress,
-                maxSubscriptions,
-                frame,
-                records,
-                maxProduceBytes,
-                maxPendingBytes,
-                keepAlive,
-                progressInterval,
-                allowedOrigins,
-                grace);
-    }
 }

@@ -18,7 +18,7 @@ import java.util.List;
 
 /** A session, and what it wants done. */
 final class SessionRig {
-    static final SocketOptions OPTIONS = SocketOptions.DEFAULTS.withMaxBytes(1000, 100);
+    static final SocketOptions OPTIONS = SocketLimits.withMaxBytes(1000, 100);
     static final Positions AT_5 = Positions.of("orders", 0, 5);
 
     final List<SocketEffect> effects = new ArrayList<>();

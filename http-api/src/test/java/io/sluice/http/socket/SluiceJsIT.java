@@ -523,7 +523,7 @@ class SluiceJsIT {
     void aConnectionFromWhichNothingComesIsLostAndAnIdleOneIsNot() throws Exception {
         // Given: one node that says nothing while it has nothing, and one that does
         FakeLog log = new FakeLog(1, 5, 1);
-        SocketOptions lively = SocketOptions.DEFAULTS.withIntervals(Duration.ofSeconds(5), Duration.ofSeconds(1));
+        SocketOptions lively = SocketLimits.withIntervals(Duration.ofSeconds(5), Duration.ofSeconds(1));
         try (SocketServer silent = new SocketServer(log, SocketOptions.DEFAULTS);
                 SocketServer alive = new SocketServer(log, lively)) {
             // When

@@ -159,7 +159,7 @@ class SocketIT {
     @Test
     void aFilterLeavesOutAndProgressSaysHowFarItIs() throws Exception {
         // Given
-        SocketOptions quick = SocketOptions.DEFAULTS.withIntervals(Duration.ofSeconds(20), Duration.ofMillis(20));
+        SocketOptions quick = SocketLimits.withIntervals(Duration.ofSeconds(20), Duration.ofMillis(20));
         try (TestSocket socket = new TestSocket(server(quick).uri(), FrameFormat.JSON)) {
             // When
             socket.send(
@@ -238,7 +238,7 @@ class SocketIT {
     void aMessageThatIsTooLongClosesTheSocket() throws Exception {
         // Given
         try (TestSocket socket = new TestSocket(
-                server(SocketOptions.DEFAULTS.withMaxBytes(100, 100)).uri(), FrameFormat.JSON)) {
+                server(SocketLimits.withMaxBytes(100, 100)).uri(), FrameFormat.JSON)) {
             // When
             socket.socket.sendText("x".repeat(101), true).join();
 
@@ -271,7 +271,7 @@ class SocketIT {
     @Test
     void aClientThatIsSilentForTwoPingsIsGone() throws Exception {
         // Given
-        SocketOptions quick = SocketOptions.DEFAULTS.withIntervals(Duration.ofSeconds(5), Duration.ofSeconds(1));
+        SocketOptions quick = SocketLimits.withIntervals(Duration.ofSeconds(5), Duration.ofSeconds(1));
         try (RawSocket socket = new RawSocket(server(quick).port())) {
             // When
             String first = socket.read();
@@ -364,7 +364,7 @@ class SocketIT {
     @Test
     void whatCanNotBecomeASocketIsRefusedInHttp() throws Exception {
         // Given
-        server(SocketOptions.DEFAULTS.withMaxConnections(2, 10));
+        server(SocketLimits.withMaxConnections(2, 10));
         HttpClient client = HttpClient.newHttpClient();
         URI plain = URI.create("http://127.0.0.1:" + server.port() + "/v1/subscribe");
 
@@ -396,7 +396,7 @@ class SocketIT {
     @Test
     void anAddressMayHaveSoManySockets() {
         // Given
-        server(SocketOptions.DEFAULTS.withMaxConnections(10, 1));
+        server(SocketLimits.withMaxConnections(10, 1));
         try (TestSocket first = new TestSocket(server.uri(), FrameFormat.JSON)) {
             await().untilAsserted(() -> assertThat(server.sockets.count()).isEqualTo(1));
 

@@ -34,7 +34,7 @@ class SocketSessionPropertyTest {
         private final String where;
         private final List<SocketEffect> effects = new ArrayList<>();
         private final SocketSession session =
-                new SocketSession(SocketOptions.DEFAULTS.withMaxBytes(1000, 50), this::take);
+                new SocketSession(SocketLimits.withMaxBytes(1000, 50), this::take);
 
         /** The engine: null if no subscription runs. */
         private Map<Integer, Long> engine;
