@@ -34,11 +34,6 @@ public final class MetricsRoutes implements Routes {
         this.executor = executor;
     }
 
-    /** Metrics that need a login and DESCRIBE on the cluster, where the node has logins and ACLs. */
-    public MetricsRoutes(PrometheusMeterRegistry meters, Executor executor) {
-        this(meters, executor, false);
-    }
-
     @Override
     public List<Endpoint> endpoints() {
         return List.of(Endpoint.of(

@@ -19,7 +19,6 @@ import io.sluice.cluster.security.acl.Operation;
 import io.sluice.cluster.security.acl.Resource;
 import io.sluice.http.forward.OtherNodes;
 import io.sluice.http.record.PartitionEnds;
-import io.sluice.http.record.PartitionFinder;
 import io.sluice.http.record.PartitionPlaces;
 import io.sluice.http.route.Answers;
 import io.sluice.http.route.Bodies;
@@ -72,16 +71,6 @@ public final class TopicRoutes implements Routes {
         this.leaders = new LeaderDetails(others);
         this.topics = new TopicList(node, descriptions, leaders);
         this.purge = new Purge(node, others, new PartitionPlaces(ends));
-    }
-
-    /** Routes that find the ends of partitions themselves, on the same executor. */
-    public TopicRoutes(Node node, OtherNodes others, Bodies bodies, Executor executor) {
-        this(
-                node,
-                others,
-                new PartitionEnds(node, new PartitionFinder(node, others), others, executor),
-                bodies,
-                executor);
     }
 
     @Override
