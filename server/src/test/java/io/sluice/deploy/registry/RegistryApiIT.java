@@ -145,6 +145,57 @@ class RegistryApiIT {
     }
 
     @Test
+    void fullTransitiveProtectsAnOlderVersionInBothDirections() throws Exception {
+        api.expect("""
+                PUT /config/all {compatibility: 'FULL_TRANSITIVE'} => {compatibility: 'FULL_TRANSITIVE'}
+                POST /subjects/all/versions {schema: {@: [{name: 'a', type: 'long', default: 0}]}} => {version: 1}
+                POST /subjects/all/versions {schema: {@: []}} => {version: 2}
+                POST /subjects/all/versions {schema: {@: [{name: 'a', type: 'int', default: 0}]}} => 40901
+                POST /subjects/all/versions {schema: {@: [{name: 'a', type: 'double', default: 0.5}]}} => 40901
+                DELETE /subjects/all/versions/1 => 1
+                POST /subjects/all/versions {schema: {@: [{name: 'a', type: 'int', default: 0}]}} => {version: 3}
+                """.replace("@", "type: 'record', name: 'R', fields"));
+    }
+
+    @Test
+    void theLenientPolicyLetsAnOpenObjectGainAProperty() throws Exception {
+        api.expect("""
+                POST /subjects/open/versions {schemaType: 'JSON', schema: {type: 'object'}} => {version: 1}
+                POST /subjects/open/versions {schemaType: 'JSON', schema: @} => 40901
+                PUT /config/open {compatibilityPolicy: 'lenient'} => {compatibilityPolicy: 'LENIENT'}
+                POST /subjects/open/versions {schemaType: 'JSON', schema: @} => {version: 2}
+                """.replace("@", "{type: 'object', properties: {tip: {type: 'integer'}}}"));
+    }
+
+    @Test
+    void theListOfTypesNeedsOnlyALogin() throws Exception {
+        new Api(api.broker(), "app").expect("GET /schemas/types => ['JSON', 'PROTOBUF', 'AVRO']");
+        new Api(api.broker(), null).expect("GET /schemas/types => 40101");
+    }
+
+    @Test
+    void aRequestCanOnlyAskForTheNextVersion() throws Exception {
+        api.expect("""
+                POST /subjects/next/versions {schema: '"int"'} => {version: 1}
+                POST /subjects/next/versions {schema: '"long"', version: 1} => 42201
+                POST /subjects/next/versions {schema: '"long"', version: 3} => 42201
+                POST /subjects/next/versions {schema: '"long"', version: 2} => {version: 2}
+                """);
+    }
+
+    @Test
+    void aDeletedVersionIsHiddenWhileItsSubjectHasOthers() throws Exception {
+        api.expect("""
+                POST /subjects/half/versions {schema: '"int"'} => {version: 1}
+                POST /subjects/half/versions {schema: '"long"'} => {version: 2}
+                DELETE /subjects/half/versions/1 => 1
+                GET /subjects/half/versions/1 => 40402
+                POST /compatibility/subjects/half/versions/1 {schema: '"int"'} => 40402
+                GET /subjects/half/versions?deleted=true => [1, 2]
+                """);
+    }
+
+    @Test
     void aDeletedVersionKeepsItsIdUntilItIsDeletedPermanently() throws Exception {
         String schema = "{schema: {type: 'int', use: 'deletes'}}";
         JsonNode id = api.send("POST", "/subjects/gone/versions", schema).get("id");
@@ -266,6 +317,12 @@ class RegistryApiIT {
                 """.formatted(shared.get("id"), hidden.get("id")));
         api.expect("PUT /mode/mine {mode: 'IMPORT'} => {}");
         new Api(api.broker(), "app").expect("POST /subjects/mine/versions {schema: ['int'], id: 2147483647} => 40301");
+        JsonNode referrer = api.send(
+                "POST",
+                "/subjects/hidden-referrer/versions",
+                "{schema: ['int'], references: [{name: 'K', subject: 'mine-key', version: 1}]}");
+        api.expect("GET /subjects/mine-key/versions/1/referencedby => [" + referrer.get("id") + "]");
+        new Api(api.broker(), "app").expect("GET /subjects/mine-key/versions/1/referencedby => []");
     }
 
     @Test

@@ -38,6 +38,11 @@ class RegistryTopicIT {
             write(other, "ruled", 8, ", ruleSet: {domainRules: [{name: 'encrypt'}]}");
             other.send(new ProducerRecord<>("_schemas", "rubbish", "x")).get();
             other.send(new ProducerRecord<>(
+                            "_schemas",
+                            "{\"keytype\":\"CONFIG\",\"subject\":\"secret\"}",
+                            "{\"defaultRuleSet\":{\"domainRules\":[{\"name\":\"encrypt\"}]}}"))
+                    .get();
+            other.send(new ProducerRecord<>(
                             "_schemas", "{\"keytype\":\"MODE\",\"subject\":\"frozen\"}", "{\"mode\":\"READONLY\"}"))
                     .get();
             other.send(new ProducerRecord<>(
@@ -57,9 +62,11 @@ class RegistryTopicIT {
             JsonNode report = api.send("POST", "/v1/schemas/take-over", null);
 
             assertThat(report.get("warnings").toString())
-                    .contains("skipped: 1", "in a context", "has rules", "has a GUID", "keeps its own mode, READONLY");
+                    .contains("skipped: 1", "in a context", "has rules", "has a GUID", "keeps its own mode, READONLY")
+                    .contains("defaultRuleSet");
             api.expect("""
                 POST /subjects/ruled/versions {schema: '"long"'} => 42205
+                POST /subjects/secret/versions {schema: '"long"'} => 42205
                 POST /subjects/s/versions {schema: '"long"'} => {id: 9, version: 2}
                 POST /subjects/beyond-the-limit/versions {schema: '"long"'} => 42205
                 DELETE /subjects/s => [1, 2]
@@ -87,6 +94,40 @@ class RegistryTopicIT {
                 """.formatted(note, "x".repeat(400)));
 
             assertThat(api.text("/metrics")).contains("{limit=\"sluice.schemas.total.max.bytes\",node=\"1\"} 1");
+        }
+    }
+
+    @Test
+    void aWriteThatTheLogRefusesFailsAndUsesNoId() throws Exception {
+        try (SluiceBroker broker = Api.start(data, Map.of("offsets.topic.segment.bytes", "1048576"))) {
+            // The schema is within its own limit, but its batch is larger than a segment.
+            String note = "x".repeat(1_048_576 - 30);
+
+            new Api(broker, null).expect("""
+                POST /subjects/s/versions {schema: {type: 'int', note: '%s'}} => 50001
+                POST /subjects/s/versions {schema: ['int']} => {id: 1, version: 1}
+                """.formatted(note));
+        }
+    }
+
+    @Test
+    void aStoredSchemaBecomesUsableWhenItsReferenceArrives() throws Exception {
+        try (SluiceBroker broker = Api.start(data, Map.of());
+                KafkaProducer<String, String> other = producer(broker)) {
+            Api api = new Api(broker, null);
+            String part = "{\"type\": \"fixed\", \"name\": \"P\", \"size\": 1}";
+            String check = "POST /compatibility/subjects/whole/versions/1 {schema: [" + part + "]} => ";
+            other.initTransactions();
+            other.beginTransaction();
+            write(other, "whole", 2, ", schema: '[\"P\"]', references: [{name: 'P', subject: 'part', version: 1}]");
+            other.commitTransaction();
+            await().untilAsserted(() -> api.expect(check + "42201"));
+
+            other.beginTransaction();
+            write(other, "part", 1, ", schema: '" + part + "'");
+            other.commitTransaction();
+
+            await().untilAsserted(() -> api.expect(check + "{is_compatible: true}"));
         }
     }
 

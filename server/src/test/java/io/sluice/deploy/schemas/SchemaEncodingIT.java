@@ -235,6 +235,7 @@ class SchemaEncodingIT {
         String record = "{'value':" + PEN + "}";
         assertThat(write("value=schema", record, 422)).contains("give the id");
         assertThat(write("value=schema&value_schema=" + id, record, 422)).contains("naming strategy");
+        assertThat(write("value=schema&value_schema=999999", record, 422)).contains("naming strategy");
 
         node.register(topic + "-Order", "AVRO", ORDER.formatted(""));
 

@@ -148,6 +148,24 @@ class SchemaValidationIT {
     }
 
     @Test
+    void aHeaderIsCheckedEvenIfTheValueHasTheIdOfTheRecordBeforeIt() throws Exception {
+        create(Map.of());
+        byte[] valid = framed(register(), "02");
+        assertWritten(null, valid);
+        var withHeader = new ProducerRecord<byte[], byte[]>(topic, valid);
+        withHeader.headers().add("__value_schema_id", new byte[] {0, 9, 9, 9, 9});
+
+        try (var producer = writer.producer(Map.of("linger.ms", 60_000))) {
+            Future<RecordMetadata> good = producer.send(new ProducerRecord<>(topic, valid));
+            Future<RecordMetadata> bad = producer.send(withHeader);
+            producer.flush();
+
+            assertThatThrownBy(good::get).hasMessageNotContaining("has no schema");
+            assertThatThrownBy(bad::get).hasMessageContaining("has no schema");
+        }
+    }
+
+    @Test
     void restWebSocketsAndTheJvmAreValidatedOnEveryNode() throws Exception {
         create(Map.of());
         for (SluiceBroker broker : brokers) {

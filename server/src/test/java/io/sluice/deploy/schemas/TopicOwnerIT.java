@@ -3,6 +3,7 @@ package io.sluice.deploy.schemas;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.sluice.cluster.metadata.Controller;
 import io.sluice.cluster.metadata.Controller.ConfigChange;
@@ -125,6 +126,17 @@ class TopicOwnerIT {
                         writer.send("POST", PATH + "/purge", Map.of())))
                 .extracting(HttpResponse::statusCode)
                 .containsOnly(403);
+    }
+
+    @Test
+    void aTopicWithSeveralPartitionsIsNotTakenOver() throws Exception {
+        writer.require("PATCH", PATH, Map.of("partitions", 2));
+
+        await().untilAsserted(() -> assertThat(
+                        writer.send("POST", "/v1/schemas/take-over", null).body())
+                .contains("must have one partition"));
+
+        assertThat(setting(OWNER).value()).isNotEqualTo("sluice");
     }
 
     @Test

@@ -15,6 +15,7 @@ import io.sluice.registry.store.Version;
 import io.sluice.registry.subject.RegistryError;
 import io.sluice.registry.subject.RegistryException;
 import io.sluice.schemas.Json;
+import io.sluice.schemas.lookup.Reference;
 import io.sluice.schemas.lookup.SchemaSource;
 import io.sluice.schemas.lookup.SchemaType;
 import io.sluice.testing.Seed;
@@ -25,6 +26,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DecisionTest {
     private final List<StoredRecord> log = new ArrayList<>();
@@ -85,6 +88,69 @@ class DecisionTest {
     }
 
     @Test
+    void aDeletedVersionThatIsReferencedStaysWhenItsSchemaIsRegisteredAgain() {
+        carryOut(register("part", "x"));
+        carryOut(register("whole", "y", new Reference("P", "part", 1)));
+        carryOut(new Change.DeleteSubject("whole", false));
+        carryOut(new Change.DeleteSubject("part", false));
+
+        carryOut(register("part", "x"));
+
+        assertThat(image.versions("part", true)).extracting(Version::version).containsExactly(1, 2);
+    }
+
+    @Test
+    void importingADeletedVersionAgainRestoresIt() {
+        carryOut(register("s", "x"));
+        carryOut(new Change.DeleteSubject("s", false));
+        carryOut(new Change.SetMode("s", "IMPORT", false));
+        var source = new SchemaSource(SchemaType.AVRO, "x", List.of());
+
+        carryOut(new Change.Register(
+                "s", source, Json.MAPPER.createObjectNode(), 1, 1, image.fingerprint("s", List.of())));
+
+        compactAndReload();
+        assertThat(image.versions("s", false)).extracting(Version::version).containsExactly(1);
+    }
+
+    @Test
+    void aSubjectThatRefersToItselfCanBeDeleted() {
+        carryOut(register("s", "x"));
+        carryOut(register("s", "y", new Reference("P", "s", 1)));
+
+        assertThat(carryOut(new Change.DeleteSubject("s", false))).containsExactly(1, 2);
+    }
+
+    @Test
+    void idsDoNotWrapAround() {
+        image = StoredRecord.highestId(Integer.MAX_VALUE).applyTo(image);
+
+        assertThatThrownBy(() -> carryOut(register("s", "x"))).hasMessageContaining("No number is left");
+    }
+
+    @Test
+    void aForeignDeletionSparesLaterVersions() {
+        carryOut(register("s", "x"));
+        carryOut(register("s", "y"));
+
+        image = StoredRecord.deleteSubject("s", 1).applyTo(image);
+
+        assertThat(image.versions("s", false)).extracting(Version::version).containsExactly(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"DELETE_SUBJECT", "CLEAR_SUBJECT"})
+    void theTombstoneOfADeletionDeletesNothing(String type) {
+        carryOut(register("s", "x"));
+        carryOut(new Change.DeleteSubject("s", false));
+        carryOut(register("s", "y"));
+
+        image = new StoredRecord("{\"keytype\":\"" + type + "\",\"subject\":\"s\"}", null).applyTo(image);
+
+        assertThat(image.versions("s", true)).extracting(Version::deleted).containsExactly(true, false);
+    }
+
+    @Test
     void compactionChangesNoStateAndNoIdIsGivenTwice() {
         Random random = new Random(Seed.get());
         Map<Integer, String> texts = new HashMap<>();
@@ -138,14 +204,14 @@ class DecisionTest {
                 "{\"id\":" + id + ",\"schema\":\"" + text + "\"}");
     }
 
-    private Change register(String subject, String text) {
+    private Change register(String subject, String text, Reference... references) {
         return new Change.Register(
                 subject,
-                new SchemaSource(SchemaType.AVRO, text, List.of()),
+                new SchemaSource(SchemaType.AVRO, text, List.of(references)),
                 Json.MAPPER.createObjectNode(),
                 -1,
                 -1,
-                image.fingerprint(subject, List.of()));
+                image.fingerprint(subject, List.of(references)));
     }
 
     private List<Integer> carryOut(Change change) {

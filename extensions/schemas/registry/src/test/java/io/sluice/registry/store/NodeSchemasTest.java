@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.metrics.Meters;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
@@ -44,6 +45,18 @@ class NodeSchemasTest {
         assertThat(schemas.catchUp()).isCompletedWithValue(false);
 
         assertThat(refused(RegistryLimits.TIMEOUT_MS)).isOne();
+    }
+
+    @Test
+    void callsThatArriveWhileTheLeaderIsAskedShareTheNextRequest() {
+        List<CompletableFuture<Boolean>> responses = List.of(new CompletableFuture<>(), new CompletableFuture<>());
+        var schemas = new NodeSchemas(null, responses.iterator()::next, limits);
+        List<CompletableFuture<Boolean>> calls = List.of(schemas.catchUp(), schemas.catchUp(), schemas.catchUp());
+
+        responses.get(0).completeExceptionally(new IllegalStateException("no leader"));
+        responses.get(1).complete(true);
+
+        assertThat(calls.stream().map(call -> call.getNow(null))).containsExactly(false, true, true);
     }
 
     private double refused(String limit) {
