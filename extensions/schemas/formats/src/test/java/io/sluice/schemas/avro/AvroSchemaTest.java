@@ -55,6 +55,10 @@ class AvroSchemaTest {
             {'type':'int','logicalType':'time-millis'} | -1 | 01
             {'type':'long','logicalType':'timestamp-micros'} | '1969-12-31T23:59:59.999999Z' | 01
             {'type':'long','logicalType':'local-timestamp-millis'} | '1970-01-01T00:00:00.001' | 02
+            {'type':'long','logicalType':'time-micros'} | '00:00:00.000001' | 02
+            {'type':'long','logicalType':'timestamp-nanos'} | '1970-01-01T00:00:00.000000001Z' | 02
+            {'type':'long','logicalType':'local-timestamp-nanos'} | '1970-01-01T00:00:00.000000001' | 02
+            {'type':'int','logicalType':'time-millis'} | 86400000 | 80f0b252
             {'type':'fixed','name':'D','size':3,'logicalType':'decimal','precision':4,'scale':2} | -1.10 | ffff92
             """)
     void aValueHasItsBytes(String type, String json, String hex) throws IOException {
@@ -83,11 +87,27 @@ class AvroSchemaTest {
         assertThat(decode(schema, encode(schema, "{}"))).isEqualTo("{'a':'/w==','b':null}");
     }
 
+    @Test
+    void aDefaultBelongsToTheFirstBranchThatFits() {
+        AvroSchema schema = parse(record("R", "{'name':'a','type':['long','bytes','string'],'default':'7'}"));
+
+        assertThat(HexFormat.of().formatHex(schema.encodeDefault(schema.avro().getField("a"))))
+                .isEqualTo("020237");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"'AQ=='", "'AQID'"})
+    void aFixedOfAnotherSizeIsRefused(String json) {
+        assertThatThrownBy(() -> encode(parse("{'type':'fixed','name':'F','size':2}"), json))
+                .hasMessage("$ must be 2 bytes in base64");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             {} | $.item is missing, and has no default
             {'itme':''} | $.itme is not a field of Order
             {'item':'','next':{'item':1}} | $.next.item must be a string
+            {'item':'','tags':{},'size':'M'} | $.size must be a symbol of the enum Size
             {'item':'','tags':{'a':[1,1e999999999]}} | $.tags.a[1] must be a long or a double
             """)
     void aValueThatDoesNotFitIsNamed(String json, String message) {

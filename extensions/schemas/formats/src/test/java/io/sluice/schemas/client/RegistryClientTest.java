@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.sluice.schemas.lookup.RegisteredSchema;
 import io.sluice.schemas.lookup.SchemaId;
@@ -90,6 +91,25 @@ class RegistryClientTest {
             assertThat(failure.code()).isEqualTo(code);
             assertThat(failure.isRetriable()).isEqualTo(retriable);
         });
+    }
+
+    @Test
+    void aConnectionThatBreaksIsRetriable() {
+        server.createContext("/prefix/schemas", HttpExchange::close);
+
+        assertThatThrownBy(() -> client.find(SEVEN)).isInstanceOfSatisfying(RegistryClientException.class, failure -> {
+            assertThat(failure.code()).isZero();
+            assertThat(failure.isRetriable()).isTrue();
+        });
+    }
+
+    @Test
+    void aSubjectIsDeletedSoftly() {
+        answers.addAll(List.of(INT, "200 [1]"));
+
+        client.delete("s");
+
+        assertThat(requests).endsWith("DELETE /prefix/subjects/s");
     }
 
     @ParameterizedTest

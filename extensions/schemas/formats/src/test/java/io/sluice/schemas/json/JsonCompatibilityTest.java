@@ -48,6 +48,7 @@ class JsonCompatibilityTest {
             {@closed} | {properties:{tip:@int},@closed} | #/properties/tip: only the writer
             {properties:{tip:@int}} | {type:'object'} | #/properties/tip: only the reader
             {additionalProperties:@int} | {properties:{tip:@num},additionalProperties:@int} | #/properties/tip
+            {properties:{tip:@int},additionalProperties:@num} | {additionalProperties:@num} | only the reader has this property, and the writer allows
             {patternProperties:{ip:@int},@closed} | {properties:{tip:@num},patternProperties:{ip:@int},@closed} | #/properties/tip
             {patternProperties:{'(?!x)':@int},@closed} | {properties:{tip:@num},@closed} | #/properties/tip
             {@2019,unevaluatedProperties:false} | {@2019,properties:{tip:@int},unevaluatedProperties:false} | #/properties/tip

@@ -50,6 +50,8 @@ class ProtobufCodecTest {
             Timestamp | {seconds: 9223372036854775807} | {"seconds":9223372036854775807,"nanos":0}
             Duration | {seconds: -1 nanos: -500000000} | "PT-1.5S"
             Duration | {nanos: -500000000} | "PT-0.5S"
+            Duration | {seconds: -2} | "PT-2S"
+            map<bool, E> | {key: false value: ON} | {"false":"ON"}
             type.Date | {year: 2031 month: 2 day: 3} | "2031-02-03"
             type.Date | {month: 2 day: 3} | {"year":0,"month":2,"day":3}
             type.TimeOfDay | {hours: 7} | "07:00:00"
@@ -99,6 +101,7 @@ class ProtobufCodecTest {
     @CsvSource(delimiter = '|', textBlock = """
             int32 | 2147483648 | $.v must be a signed integer of 32 bits
             uint64 | -1 | $.v must be an unsigned
+            uint32 | 4294967296 | $.v must be an unsigned integer of 32 bits
             int64 | 1e999999999 | $.v must be an integer
             repeated int32 | [1, 1.5] | $.v[1] must be an integer
             repeated int32 | 1 | $.v must be an array
