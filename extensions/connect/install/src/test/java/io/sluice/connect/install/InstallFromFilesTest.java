@@ -26,6 +26,9 @@ import java.util.ServiceLoader;
 import java.util.SortedSet;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarConstants;
+import org.apache.commons.compress.archivers.zip.UnixStat;
+import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
+import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
 import org.apache.kafka.connect.sink.SinkConnector;
 import org.apache.kafka.connect.storage.Converter;
 import org.apache.kafka.connect.storage.HeaderConverter;
@@ -142,6 +145,48 @@ class InstallFromFilesTest {
 
         machine.install(machine.write("shop.tgz", tarGz(Map.of("lib/a.jar", jar(Sink.class)), link)))
                 .refused("the entry lib is a link");
+    }
+
+    @Test
+    void aLinkInAZipIsRefused() throws Exception {
+        ZipArchiveEntry link = new ZipArchiveEntry("lib");
+        link.setUnixMode(UnixStat.LINK_FLAG | UnixStat.DEFAULT_LINK_PERM);
+        try (var zip = new ZipArchiveOutputStream(Files.newOutputStream(machine.path("shop.zip")))) {
+            zip.putArchiveEntry(link);
+            zip.write(text(".."));
+            zip.closeArchiveEntry();
+        }
+
+        machine.install(machine.path("shop.zip")).refused("the entry lib is a link");
+    }
+
+    @Test
+    void aJarThatIsABrokenLinkIsNotLeftOut() throws Exception {
+        machine.write("shop/shop.jar", jar(Sink.class));
+        Files.createSymbolicLink(machine.path("shop/driver.jar"), machine.path("gone.jar"));
+
+        machine.install(machine.path("shop")).refused("driver.jar does not exist");
+
+        assertThat(machine.files()).isEmpty();
+    }
+
+    @Test
+    void anEntryDoesNotOverwriteAnother() throws Exception {
+        byte[] archive = zip(Map.of("./shop.jar", jar(Sink.class), "shop.jar", jar(OtherSink.class)));
+
+        machine.install(machine.write("shop.zip", archive)).refused("two files named shop.jar");
+
+        assertThat(machine.files()).isEmpty();
+    }
+
+    @Test
+    void installingAgainRepairsADamagedPlugin() throws Exception {
+        byte[] jar = jar(Sink.class);
+        Path installed = machine.write("data/connect/plugins/shop/shop.jar", half(jar));
+
+        machine.install(machine.write("shop.jar", jar)).succeeded();
+
+        assertThat(installed).hasBinaryContent(jar);
     }
 
     @Test
