@@ -4,6 +4,7 @@ package io.sluice.deploy.broker;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.log.file.DiskReserve;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -68,5 +69,28 @@ class RewrittenFileTest {
         write("time=19");
 
         assertThat(path).hasContent("time=19");
+    }
+
+    @Test
+    void aFailedWriteLeavesTheOldTextAndTheNextOneIsWhole() throws IOException {
+        Files.createDirectory(path.resolveSibling("state.next"));
+        write("time=20");
+        assertThat(path).hasContent("time=18");
+
+        write("time=21");
+
+        assertThat(path).hasContent("time=21");
+    }
+
+    @Test
+    void aFileWithAReserveIsOverwrittenIfItCannotBeReplaced() throws IOException {
+        file.close();
+        file = RewrittenFile.start(path, Duration.ofDays(1), text::get, "it is stale", Optional.of(DiskReserve.NONE));
+        file.refresh();
+        Files.createDirectory(path.resolveSibling("state.next"));
+
+        write("full");
+
+        assertThat(path).hasContent("full");
     }
 }
