@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.deploy.kubernetes;
 
+import io.sluice.testing.OwnThread;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -127,7 +128,7 @@ class KubernetesApiIT {
             } catch (Exception failed) {
                 throw new IllegalStateException(failed);
             }
-        });
+        }, OwnThread::start);
     }
 
     /** An address of its own, where nobody listens yet. */

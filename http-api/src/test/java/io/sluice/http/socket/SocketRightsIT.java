@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.socket;
 
+import io.sluice.testing.OwnThread;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -193,7 +194,7 @@ class SocketRightsIT {
             await().until(() ->
                     NODE.get("/v1/topics/mine/partitions/0/records").get("end").asInt() == 2);
             NODE.controller().alterUsers(List.of(Controller.UserChange.delete("fay", ScramMechanism.SHA_256)));
-        });
+        }, OwnThread::start);
 
         List<String> output = NODE.script("fay", """
     const fay = { user: 'fay', password: 'pässword' };

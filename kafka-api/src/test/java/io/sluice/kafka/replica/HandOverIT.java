@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.replica;
 
+import io.sluice.testing.OwnThread;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.kafka.testing.Cluster;
@@ -44,7 +45,7 @@ class HandOverIT {
                     .boxed()
                     .toList();
             assertThat(led).as("led by the node that is to stop").isNotEmpty();
-            CompletableFuture<Void> load = CompletableFuture.runAsync(() -> produce(cluster.bootstrap(), over));
+            CompletableFuture<Void> load = CompletableFuture.runAsync(() -> produce(cluster.bootstrap(), over), OwnThread::start);
 
             // When
             stopping.node().handOver().toCompletableFuture().get(90, TimeUnit.SECONDS);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.deploy.broker;
 
+import io.sluice.testing.OwnThread;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.Address;
@@ -50,7 +51,7 @@ class DeclaredDeadIT {
             SluiceNode.Address address =
                     new SluiceNode.Address("127.0.0.1", listener.address().getPort());
             CompletableFuture<Void> entered = one.enter(address, address).toCompletableFuture();
-            CompletableFuture<Broker> two = CompletableFuture.supplyAsync(() -> Broker.start(settings(2, ports)));
+            CompletableFuture<Broker> two = CompletableFuture.supplyAsync(() -> Broker.start(settings(2, ports)), OwnThread::start);
             Cluster cluster = Cluster.get(one.actorSystem());
             Address addressOfTwo = new Address(cluster.selfAddress().protocol(), "sluice", "127.0.0.1", ports.get(1));
             Awaitility.await("2 is in").atMost(WITHIN).until(() -> run(cluster, addressOfTwo)
@@ -59,7 +60,7 @@ class DeclaredDeadIT {
 
             // When
             cluster.down(addressOfTwo);
-            CompletableFuture<Broker> three = CompletableFuture.supplyAsync(() -> Broker.start(settings(3, ports)));
+            CompletableFuture<Broker> three = CompletableFuture.supplyAsync(() -> Broker.start(settings(3, ports)), OwnThread::start);
 
             // Then
             try (Broker second = two.get(WITHIN.toSeconds(), TimeUnit.SECONDS);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.deploy.http;
 
+import io.sluice.testing.OwnThread;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -80,7 +81,7 @@ class WriterClusterIT {
             assertThatThrownBy(commit(zombie)::get).hasMessageContaining(SluiceException.WRITER_FENCED);
 
             // When
-            CompletableFuture<Void> stopped = CompletableFuture.runAsync(brokers.remove(0)::close);
+            CompletableFuture<Void> stopped = CompletableFuture.runAsync(brokers.remove(0)::close, OwnThread::start);
             while (!stopped.isDone() && committed < TRANSACTIONS_MAX) {
                 commitSome(writer);
             }
