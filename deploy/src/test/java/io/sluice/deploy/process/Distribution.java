@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.deploy.process;
 
+import io.sluice.testing.QuickJvm;
 import io.sluice.testing.OwnThread;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -70,9 +71,7 @@ public final class Distribution {
     public static Result run(byte[] stdin, Map<String, String> environment, String... arguments) throws Exception {
         List<String> words = new ArrayList<>(List.of(launcher().toString()));
         words.addAll(List.of(arguments));
-        ProcessBuilder builder = new ProcessBuilder(words);
-        builder.environment().putAll(environment);
-        Process process = builder.start();
+        Process process = launch(words, environment);
         CompletableFuture<byte[]> out = CompletableFuture.supplyAsync(() -> drain(process.getInputStream()), OwnThread::start);
         CompletableFuture<byte[]> err = CompletableFuture.supplyAsync(() -> drain(process.getErrorStream()), OwnThread::start);
         try (OutputStream in = process.getOutputStream()) {
@@ -113,9 +112,14 @@ public final class Distribution {
             words.addAll(List.of("--http", "127.0.0.1:0"));
         }
         words.addAll(List.of(more));
+        return new Running(launch(words, environment));
+    }
+
+    private static Process launch(List<String> words, Map<String, String> environment) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(words);
         builder.environment().putAll(environment);
-        return new Running(builder.start());
+        builder.environment().compute("SLUICE_JAVA_OPTS", (name, options) -> QuickJvm.withCoverage(options == null ? "" : options));
+        return builder.start();
     }
 
     private static byte[] drain(java.io.InputStream in) {
