@@ -21,9 +21,7 @@ final class Failed extends Phase {
             return stopped();
         } else if (message instanceof PartitionCommand.Delete delete) {
             node.meters().offline.decrementAndGet();
-            delete(delete);
-            delete.done().run();
-            return stopped();
+            return new Resigning(actor, node, spec, null, null, handle, delete);
         } else if (message instanceof PartitionEvent.Compacted compacted) {
             discard(compacted.run());
         } else {

@@ -13,7 +13,7 @@ import akka.actor.typed.javadsl.Behaviors;
  *       |                      |                          all callers answered
  *       | corrupt log          | I/O error
  *       v                      v
- *       +------> Failed <------+     stays, refuses, until Stop or Delete
+ *       +------> Failed <------+     stays, refuses, until Stop, or until Delete leads to Resigning
  *
  *   within Replicating, as {@link io.sluice.actors.replication.ReplicaCore} says:   idle <-> Following,   idle <-> Leading
  * </pre>

@@ -18,6 +18,9 @@ sealed interface PartitionEvent extends PartitionCommand {
     /** The log is closed or deleted; {@code failure} is null if that went well. */
     record Closed(Throwable failure) implements PartitionEvent {}
 
+    /** The stored state no longer vouches for the log, unless there is a {@code failure}. */
+    record LogForgotten(Throwable failure) implements PartitionEvent {}
+
     /** A replica state is on disk, or not. */
     record StatePersisted(ReplicaState state, Throwable failure) implements PartitionEvent {}
 

@@ -5,9 +5,7 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
-import io.sluice.actors.replication.ReplicaKey;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.RejectedExecutionException;
 
@@ -89,37 +87,6 @@ abstract class Phase extends AbstractOnMessageBehavior<PartitionCommand> {
                             "could not remove the files of an abandoned compaction of {}; the next start removes them",
                             spec.partition(),
                             failure);
-        }
-    }
-
-    /** Deletes a log that is not open, see {@link Replication#forgetLog}. */
-    final void delete(PartitionCommand.Delete delete) {
-        if (!delete.topicGone()) {
-            forgetStoredLog(() -> {});
-        }
-        deleteFolderInBackground();
-    }
-
-    /** Does the work of {@link Replication#forgetLog} for a replica whose replication does not run. */
-    final void forgetStoredLog(Runnable then) {
-        ReplicaKey key =
-                new ReplicaKey(spec.partition().topicId(), spec.partition().partition());
-        node.states().put(key, node.states().get(key).withoutLog(), failure -> then.run());
-    }
-
-    final void deleteFolderInBackground() {
-        Path folder = spec.folder();
-        org.slf4j.Logger log = actor.getLog();
-        try {
-            node.background().execute(() -> {
-                try {
-                    FolderRemoval.remove(folder);
-                } catch (IOException stays) {
-                    log.warn("could not remove the unused folder {}: {}", folder, describe(stays));
-                }
-            });
-        } catch (RejectedExecutionException stopping) {
-            log.info("folder {} will be removed at the next start", folder);
         }
     }
 

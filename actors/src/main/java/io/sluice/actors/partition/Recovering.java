@@ -103,12 +103,8 @@ final class Recovering extends Phase {
 
     private Behavior<PartitionCommand> end(PartitionStore store) {
         later.forEach(Phase::dismiss);
-        if (store != null) {
+        if (store != null || delete != null) {
             return new Resigning(actor, node, spec, store, null, null, delete);
-        }
-        if (delete != null) {
-            delete(delete);
-            delete.done().run();
         }
         return stopped();
     }

@@ -188,13 +188,8 @@ final class Replication {
         asked.clear();
     }
 
-    /**
-     * The log is about to be deleted: makes sure that nobody will ever believe that this replica still has it.
-     *
-     * @param then is run when that is on disk, or can't be
-     */
-    void forgetLog(Runnable then) {
-        node.states().put(key, core.state().withoutLog(), failure -> then.run());
+    ReplicaState state() {
+        return core.state();
     }
 
     /** Call when the log is forced and closed: the replica is trusted after a power loss. */

@@ -4,23 +4,26 @@ package io.sluice.actors.partition;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
+import io.sluice.actors.replication.ReplicaKey;
+import io.sluice.actors.replication.ReplicaState;
 import java.io.IOException;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
  * Ends: refuses what is still in the mailbox, then has the log closed, or deleted, on a background thread (a clean close
- * forces), and stops.
+ * forces), and stops. It stops only when that is done, because a new replica may then open the same folder.
  */
 final class Resigning extends Phase {
-    private final PartitionStore store;
     private final Replication replication;
     private final ReadablePartition handle;
+    private PartitionStore store;
     private PartitionCommand.Delete delete;
     private boolean deleted;
-    private boolean forgotten;
+    private boolean forgetFailed;
 
     /**
-     * @param replication ended; null if it never began
+     * @param store null if the log is not open
+     * @param replication ended; null if it never began or has failed
      * @param handle closed; null if it never led or followed
      * @param delete null to close the log and keep it
      */
@@ -43,7 +46,9 @@ final class Resigning extends Phase {
     @Override
     public Behavior<PartitionCommand> onMessage(PartitionCommand message) {
         if (message == PartitionEvent.Drained.INSTANCE) {
-            close();
+            endLog();
+        } else if (message instanceof PartitionEvent.LogForgotten forgotten) {
+            onForgotten(forgotten.failure());
         } else if (message instanceof PartitionEvent.Closed closed) {
             return onClosed(closed);
         } else if (message instanceof PartitionCommand.Delete alsoDelete) {
@@ -59,37 +64,53 @@ final class Resigning extends Phase {
         return this;
     }
 
-    private void close() {
-        ActorRef<PartitionCommand> self = actor.getSelf();
-        if (delete != null && !delete.topicGone() && !forgotten) {
-            forgotten = true;
-            forgetLog(() -> self.tell(PartitionEvent.Drained.INSTANCE));
+    private void endLog() {
+        if (delete == null || delete.topicGone()) {
+            endInBackground(delete != null);
             return;
         }
-        deleted = delete != null;
-        boolean deleting = deleted;
+        // The replica may come back. If its state outlived its log, it would then be trusted with an empty one.
+        ActorRef<PartitionCommand> self = actor.getSelf();
+        ReplicaKey key =
+                new ReplicaKey(spec.partition().topicId(), spec.partition().partition());
+        ReplicaState state = replication == null ? node.states().get(key) : replication.state();
+        node.states().put(key, state.withoutLog(), failure -> self.tell(new PartitionEvent.LogForgotten(failure)));
+    }
+
+    private void onForgotten(Throwable failure) {
+        forgetFailed = failure != null;
+        if (forgetFailed) {
+            actor.getLog()
+                    .warn(
+                            "keeping the folder {}, because the removal of its replica could not be stored: {}",
+                            spec.folder(),
+                            describe(failure));
+        }
+        endInBackground(!forgetFailed);
+    }
+
+    private void endInBackground(boolean deleting) {
+        ActorRef<PartitionCommand> self = actor.getSelf();
+        PartitionStore open = store;
+        store = null;
+        deleted = deleting;
+        Runnable task = () -> self.tell(new PartitionEvent.Closed(closeOrDelete(open, deleting)));
         try {
-            node.background().execute(() -> self.tell(new PartitionEvent.Closed(closeOrDelete(deleting))));
+            node.background().execute(task);
         } catch (RejectedExecutionException stopping) {
-            self.tell(new PartitionEvent.Closed(closeOrDelete(deleting)));
+            task.run();
         }
     }
 
-    private void forgetLog(Runnable then) {
-        if (replication == null) {
-            forgetStoredLog(then);
-        } else {
-            replication.forgetLog(then);
-        }
-    }
-
-    private Throwable closeOrDelete(boolean deleting) {
+    private Throwable closeOrDelete(PartitionStore open, boolean deleting) {
         try {
-            if (deleting) {
-                store.delete();
+            if (deleting && open == null) {
+                FolderRemoval.remove(spec.folder());
+            } else if (deleting) {
+                open.delete();
                 FolderRemoval.removeIfEmpty(spec.folder().getParent());
-            } else {
-                store.close();
+            } else if (open != null) {
+                open.close();
             }
             return null;
         } catch (IOException | RuntimeException failure) {
@@ -110,11 +131,10 @@ final class Resigning extends Phase {
             replication.remember();
         }
         if (delete != null) {
-            if (!deleted) {
-                if (!delete.topicGone()) {
-                    forgetLog(() -> {});
-                }
-                deleteFolderInBackground();
+            if (!deleted && (delete.topicGone() || !forgetFailed)) {
+                // The deletion arrived while the log was closing.
+                endLog();
+                return this;
             }
             delete.done().run();
         }

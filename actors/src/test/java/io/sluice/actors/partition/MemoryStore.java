@@ -31,6 +31,7 @@ final class MemoryStore implements PartitionStore {
     /** The method of this name throws. */
     volatile String failing = "";
 
+    volatile boolean closeBegun;
     volatile boolean closed;
     volatile boolean deleted;
     volatile int forces;
@@ -173,6 +174,7 @@ final class MemoryStore implements PartitionStore {
 
     @Override
     public void close() throws IOException {
+        closeBegun = true;
         mayFail("close");
         PartitionRig.awaitLatch(closing);
         closed = true;

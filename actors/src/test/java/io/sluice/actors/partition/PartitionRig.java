@@ -56,6 +56,7 @@ final class PartitionRig implements PartitionObserver, AutoCloseable {
     /** Storing a replica's state waits for it. */
     volatile CountDownLatch storing = new CountDownLatch(0);
 
+    volatile Path topicFolder = Path.of("t");
     volatile LeaderService services = LeaderService.NONE;
     volatile ReplicaOrigin origin = ReplicaOrigin.UNQUESTIONED;
     volatile LogSnapshots snapshots;
@@ -101,7 +102,7 @@ final class PartitionRig implements PartitionObserver, AutoCloseable {
                 });
         PartitionSpec spec = new PartitionSpec(
                 new TopicPartition(TOPIC, "t", partition),
-                Path.of("t", "" + partition),
+                topicFolder.resolve("" + partition),
                 config,
                 set,
                 origin,
