@@ -29,21 +29,4 @@ public record LogLimits(
             ProducerStates.DEFAULT_MAX_PRODUCERS,
             128L << 20,
             Long.MAX_VALUE);
-
-    /** Limits with a fixed {@code producer.id.expiration.ms}. */
-    public LogLimits(
-            int maxDecompressedBytes,
-            int maxOpenSegments,
-            long producerIdExpirationMs,
-            int maxProducersPerPartition,
-            long dedupeBufferBytes,
-            long cleanerBytesPerSecond) {
-        this(
-                maxDecompressedBytes,
-                maxOpenSegments,
-                () -> producerIdExpirationMs,
-                maxProducersPerPartition,
-                dedupeBufferBytes,
-                cleanerBytesPerSecond);
-    }
 }

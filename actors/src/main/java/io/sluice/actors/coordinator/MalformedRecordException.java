@@ -2,7 +2,7 @@
 package io.sluice.actors.coordinator;
 
 /** A record in a coordinator's log cannot be decoded. */
-public class MalformedRecordException extends RuntimeException {
+public final class MalformedRecordException extends RuntimeException {
     public MalformedRecordException(String message) {
         super(message);
     }

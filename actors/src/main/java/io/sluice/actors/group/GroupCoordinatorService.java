@@ -47,11 +47,6 @@ public final class GroupCoordinatorService implements LeaderService, GroupCoordi
     /** What outlives the reloads of a shard, as long as its partition has the same leader epoch. */
     private record Term(int leaderEpoch, Enrolments<GatedGroupShard.HeldCommit> enrolments) {}
 
-    /** A service for classic groups only, on a node without transaction coordinators. */
-    public GroupCoordinatorService(GroupSettings settings, IntSupplier offsetsPartitions, InstantSource clock) {
-        this(settings, offsetsPartitions, Enroller.NONE, clock);
-    }
-
     /** A service for classic groups only. */
     public GroupCoordinatorService(
             GroupSettings settings, IntSupplier offsetsPartitions, Enroller enroller, InstantSource clock) {

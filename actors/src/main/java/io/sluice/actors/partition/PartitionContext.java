@@ -65,38 +65,6 @@ public record PartitionContext(
                 clock);
     }
 
-    /** A context with a given budget for the mailboxes, for a node without transaction coordinators. */
-    public PartitionContext(
-            int brokerId,
-            PartitionStore.Opener logs,
-            ReplicaStateStore states,
-            ReplicaLink link,
-            PartitionObserver observer,
-            LeaderService services,
-            Limits limits,
-            PartitionMeters meters,
-            MailboxBudget.Shared mailboxes,
-            Executor background,
-            Executor compactions,
-            InstantSource clock) {
-        this(
-                brokerId,
-                logs,
-                states,
-                link,
-                observer,
-                services,
-                Enroller.NONE,
-                DiskRoom.UNGUARDED,
-                PartitionContext::noTier,
-                limits,
-                meters,
-                mailboxes,
-                background,
-                compactions,
-                clock);
-    }
-
     /** The same context for a node that has transactions, guards its disk, and can tier its logs. */
     public PartitionContext with(Enroller coordinators, DiskRoom room, Supplier<Tier> tiering) {
         return new PartitionContext(

@@ -87,11 +87,6 @@ public interface PartitionStore {
      */
     CompactionRun planCompaction(boolean allReplicasInSync) throws IOException;
 
-    /** The same for a caller that knows nothing of the other replicas, so markers are kept. */
-    default CompactionRun planCompaction() throws IOException {
-        return planCompaction(false);
-    }
-
     /** Whether its settings or its files say so. */
     default boolean isTiered() {
         return false;

@@ -96,13 +96,6 @@ public final class Preparation {
                 nowMs);
     }
 
-    /** See {@link io.sluice.log.PartitionLog#prepare}: a client's batches may not open a transaction. */
-    public AppendResult prepare(
-            ByteBuffer sent, AppendOrigin origin, int leaderEpoch, LogConfig config, long logStartOffset)
-            throws IOException {
-        return prepare(sent, origin, false, leaderEpoch, config, logStartOffset);
-    }
-
     /**
      * See {@link io.sluice.log.PartitionLog#prepare}.
      *

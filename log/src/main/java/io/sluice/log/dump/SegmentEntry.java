@@ -60,50 +60,6 @@ public sealed interface SegmentEntry {
         public BatchEntry {
             records = List.copyOf(records);
         }
-
-        /** An entry without a decoded marker. */
-        public BatchEntry(
-                long position,
-                long baseOffset,
-                long lastOffset,
-                int recordCount,
-                int sizeBytes,
-                Compression codec,
-                int leaderEpoch,
-                long producerId,
-                short producerEpoch,
-                int baseSequence,
-                boolean transactional,
-                boolean control,
-                boolean logAppendTime,
-                long baseTimestampMs,
-                long maxTimestampMs,
-                long deleteHorizonMs,
-                int crc,
-                List<Record> records,
-                String fault) {
-            this(
-                    position,
-                    baseOffset,
-                    lastOffset,
-                    recordCount,
-                    sizeBytes,
-                    codec,
-                    leaderEpoch,
-                    producerId,
-                    producerEpoch,
-                    baseSequence,
-                    transactional,
-                    control,
-                    null,
-                    logAppendTime,
-                    baseTimestampMs,
-                    maxTimestampMs,
-                    deleteHorizonMs,
-                    crc,
-                    records,
-                    fault);
-        }
     }
 
     /**

@@ -36,16 +36,6 @@ public record ProducerState(
         batches = List.copyOf(batches);
     }
 
-    /** A state without the offset of the last marker. */
-    public ProducerState(
-            short epoch,
-            long lastSeenMs,
-            int coordinatorEpoch,
-            long transactionFirstOffset,
-            List<BatchMetadata> batches) {
-        this(epoch, lastSeenMs, coordinatorEpoch, -1, transactionFirstOffset, batches);
-    }
-
     /** Its last batch in this epoch, or null. */
     public BatchMetadata lastBatch() {
         return batches.isEmpty() ? null : batches.get(batches.size() - 1);

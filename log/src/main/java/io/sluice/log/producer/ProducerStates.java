@@ -205,21 +205,6 @@ public final class ProducerStates {
                 nowMs);
     }
 
-    /** The same for a batch of records that is not in a buffer. */
-    public void prepared(
-            long producerId,
-            short epoch,
-            int baseSequence,
-            int lastSequence,
-            long lastOffset,
-            long timestampMs,
-            boolean transactional,
-            long nowMs) {
-        BatchMetadata batch = new BatchMetadata(baseSequence, lastSequence, lastOffset, timestampMs);
-        preparedRecords(
-                producerId, epoch, batch, transactional ? batch.baseOffset() : ProducerState.NO_TRANSACTION, nowMs);
-    }
-
     /** @param transaction the batch's base offset if it is transactional */
     void preparedRecords(long producerId, short epoch, BatchMetadata batch, long transaction, long nowMs) {
         ProducerState before = get(producerId);
@@ -353,14 +338,6 @@ public final class ProducerStates {
 
     public OpenTransactions transactions() {
         return transactions;
-    }
-
-    /** First offset of the oldest open transaction, prepared batches included; -1 if none is open. */
-    public long oldestTransactionFirstOffset() {
-        return inTransaction.values().stream()
-                .mapToLong(ProducerState::transactionFirstOffset)
-                .min()
-                .orElse(ProducerState.NO_TRANSACTION);
     }
 
     /** See {@link ProducerSnapshot#firstAbortOffset}. */

@@ -7,7 +7,6 @@ import io.sluice.log.batch.BatchHeader;
 import io.sluice.log.epoch.LeaderEpochHistory;
 import io.sluice.log.file.LogFile;
 import io.sluice.log.file.LogFiles;
-import io.sluice.log.producer.ProducerStates;
 import io.sluice.log.segment.Segment;
 import io.sluice.log.segment.SegmentFiles;
 import io.sluice.log.segment.SegmentIndex;
@@ -291,11 +290,5 @@ public final class Recovery {
         for (Segment segment : segments) {
             segment.visit(segment.baseOffset(), (buffer, at, position) -> learnEpoch(buffer, at));
         }
-    }
-
-    /** The producers as of a log's end; see {@link Replay#run}. */
-    public static ProducerStates producersOf(
-            LogContext context, LogFolder folder, List<Segment> segments, long endOffset) throws IOException {
-        return Replay.run(context, folder, segments, endOffset);
     }
 }

@@ -23,11 +23,6 @@ public record EmptySlice(long baseOffset) implements LogSlice {
     }
 
     @Override
-    public ByteBuffer copy() {
-        return copy(0);
-    }
-
-    @Override
     public ByteBuffer copy(int bytesMax) {
         return ByteBuffer.allocate(0);
     }

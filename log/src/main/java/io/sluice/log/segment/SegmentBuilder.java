@@ -99,11 +99,6 @@ public final class SegmentBuilder {
         return segment;
     }
 
-    /** The same for a log in which no transaction was aborted up to there. */
-    public Segment finish(long endOffset) throws IOException {
-        return finish(endOffset, null);
-    }
-
     /** Closes the files and deletes them; also after a failure. */
     public void discard() throws IOException {
         file.close();

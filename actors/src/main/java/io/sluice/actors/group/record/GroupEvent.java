@@ -7,27 +7,14 @@ import io.sluice.actors.group.GroupResponse.CommittedOffset;
 
 /** A change of a group that outlives its coordinator: one record of {@code __consumer_offsets}. */
 public sealed interface GroupEvent {
-    /** The group that changes; null for {@link TransactionEnded}, which concerns every group with offsets in the transaction. */
-    String groupId();
-
     /** A partition's offset was committed. */
     record OffsetCommitted(String groupId, PartitionKey partition, CommittedOffset offset) implements GroupEvent {}
 
     /** An offset was written in a transaction. It takes effect if that commits. */
-    record OffsetPending(EventFormat.Producer producer, OffsetCommitted commit) implements GroupEvent {
-        @Override
-        public String groupId() {
-            return commit.groupId();
-        }
-    }
+    record OffsetPending(EventFormat.Producer producer, OffsetCommitted commit) implements GroupEvent {}
 
     /** A transaction marker. It is only ever replayed: the partition writes it, not the shard. */
-    record TransactionEnded(long producerId, boolean commit) implements GroupEvent {
-        @Override
-        public String groupId() {
-            return null;
-        }
-    }
+    record TransactionEnded(long producerId, boolean commit) implements GroupEvent {}
 
     /** A partition's offset is gone: deleted, expired, or its topic was deleted. */
     record OffsetRemoved(String groupId, PartitionKey partition) implements GroupEvent {}
@@ -39,10 +26,5 @@ public sealed interface GroupEvent {
     record GroupRemoved(String groupId) implements GroupEvent {}
 
     /** A part of a consumer or share group has a new value. A null value removes it. */
-    record PartSaved(PartKey key, GroupPart value) implements GroupEvent {
-        @Override
-        public String groupId() {
-            return key.groupId();
-        }
-    }
+    record PartSaved(PartKey key, GroupPart value) implements GroupEvent {}
 }

@@ -2,6 +2,7 @@
 package io.sluice.actors.group.record;
 
 import io.sluice.actors.coordinator.FieldReader;
+import io.sluice.actors.coordinator.MalformedRecordException;
 import io.sluice.actors.group.record.GroupEvent.GroupRemoved;
 import io.sluice.actors.group.record.GroupEvent.GroupSaved;
 import io.sluice.actors.group.record.GroupEvent.OffsetCommitted;
@@ -60,14 +61,7 @@ public final class GroupRecords {
         if (key == null) {
             throw new MalformedRecordException("the record has no key");
         }
-        try {
-            return decode(new FieldReader(key), value);
-        } catch (io.sluice.actors.coordinator.MalformedRecordException field) {
-            throw new MalformedRecordException(field.getMessage());
-        }
-    }
-
-    private static GroupEvent decode(FieldReader in, ByteBuffer value) {
+        FieldReader in = new FieldReader(key);
         int type = in.int16();
         return switch (type) {
             case 0, OffsetCommitCodec.KEY_TYPE -> OffsetCommitCodec.read(in, value);

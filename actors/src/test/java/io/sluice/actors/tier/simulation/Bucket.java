@@ -65,7 +65,10 @@ final class Bucket {
     /** Producers never expire, so that they can be compared. */
     LogContext logs(LogFiles files, Executor background) {
         return LogContext.of(
-                files, world, background, new LogLimits(1 << 20, 1_000, Long.MAX_VALUE, 1_000, 0, Long.MAX_VALUE));
+                files,
+                world,
+                background,
+                new LogLimits(1 << 20, 1_000, () -> Long.MAX_VALUE, 1_000, 0, Long.MAX_VALUE));
     }
 
     Manifest manifest() {
