@@ -13,6 +13,7 @@ import io.sluice.log.ErrorCode;
 import io.sluice.log.LogSlice;
 import io.sluice.log.LogView;
 import io.sluice.log.batch.Batch;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.util.ArrayDeque;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** A partition in memory whose commits and failures a test decides on. Thread-safe. */
 final class FakePartition implements PartitionHandle {
@@ -30,6 +32,7 @@ final class FakePartition implements PartitionHandle {
     private final Queue<Runnable> held = new ArrayDeque<>();
     private final Queue<ErrorCode> rejections = new ArrayDeque<>();
     private final Map<DataWaiter, Long> waiters = new HashMap<>();
+    private final AtomicBoolean readFails = new AtomicBoolean();
     private long endOffset;
     private long highWatermark;
     private boolean hold;
@@ -88,6 +91,10 @@ final class FakePartition implements PartitionHandle {
     /** All appends go wrong from now on; null: no longer. */
     synchronized void rejectAll(ErrorCode error) {
         rejection = error;
+    }
+
+    void failNextRead() {
+        readFails.set(true);
     }
 
     /** What is there is not committed any more, until {@link #commitAll}. */
@@ -187,10 +194,11 @@ final class FakePartition implements PartitionHandle {
 
     @Override
     public synchronized LogView view() {
-        return new View(List.copyOf(batches), highWatermark, endOffset);
+        return new View(List.copyOf(batches), highWatermark, endOffset, readFails);
     }
 
-    private record View(List<ByteBuffer> batches, long highWatermark, long logEndOffset) implements LogView {
+    private record View(List<ByteBuffer> batches, long highWatermark, long logEndOffset, AtomicBoolean readFails)
+            implements LogView {
         @Override
         public long logStartOffset() {
             return 0;
@@ -212,7 +220,10 @@ final class FakePartition implements PartitionHandle {
         }
 
         @Override
-        public LogSlice read(long offset, int maxBytes, boolean atLeastOneBatch, Bound bound) {
+        public LogSlice read(long offset, int maxBytes, boolean atLeastOneBatch, Bound bound) throws IOException {
+            if (readFails.getAndSet(false)) {
+                throw new IOException("input/output error");
+            }
             for (ByteBuffer batch : batches) {
                 if (Batch.in(batch).get(0).lastOffset() >= offset) {
                     return new Slice(batch.duplicate());

@@ -347,6 +347,22 @@ class GroupCoordinatorTest {
     }
 
     @Test
+    void aLoadThatFailsIsRepeatedBeforeAnyOffsetIsServed() {
+        // Given
+        awaitServing();
+        ask(commit(42));
+        KIT.stop(actor);
+        partition.failNextRead();
+
+        // When
+        actor = KIT.spawn(service.at(partition).orElseThrow());
+        awaitServing();
+
+        // Then
+        assertThat(committed()).isEqualTo(42);
+    }
+
+    @Test
     void silentMemberIsTakenOutInRealTime() {
         // Given
         service = new GroupCoordinatorService(shortSessions(), () -> 1, Enroller.NONE, InstantSource.system());

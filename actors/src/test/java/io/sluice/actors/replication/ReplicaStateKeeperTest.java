@@ -4,6 +4,7 @@ package io.sluice.actors.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.log.file.DiskReserve;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -45,6 +46,28 @@ class ReplicaStateKeeperTest {
         try (ReplicaStateKeeper again =
                 ReplicaStateKeeper.open(folder.resolve("replica-state"), DiskReserve.NONE, tasks::add)) {
             assertThat(again.get(new ReplicaKey(TOPIC, 999))).isEqualTo(new ReplicaState(3, 3));
+        }
+    }
+
+    @Test
+    void aStateThatTheJournalCannotWriteIsNotConfirmed() throws Exception {
+        // Given
+        ReplicaKey key = new ReplicaKey(TOPIC, 0);
+        try (ReplicaStateKeeper keeper =
+                ReplicaStateKeeper.open(folder.resolve("replica-state"), DiskReserve.NONE, tasks::add)) {
+            keeper.put(key, new ReplicaState(3, 3), answers::add);
+
+            // When: a file channel fails for an interrupted thread
+            Thread writer = new Thread(() -> {
+                Thread.currentThread().interrupt();
+                tasks.remove().run();
+            });
+            writer.start();
+            writer.join();
+
+            // Then
+            assertThat(answers).singleElement().isInstanceOf(IOException.class);
+            assertThat(keeper.get(key)).isEqualTo(ReplicaState.BLANK);
         }
     }
 
