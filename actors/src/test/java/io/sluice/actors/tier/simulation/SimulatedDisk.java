@@ -18,7 +18,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /** One folder in memory. Its process can die before any change, and a power loss keeps any part of what was not forced. */
-final class SimulatedDisk implements LogFiles {
+public final class SimulatedDisk implements LogFiles {
     /** Not an IOException, because a dead process tidies nothing up. */
     static final class Death extends RuntimeException {
         private static final long serialVersionUID = 1;
@@ -44,7 +44,7 @@ final class SimulatedDisk implements LogFiles {
     private final List<Change> unforced = new ArrayList<>();
     private int changesLeft = Integer.MAX_VALUE;
 
-    SimulatedDisk(InstantSource clock) {
+    public SimulatedDisk(InstantSource clock) {
         this.clock = clock;
     }
 
