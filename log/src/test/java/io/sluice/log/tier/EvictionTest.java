@@ -9,11 +9,13 @@ import io.sluice.log.TierConfig;
 import io.sluice.log.TierMark;
 import io.sluice.log.file.LogFiles;
 import io.sluice.log.segment.SegmentFiles;
+import io.sluice.testing.Stubs;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -183,6 +185,20 @@ class EvictionTest {
         rig.tiered.acknowledge(late);
 
         assertThat(rig.log.view().localStartOffset()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aNodeWithTheWrongStoreKeepsItsSegments(boolean wrong) throws IOException {
+        TieredRig follower = new TieredRig();
+        follower.open(follower.files, Stubs.stub(ObjectStore.class, Map.of("isWrong", wrong)));
+        follower.append(40);
+        follower.tiered.roll();
+        follower.tiered.acknowledge(uploaded(40).tiered.mark());
+
+        follower.tiered.evictBefore(Long.MAX_VALUE);
+
+        assertThat(follower.log.view().localStartOffset()).isEqualTo(wrong ? 0 : 40);
     }
 
     @Test

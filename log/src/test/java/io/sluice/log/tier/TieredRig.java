@@ -64,12 +64,16 @@ final class TieredRig {
 
     /** Starts with empty caches. */
     void open(MemoryFiles left) throws IOException {
+        open(left, store);
+    }
+
+    void open(MemoryFiles left, ObjectStore used) throws IOException {
         files = left;
         faults = new FaultyLogFiles(files, 1);
         context = LogContext.of(
                 faults, () -> Instant.ofEpochMilli(nowMs), task -> background.execute(task), LogLimits.DEFAULTS);
         tier = new Tier(
-                store,
+                used,
                 context,
                 new Tier.Settings(
                         Path.of("/data/cache"),
