@@ -66,6 +66,16 @@ class DeadLetterBatchTest {
     }
 
     @Test
+    void aCompactedRecordDoesNotGetTheValueOfTheNextOne() {
+        Record next = new Record(1, 0, null, UTF_8.encode("next"), List.of());
+
+        Record letter = first(batch(BatchBuilder.create().baseOffset(0).add(next).build(), 0, 0));
+
+        assertThat(letter.value()).isNull();
+        assertThat(headers(letter)).last().asString().contains("deleted");
+    }
+
+    @Test
     void aDamagedRecordIsNamedButNotCopied() {
         Record letter = first(batch(records(100).put(100, (byte) 1), 0, 0));
 

@@ -131,6 +131,13 @@ class StateShardTest {
     }
 
     @Test
+    void theDeletionOfAnotherTopicKeepsTheState() {
+        state.shard().topicDeleted(new UUID(8, 9));
+
+        assertThat(summary().startOffset()).isEqualTo(10);
+    }
+
+    @Test
     void atTheMemoryLimitOnlyNewPartitionsAreRefused() {
         state.memoryFull = true;
 
