@@ -7,6 +7,7 @@ import akka.http.javadsl.Http;
 import akka.http.javadsl.HttpsConnectionContext;
 import akka.http.javadsl.model.HttpEntity;
 import akka.http.javadsl.model.HttpHeader;
+import akka.http.javadsl.model.HttpMethod;
 import akka.http.javadsl.model.HttpMethods;
 import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.HttpResponse;
@@ -28,6 +29,7 @@ import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemException;
 import io.sluice.http.route.ProblemKind;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
@@ -148,7 +150,7 @@ public final class OtherNodes {
         return http.singleRequest(sent, tls, settings(), system.classicSystem().log())
                 .exceptionally(failure -> {
                     failed.increment();
-                    throw problem(broker, request.method().value(), failure);
+                    throw problem(broker, request.method(), failure);
                 });
     }
 
@@ -251,8 +253,8 @@ public final class OtherNodes {
                 .asException();
     }
 
-    /** A connection that was refused has done nothing; of anything else nobody knows. */
-    private static RuntimeException problem(int broker, String what, Throwable failure) {
+    /** Clients repeat a request after a 503, so a write gets one only if it cannot have arrived. */
+    private static RuntimeException problem(int broker, HttpMethod method, Throwable failure) {
         Throwable cause = failure;
         while (cause instanceof CompletionException && cause.getCause() != null) {
             cause = cause.getCause();
@@ -264,12 +266,13 @@ public final class OtherNodes {
                     .asException();
         } else if (cause instanceof SSLHandshakeException) {
             return unreachable(broker, "the TLS handshake failed (" + cause.getMessage() + ")");
-        } else if (cause instanceof StreamTcpException) {
+        } else if (cause instanceof StreamTcpException
+                && (method.isSafe() || cause.getCause() instanceof ConnectException)) {
             return unreachable(broker, "the connection failed");
         }
         return Problem.of(
                         ProblemKind.TIMED_OUT,
-                        "Node " + broker + " did not answer the forwarded " + what
+                        "Node " + broker + " did not answer the forwarded " + method.value()
                                 + " request; it may have been carried out.")
                 .asException();
     }
