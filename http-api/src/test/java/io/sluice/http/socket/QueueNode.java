@@ -11,11 +11,13 @@ import io.sluice.http.socket.frame.FrameFormat;
 import io.sluice.http.testing.NodeScript;
 import io.sluice.http.testing.Web;
 import io.sluice.log.ErrorCode;
+import io.sluice.log.batch.BatchBuilder;
 import io.sluice.testing.TokenIssuer;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -150,6 +152,16 @@ final class QueueNode implements BeforeAllCallback, AfterAllCallback {
                         .mapToObj(i -> "{'value':'job " + i + "'}")
                         .toList()
                         .toString());
+    }
+
+    void append(String topic, BatchBuilder batch) throws Exception {
+        ByteBuffer built = batch.build();
+        byte[] body = new byte[built.remaining()];
+        built.get(body);
+        var request = request("root", "/v1/topics/" + topic + "/partitions/0/batches")
+                .header("Content-Type", "application/vnd.sluice.batches")
+                .POST(HttpRequest.BodyPublishers.ofByteArray(body));
+        Web.json(web.send(request), 200);
     }
 
     void configure(String group, String key, String value) {

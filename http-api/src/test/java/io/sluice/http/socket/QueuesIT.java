@@ -11,6 +11,10 @@ import io.sluice.cluster.share.queue.QueueService;
 import io.sluice.cluster.share.queue.Worker;
 import io.sluice.http.route.Json;
 import io.sluice.http.testing.Web;
+import io.sluice.log.batch.BatchBuilder;
+import io.sluice.log.batch.Compression;
+import io.sluice.log.batch.Record;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
@@ -408,5 +412,44 @@ class QueuesIT {
 
             NODE.awaitCounts("left", 1, 0, 1);
         }
+    }
+
+    @Test
+    void recordsBehindABatchThatFillsTheMemoryOfAWorkerWaitAndDoNotCount() throws Exception {
+        NODE.queue("inflated", 0);
+        BatchBuilder batch = BatchBuilder.create().compression(Compression.GZIP);
+        NODE.append("inflated", batch.add(1, null, new byte[8 << 20]));
+        NODE.produce("inflated", 2);
+        var queues = NODE.web.node.service(QueueService.class).queues();
+        Worker worker = queues.open("inflated", List.of("inflated"), false, RecordDecoder.NONE);
+        try {
+            worker.take(3, Worker.MAX_BYTES, 0).toCompletableFuture().get();
+
+            NODE.awaitCounts("inflated", 2, 1, 0);
+        } finally {
+            worker.close();
+        }
+    }
+
+    @Test
+    void aDeadLetterThatItsPartitionRefusesIsNotReportedAsSentBack() throws Exception {
+        // Given a dead letter without a key, whose topic needs one
+        String compacted = "{'name':'strict','partitions':1,'configs':{'cleanup.policy':'compact'}}";
+        Web.json(NODE.post("root", "/v1/topics", compacted), 201);
+        Web.json(NODE.post("root", "/v1/topics", "{'name':'dlq.strict','partitions':1}"), 201);
+        NODE.configure("strict", "errors.deadletterqueue.topic.name", "dlq.strict");
+        List<Record.Header> headers = List.of(
+                origin("group", "strict"), origin("topic", "strict"), origin("partition", "0"), origin("offset", "0"));
+        NODE.append("dlq.strict", BatchBuilder.create().add(1, null, new byte[1], headers));
+
+        // When
+        var response = NODE.post("root", "/v1/queues/strict/redrive", "{'partition':0,'offset':0}");
+
+        // Then
+        assertThat(Web.problem(response, 422, "refused-record").toString()).contains("key");
+    }
+
+    private static Record.Header origin(String name, String value) {
+        return new Record.Header("__dlq.errors." + name, StandardCharsets.UTF_8.encode(value));
     }
 }
