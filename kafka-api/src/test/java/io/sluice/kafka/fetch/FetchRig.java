@@ -3,6 +3,7 @@ package io.sluice.kafka.fetch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.kafka.testing.Broker;
 import io.sluice.kafka.testing.FakePartition;
 import io.sluice.kafka.testing.RawClient;
@@ -35,9 +36,13 @@ abstract class FetchRig {
     RawClient client;
     List<FakePartition> partitions;
 
+    BrokerSettings settings() {
+        return BrokerSettings.defaults();
+    }
+
     @BeforeEach
     void start() throws Exception {
-        broker = new Broker();
+        broker = new Broker(settings());
         partitions = broker.topic("orders", 4);
         client = broker.client();
     }

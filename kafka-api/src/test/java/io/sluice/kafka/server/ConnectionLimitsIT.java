@@ -180,4 +180,14 @@ class ConnectionLimitsIT {
                 .isEqualTo(1);
         assertServed(plain);
     }
+
+    @Test
+    void anIdleConnectionIsClosed() throws IOException {
+        start(Map.of("connections.max.idle.ms", "1"));
+
+        assertThat(connect("CLIENTS").isClosedByBroker()).isTrue();
+
+        assertThat(meters.get("sluice.kafka.connections.idle.closed").counter().count())
+                .isEqualTo(1);
+    }
 }

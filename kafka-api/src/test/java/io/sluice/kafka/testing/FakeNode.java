@@ -104,6 +104,8 @@ public class FakeNode implements Node {
 
     public volatile boolean ready = true;
 
+    public volatile InternalTopics internalTopics = InternalTopics.with(List.of(ShareGroups.TOPIC));
+
     public FakeNode() {
         image.brokers.put(ID, new BrokerInfo(ID, "127.0.0.1", 9092, null, 1));
     }
@@ -307,7 +309,7 @@ public class FakeNode implements Node {
 
     @Override
     public InternalTopics internalTopics() {
-        return InternalTopics.with(List.of(ShareGroups.TOPIC));
+        return internalTopics;
     }
 
     @Override
