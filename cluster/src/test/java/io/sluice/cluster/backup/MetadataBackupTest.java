@@ -4,6 +4,10 @@ package io.sluice.cluster.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sluice.actors.group.GroupAccess;
+import io.sluice.cluster.NodeOptions;
+import io.sluice.cluster.StartupException;
+import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.controller.ControllerRequest;
 import io.sluice.cluster.controller.TieredMetadata;
 import io.sluice.cluster.metadata.ClusterImage;
@@ -12,8 +16,10 @@ import io.sluice.cluster.metadata.Controller.ResourceType;
 import io.sluice.cluster.metadata.ImageSnapshot;
 import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.metadata.MetadataRecord;
+import io.sluice.cluster.metadata.Publishers;
 import io.sluice.cluster.metadata.SecuritySamples;
 import io.sluice.cluster.metadata.TierImage;
+import io.sluice.cluster.service.ServiceContext;
 import io.sluice.log.ErrorCode;
 import io.sluice.log.LogConfig;
 import io.sluice.log.tier.FolderStore;
@@ -167,5 +173,20 @@ class MetadataBackupTest {
         store.put("copy/" + MetadataBackup.KEY, ObjectStore.Content.of(backup()));
 
         assertThatThrownBy(() -> MetadataBackup.read(store, "copy")).hasMessageContaining("belongs to cluster c");
+    }
+
+    @Test
+    void aNodeThatShouldRestoreDoesNotJoinAnotherCluster(@TempDir Path folder) throws IOException {
+        new FolderStore(folder).put("c/" + MetadataBackup.KEY, ObjectStore.Content.of(backup()));
+        var settings = BrokerSettings.parse(Map.of("sluice.tier.store", folder.toString(), "sluice.tier.restore", "true"));
+        var options = NodeOptions.of(settings, Path.of("target", "unused"));
+        var images = Publishers.of(new MetadataRecord.ClusterCreated("other", 8));
+        var node = new ServiceContext(options, null, null, null, images, null, null, null, null, Runnable::run);
+        Restore restore = new Restore(node, () -> null, GroupAccess.NONE, () -> false);
+        restore.prepare(null).toCompletableFuture().join();
+
+        assertThatThrownBy(restore::checkCluster)
+                .isInstanceOf(StartupException.class)
+                .hasMessageContaining("can't restore cluster c, because these nodes are already cluster other");
     }
 }

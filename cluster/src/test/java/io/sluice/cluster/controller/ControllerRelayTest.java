@@ -4,6 +4,7 @@ package io.sluice.cluster.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Behaviors;
@@ -195,6 +196,60 @@ class ControllerRelayTest {
                 .value();
 
         assertThat(error).isEqualTo(ErrorCode.REQUEST_TIMED_OUT);
+    }
+
+    @Test
+    void aRepeatedQuestionIsDecidedOnce() throws Exception {
+        // Given
+        var held = new CompletableFuture<ControllerCommand.Submit<?>>();
+        one.leads(1, holdingTheFirst(held), two);
+        var request = new ControllerRequest.AllocateProducerIds(5);
+        var barrier = new ControllerRequest.AllocateProducerIds(6);
+        var question = new RelayMessage.Question(2, 1, 0, 1, ControllerCodec.encode(request));
+        ActorRef<ControllerRelay.Command> relay = ActorRefResolver.get(cluster.system(1))
+                .resolveActorRef(cluster.system(1).address() + "/system/controller-relay");
+        relay.tell(question);
+
+        // When it comes again before the decision, and after it
+        relay.tell(question);
+        get(one.ask(barrier));
+        answer(get(held));
+        relay.tell(question);
+        get(one.ask(barrier));
+
+        // Then
+        assertThat(one.asked).containsExactly(request, barrier, barrier);
+    }
+
+    @Test
+    void theLateAnswerOfAFormerControllerIsIgnored() throws Exception {
+        // Given
+        var atFormer = new CompletableFuture<ControllerCommand.Submit<?>>();
+        var atCurrent = new CompletableFuture<ControllerCommand.Submit<?>>();
+        one.leads(1, holdingTheFirst(atFormer), two);
+        CompletableFuture<Answer<Long>> result = two.ask(new ControllerRequest.AllocateProducerIds(5));
+        ControllerCommand.Submit<?> stale = get(atFormer);
+        one.directory.clear(one.directory.current());
+        two.leads(2, holdingTheFirst(atCurrent), one);
+        ControllerCommand.Submit<?> current = get(atCurrent);
+
+        // When it answers, and a later message of its node has arrived
+        answer(stale);
+        get(one.ask(new ControllerRequest.AllocateProducerIds(6)));
+
+        // Then
+        assertThat(result).isNotDone();
+        answer(current);
+        assertThat(get(result).value()).isEqualTo(7);
+    }
+
+    private static Consumer<ControllerCommand.Submit<?>> holdingTheFirst(
+            CompletableFuture<ControllerCommand.Submit<?>> held) {
+        return submit -> {
+            if (!held.complete(submit)) {
+                answer(submit);
+            }
+        };
     }
 
     private static <R> R get(CompletableFuture<R> future) throws Exception {

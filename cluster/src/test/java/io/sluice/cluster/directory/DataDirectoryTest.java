@@ -81,4 +81,38 @@ class DataDirectoryTest {
                 .isInstanceOf(StartupException.class)
                 .hasMessageContaining("is a file");
     }
+
+    @Test
+    void anIdentityThatIsNotTextIsNotReplaced() throws Exception {
+        byte[] damaged = {-1, -1};
+        Path file = Files.write(folder.resolve("node.properties"), damaged);
+
+        assertThatThrownBy(() -> DataDirectory.open(folder, 1))
+                .isInstanceOf(StartupException.class)
+                .hasMessageContaining("is damaged");
+        assertThat(file).hasBinaryContent(damaged);
+    }
+
+    @Test
+    void aFailedWriteStopsTheStartAndReleasesTheLock() throws Exception {
+        Path obstacle = Files.createDirectory(folder.resolve("node.properties.new"));
+
+        assertThatThrownBy(() -> DataDirectory.open(folder, 1))
+                .isInstanceOf(StartupException.class)
+                .hasMessageContaining("can't be used");
+
+        Files.delete(obstacle);
+        DataDirectory.open(folder, 1).close();
+    }
+
+    @Test
+    void aClusterIdThatCannotBeStoredStopsTheStart() throws Exception {
+        try (DataDirectory directory = DataDirectory.open(folder, 1)) {
+            Files.createDirectory(folder.resolve("node.properties.new"));
+
+            assertThatThrownBy(() -> directory.joinCluster("abc"))
+                    .isInstanceOf(StartupException.class)
+                    .hasMessageContaining("can't be written");
+        }
+    }
 }

@@ -7,6 +7,7 @@ import akka.actor.Address;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.Cluster;
+import akka.cluster.MemberStatus;
 import com.typesafe.config.ConfigFactory;
 import io.sluice.cluster.membership.ClusterDoor.RefusedException;
 import io.sluice.cluster.node.AkkaConfigs;
@@ -204,6 +205,21 @@ class ClusterDoorIT {
                 .during(Duration.ofSeconds(2))
                 .atMost(Duration.ofSeconds(SECONDS))
                 .until(() -> !entered.isDone() && members(one) == 0);
+    }
+
+    @Test
+    void theYoungerOfTwoMembersWithOneNumberIsRefused() throws Exception {
+        // Given a second process that got in unnoticed, as when both knock at the same moment
+        ActorSystem<Void> one = founded(null);
+        ActorSystem<Void> again = system(1);
+        Cluster.get(again).join(address(one));
+        Awaitility.await().until(() -> Cluster.get(again).selfMember().status().equals(MemberStatus.up()));
+
+        // When, then
+        assertRefused(
+                enter(again, 1, List.of(), List.of(1), null),
+                "broker 1 is already running at 127.0.0.1:"
+                        + address(one).getPort().orElseThrow() + ": choose another node number with --node");
     }
 
     private ActorSystem<Void> founded(String clusterId) throws Exception {

@@ -214,4 +214,14 @@ class CheckedStoreTest {
         assertThat(storeId).isNull();
         assertThat(bucket.objects.keys()).isEmpty();
     }
+
+    @Test
+    void aStoreWithADamagedIdIsNotAdopted() throws IOException {
+        bucket.objects.put("c/store-id", CONTENT);
+
+        assertRefused(store, "c/store-id is damaged");
+
+        assertThat(store.isWrong()).isTrue();
+        assertThat(storeId).isNull();
+    }
 }
