@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.replication;
 
+import io.sluice.log.file.NioLogFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -74,6 +75,7 @@ final class ReplicaJournal implements AutoCloseable {
             writeFully(channel, content.flip());
             channel.force(true);
             Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+ new NioLogFiles().forceDirectory(file.toAbsolutePath().getParent());
         } catch (IOException | RuntimeException failed) {
             channel.close();
             throw failed;

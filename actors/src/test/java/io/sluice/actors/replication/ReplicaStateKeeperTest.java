@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.replication;
 
+import io.sluice.testing.ForcedFiles;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.log.file.DiskReserve;
@@ -24,7 +25,12 @@ class ReplicaStateKeeperTest {
     private final List<Throwable> answers = new ArrayList<>();
 
     @Test
-    void allThatWaitsIsWrittenTogether() throws Exception {
+void aPowerLossCannotBringBackTheJournalOfTheLastRun() throws Exception {
+assertThat(ForcedFiles.whileOpening(() -> ReplicaJournal.open(folder.resolve("replica-state")))).containsSubsequence(folder.resolve("replica-state.new"), folder);
+}
+
+@Test
+void allThatWaitsIsWrittenTogether() throws Exception {
         // Given
         ReplicaStateKeeper keeper =
                 ReplicaStateKeeper.open(folder.resolve("replica-state"), DiskReserve.NONE, tasks::add);

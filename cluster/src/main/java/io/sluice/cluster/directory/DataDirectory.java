@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.directory;
 
+import io.sluice.log.file.NioLogFiles;
 import io.sluice.cluster.StartupException;
 import io.sluice.cluster.metadata.TopicNames;
 import io.sluice.cluster.sharding.EntityIds;
@@ -194,13 +195,7 @@ public final class DataDirectory implements AutoCloseable {
                 + "node.id=" + nodeId + "\n"
                 + "directory.id=" + directoryId + "\n"
                 + (clusterId == null ? "" : "cluster.id=" + clusterId + "\n");
-        Path draft = path.resolve("node.properties.new");
-        Files.writeString(draft, content);
-        Files.move(
-                draft,
-                path.resolve("node.properties"),
-                StandardCopyOption.ATOMIC_MOVE,
-                StandardCopyOption.REPLACE_EXISTING);
+        new NioLogFiles().writeAtomically(path.resolve("node.properties"), StandardCharsets.UTF_8.encode(content), true);
     }
 
     private static String describe(IOException failure) {

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.directory;
 
+import io.sluice.testing.ForcedFiles;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -39,7 +40,12 @@ class DataDirectoryTest {
     }
 
     @Test
-    void isUsedByOneNodeAtATime() throws Exception {
+void itsIdentitySurvivesAPowerLoss() throws Exception {
+assertThat(ForcedFiles.whileOpening(() -> DataDirectory.open(folder, 1))).containsSubsequence(folder.resolve("node.properties.tmp"), folder);
+}
+
+@Test
+void isUsedByOneNodeAtATime() throws Exception {
         // Given
         try (DataDirectory directory = DataDirectory.open(folder, 1)) {
             // When, then
@@ -95,7 +101,7 @@ class DataDirectoryTest {
 
     @Test
     void aFailedWriteStopsTheStartAndReleasesTheLock() throws Exception {
-        Path obstacle = Files.createDirectory(folder.resolve("node.properties.new"));
+        Path obstacle = Files.createDirectory(folder.resolve("node.properties.tmp"));
 
         assertThatThrownBy(() -> DataDirectory.open(folder, 1))
                 .isInstanceOf(StartupException.class)
@@ -108,7 +114,7 @@ class DataDirectoryTest {
     @Test
     void aClusterIdThatCannotBeStoredStopsTheStart() throws Exception {
         try (DataDirectory directory = DataDirectory.open(folder, 1)) {
-            Files.createDirectory(folder.resolve("node.properties.new"));
+            Files.createDirectory(folder.resolve("node.properties.tmp"));
 
             assertThatThrownBy(() -> directory.joinCluster("abc"))
                     .isInstanceOf(StartupException.class)
