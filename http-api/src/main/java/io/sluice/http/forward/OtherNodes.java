@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.forward;
 
+import java.net.NoRouteToHostException;
+import java.net.UnknownHostException;
 import akka.actor.typed.ActorSystem;
 import akka.http.javadsl.ConnectionContext;
 import akka.http.javadsl.Http;
@@ -267,7 +269,7 @@ public final class OtherNodes {
         } else if (cause instanceof SSLHandshakeException) {
             return unreachable(broker, "the TLS handshake failed (" + cause.getMessage() + ")");
         } else if (cause instanceof StreamTcpException
-                && (method.isSafe() || cause.getCause() instanceof ConnectException)) {
+                && (method.isSafe() || neverConnected(cause.getCause()))) {
             return unreachable(broker, "the connection failed");
         }
         return Problem.of(
@@ -276,4 +278,8 @@ public final class OtherNodes {
                                 + " request; it may have been carried out.")
                 .asException();
     }
+
+private static boolean neverConnected(Throwable cause) {
+return cause instanceof ConnectException || cause instanceof NoRouteToHostException || cause instanceof UnknownHostException;
+}
 }
