@@ -10,7 +10,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.sluice.schemas.Json;
 import io.sluice.sql.Limits;
-import io.sluice.sql.Name;
 import io.sluice.sql.Settings;
 import io.sluice.sql.topology.LiveRow;
 import io.sluice.sql.type.Field;
@@ -40,10 +39,6 @@ public record Dialect(boolean asWritten, boolean forJavaScript, Limits limits) {
     static Dialect of(boolean isKsqlDb, Settings settings, Limits limits) {
         return new Dialect(
                 settings.get(Settings.Setting.NAMES).map("as_written"::equals).orElse(!isKsqlDb), !isKsqlDb, limits);
-    }
-
-    String name(Name name) {
-        return asWritten ? name.spelling() : name.text();
     }
 
     List<Field> spelled(List<Field> columns) {
