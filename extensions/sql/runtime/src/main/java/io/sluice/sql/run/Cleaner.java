@@ -85,7 +85,7 @@ public final class Cleaner {
     }
 
     /** The number of an unreadable query is not known, so nothing counts as terminated while there is one. */
-    private static List<String> terminated(Set<String> jobs, Snapshot snapshot) {
+    static List<String> terminated(Set<String> jobs, Snapshot snapshot) {
         Catalog known = snapshot.catalog();
         return jobs.stream()
                 .filter(job -> snapshot.unreadableQueries().isEmpty() && job.matches("\\d{1,18}"))

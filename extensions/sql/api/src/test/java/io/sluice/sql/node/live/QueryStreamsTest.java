@@ -225,6 +225,24 @@ class QueryStreamsTest {
     }
 
     @Test
+    void readersLearnThatTheirRunHasLostARight() {
+        var end = reader();
+        renewed = CompletableFuture.completedFuture(json("{'ended':{'r':{'kind':'forbidden','detail':'No.'}}}"));
+
+        timers.remove().run();
+
+        assertThat(end.join()).isEqualTo("FORBIDDEN No.");
+    }
+
+    @Test
+    void aPositionBeyondTheRowsCannotBeResumed() {
+        topic = Source.failed(new SubscriptionException(SubscriptionException.Code.OFFSET_OUT_OF_RANGE, "beyond"));
+
+        assertThat(open(EARLIEST, "{'run':'r'}", OptionalLong.of(9)).join())
+                .isEqualTo("RUN_GONE The live query has no row at this position.");
+    }
+
+    @Test
     void readersEndWhenTheProcessStaysSilent() {
         var end = reader();
         renewed = CompletableFuture.failedFuture(new IllegalStateException("down"));
