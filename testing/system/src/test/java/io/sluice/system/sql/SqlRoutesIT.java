@@ -393,6 +393,70 @@ class SqlRoutesIT {
         }
     }
 
+    @Test
+    void aLookupLeavesOutDeletedAndKeylessRows() throws Exception {
+        // The stream creates the topic, because the compacted one of a table takes no record without a key.
+        ksql("CREATE STREAM moves (k STRING KEY, n INT)" + WITH.formatted("stock") + table("stock", 1))
+                .ok();
+        try (var producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", node.bootstrap()), new StringSerializer(), new StringSerializer())) {
+            producer.send(new ProducerRecord<>("stock", "a", "{\"n\": 1}")).get();
+            producer.send(new ProducerRecord<>("stock", "b", "{\"n\": 2}")).get();
+            producer.send(new ProducerRecord<>("stock", "{\"n\": 3}")).get();
+            producer.send(new ProducerRecord<>("stock", "a", null)).get();
+        }
+
+        assertThat(rows("SELECT n FROM stock;")).containsExactly("[2]");
+    }
+
+    @Test
+    void nothingIsInsertedAfterAnUnreadableLine() {
+        ksql("CREATE STREAM torn (n INT)" + WITH.formatted("torn")).ok();
+
+        Response acks = post("/inserts-stream", "{'target': 'torn'}\n{'n': 1}\n{'n':\n" + "{'n': 2}\n".repeat(150));
+
+        assertThat(acks.body().replace('"', '\''))
+                .hasLineCount(2)
+                .containsSubsequence("'status':'ok','seq':0", "'status':'error','seq':1");
+        assertThat(rows("SELECT n FROM torn;")).containsExactly("[1]");
+    }
+
+    @Test
+    void theRoutesForRowsRunNoOtherStatement() {
+        ksql("CREATE STREAM spared (n INT)" + WITH.formatted("spared")).ok();
+
+        assertThat(post("/inserts-stream", "{'target': 'spared; DROP STREAM spared'}")
+                        .body())
+                .contains("The target must be the name");
+        assertThat(live("DROP STREAM spared;")).contains("Only SELECT and PRINT");
+        assertThat(live("SELECT n FROM spared; DROP STREAM spared;")).contains("there are 2 statements");
+
+        ksql("DESCRIBE spared;").ok();
+    }
+
+    @Test
+    void aFailedAssertionStopsItsScript() {
+        ksql("CREATE STREAM guarded (n INT)" + WITH.formatted("guarded")).ok();
+
+        Response response = ksql("ASSERT TOPIC 'backup' TIMEOUT 1 MILLISECONDS; DROP STREAM guarded DELETE TOPIC;");
+
+        assertThat(response.body()).contains("The topic backup does not exist");
+        ksql("DESCRIBE guarded;").ok();
+    }
+
+    @Test
+    void aBrowserThatReconnectsGetsNoRowOfALookupTwice() {
+        ksql("CREATE STREAM once (n INT)" + WITH.formatted("once") + "INSERT INTO once VALUES (7);")
+                .ok();
+        String select = "{'sql': 'SELECT n FROM once;'}";
+
+        assertThat(post("/v1/sql/events", select).body()).containsSubsequence("id: lookup", "[7]", "id: end");
+        assertThat(post("/v1/sql/events", select, "Last-Event-ID", "lookup").status())
+                .isEqualTo(410);
+        assertThat(post("/v1/sql/events", select, "Last-Event-ID", "end").status())
+                .isEqualTo(204);
+    }
+
     private static String table(String name, int partitions) {
         return "CREATE TABLE %s (k STRING PRIMARY KEY, n INT) WITH (kafka_topic = '%<s', partitions = %d, value_format = 'JSON');"
                 .formatted(name, partitions);

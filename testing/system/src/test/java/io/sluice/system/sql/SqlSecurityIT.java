@@ -19,6 +19,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.util.Base64;
@@ -69,6 +70,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SqlSecurityIT {
     private static final String PLAIN = "org.apache.kafka.common.security.plain.PlainLoginModule required ";
     private static final String PREFIX = "_sluice_sql_";
+    private static final HttpClient HTTP = HttpClient.newHttpClient();
 
     @TempDir
     static Path data;
@@ -130,6 +132,52 @@ class SqlSecurityIT {
                 .isEqualTo(401);
         assertThat(node.send("POST", "/ksql", Map.of("ksql", "SHOW STREAMS;")).status())
                 .isEqualTo(401);
+    }
+
+    @Test
+    void aQueryThatInsertsNeedsTheRightsOnBothSides() throws Exception {
+        run("root", stream("ledger") + stream("bob_own"));
+        grant(onTopic("bob", DESCRIBE, "ledger"));
+
+        assertForbidden("bob", "INSERT INTO bob_own SELECT * FROM ledger;", "READ");
+        assertForbidden("bob", "INSERT INTO ledger SELECT * FROM bob_own;", "WRITE");
+    }
+
+    @Test
+    void aRefusalShowsNoColumnOfAHiddenStream() {
+        assertForbidden("cy", "EXPLAIN " + count("cy_plan", "ann_in"), "READ");
+        assertThat(List.of("ALTER STREAM ann_in ADD COLUMN n INT;", "INSERT INTO ann_in SELECT * FROM ann_in;"))
+                .allSatisfy(text -> assertThat(sql("cy", text).body()).contains("There is no stream or table ANN_IN"));
+    }
+
+    @Test
+    void onlyItsUserSeesTheStatusOfACommand() {
+        send("bob", "POST", "/ksql", Map.of("ksql", stream("bob_new"))).ok();
+
+        assertThat(send("bob", "GET", "/status", null).ok().toString()).contains("stream/BOB_NEW/create");
+        assertThat(send("cy", "GET", "/status", null).ok().toString()).doesNotContain("BOB_NEW");
+        assertThat(send("cy", "GET", "/status/stream/BOB_NEW/create", null).status())
+                .isEqualTo(404);
+    }
+
+    @Test
+    void onlyItsUserClosesALiveQuery() throws Exception {
+        try (Stream<String> lines = print("ann", "/query-stream", "").body()) {
+            JsonNode header = ConnectNode.JSON.readTree(lines.iterator().next());
+            Map<String, JsonNode> id = Map.of("queryId", header.get("queryId"));
+
+            assertThat(send("wild", "POST", "/close-query", id).status()).isEqualTo(400);
+            assertThat(send("ann", "POST", "/close-query", id).status()).isEqualTo(200);
+        }
+    }
+
+    @Test
+    void onlyItsUserSharesOrResumesARun() throws Exception {
+        String id = firstEventId("");
+
+        assertThat(firstEventId("")).isEqualTo(id);
+        assertThat(firstEventId(id)).isEqualTo(id);
+        assertThat(print("wild", "/v1/sql/events", id).statusCode()).isEqualTo(410);
     }
 
     @Test
@@ -382,6 +430,24 @@ class SqlSecurityIT {
             await().untilAsserted(
                             () -> assertThat(ask.apply("SELECT * FROM counted")).contains("[[\"pen\",1]]"));
         }
+    }
+
+    private static String firstEventId(String last) throws Exception {
+        try (Stream<String> lines = print("ann", "/v1/sql/events", last).body()) {
+            return lines.filter(line -> line.startsWith("id: "))
+                    .findFirst()
+                    .orElseThrow()
+                    .substring("id: ".length());
+        }
+    }
+
+    private static HttpResponse<Stream<String>> print(String user, String path, String lastEventId) throws Exception {
+        HttpRequest request = HttpRequest.newBuilder(URI.create(node.http() + path))
+                .version(HttpClient.Version.HTTP_1_1)
+                .headers("Authorization", basic(user), "Content-Type", "application/json", "Last-Event-ID", lastEventId)
+                .POST(BodyPublishers.ofString("{\"sql\": \"PRINT 'ann_in' FROM BEGINNING;\"}"))
+                .build();
+        return HTTP.send(request, BodyHandlers.ofLines());
     }
 
     /** The sum of its series. */
