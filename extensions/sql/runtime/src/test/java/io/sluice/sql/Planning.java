@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import org.apache.kafka.clients.admin.NewTopic;
 
 /** A catalog without a broker and without running queries. A topic's name ends with its number of partitions. */
 public final class Planning {
@@ -51,7 +52,7 @@ public final class Planning {
     };
 
     private final Limits limits;
-    private final Map<String, Integer> created = new HashMap<>();
+    private final Map<String, NewTopic> created = new HashMap<>();
     private final List<String> warnings = new ArrayList<>();
     private Catalog catalog = Catalog.EMPTY;
 
@@ -60,9 +61,14 @@ public final class Planning {
     }
 
     private OptionalInt partitions(String topic) {
-        Integer count =
-                topic.matches("[a-z]+[1-9]") ? (Integer) (topic.charAt(topic.length() - 1) - '0') : created.get(topic);
-        return count == null ? OptionalInt.empty() : OptionalInt.of(count);
+        if (topic.matches("[a-z]+[1-9]")) {
+            return OptionalInt.of(topic.charAt(topic.length() - 1) - '0');
+        }
+        return created.containsKey(topic) ? OptionalInt.of(created.get(topic).numPartitions()) : OptionalInt.empty();
+    }
+
+    Map<String, String> settingsOf(String topic) {
+        return created.get(topic).configs();
     }
 
     Catalog catalog() {
@@ -106,7 +112,7 @@ public final class Planning {
                 catalog, Settings.DEFAULT, this::partitions, new Formats(EMPTY, limits), limits, warnings::add);
         if (statement instanceof Statement.Definition definition) {
             Change change = Definitions.apply(definition, context, new Origin("", "", ""));
-            change.createTopic().ifPresent(topic -> created.put(topic.name(), topic.numPartitions()));
+            change.createTopic().ifPresent(topic -> created.put(topic.name(), topic));
             change.started()
                     .ifPresent(query -> Topologies.persistent(
                             query.plan(),
