@@ -150,6 +150,7 @@ class LossyValuesTest {
             PROTOBUF_NOSR | | INT | 08ffffffffffffffffff01 | -1
             PROTOBUF_NOSR | | BOOLEAN | 0802 | error
             DELIMITED | | STRING | e4 | error
+            KAFKA | | INT | 0000000000000001 | error
             KAFKA | | STRING | e4 | error
             KAFKA | | STRING | efbfbd | \uFFFD
             """)
@@ -157,6 +158,25 @@ class LossyValuesTest {
         byte[] data = HexFormat.of().parseHex((field == null ? "" : "0000000000") + hex);
 
         assertThat(read(format, field, type, data)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            AVRO | {"type":"fixed","name":"F","size":3,"logicalType":"decimal","precision":4,"scale":1} | DECIMAL(4, 1) | -0.2 | fffffe
+            AVRO | {"type":"fixed","name":"F","size":3,"logicalType":"decimal","precision":4,"scale":1} | DECIMAL(4, 1) | 12.8 | 000080
+            PROTOBUF | sint32 | INT | -2147483648 | 0008ffffffff0f
+            PROTOBUF | sint64 | BIGINT | -2 | 000803
+            PROTOBUF | sfixed32 | INT | -2 | 000dfeffffff
+            PROTOBUF | fixed32 | BIGINT | 4294967294 | 000dfeffffff
+            """)
+    void aNumberKeepsItsSign(String format, String field, String type, String value, String hex) {
+        Source source = stream(format, type);
+        RowWriter writer = formats(format, field).of(source.value().format()).writer(source.valueLayout());
+
+        byte[] data = writer.write(new Object[] {TopicText.parse(value, column(source))}, 0);
+
+        assertThat(HexFormat.of().formatHex(data)).isEqualTo("0000000000" + hex);
+        assertThat(read(format, field, type, data)).isEqualTo(value);
     }
 
     @ParameterizedTest
@@ -184,6 +204,8 @@ class LossyValuesTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             AVRO | "float" | DOUBLE | 1e39 | does not fit
             AVRO | {"type":"long","logicalType":"timestamp-micros"} | DATE | 1 | cannot be written as TIMESTAMP
+            AVRO | {"type":"long","logicalType":"timestamp-micros"} | TIMESTAMP | 9223372036854776 | does not fit
+            AVRO | {"type":"fixed","name":"F","size":2} | BYTES | AQ== | needs 2 bytes
             PROTOBUF | float | DOUBLE | 1e39 | does not fit
             PROTOBUF | uint32 | BIGINT | -1 | does not fit
             PROTOBUF | Struct | STRING | [] | must be an object

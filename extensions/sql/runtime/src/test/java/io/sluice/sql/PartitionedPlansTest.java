@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.apache.kafka.streams.TestInputTopic;
 import org.apache.kafka.streams.Topology;
 import org.apache.kafka.streams.TopologyTestDriver;
 import org.apache.kafka.streams.test.TestRecord;
@@ -70,6 +71,30 @@ class PartitionedPlansTest {
                     .map(TestRecord::timestamp)
                     .containsExactly(5L);
             assertThat(counters.counts()).isEqualTo(new Counts(0, 0, 1, Map.of("future", 1L)));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            LEFT | l.k | {"A":"p","B":null} {"A":"p","B":1} {"A":"q","B":2}
+            RIGHT | r.k | {"A":"p","B":1} {"A":null,"B":2} {"A":"q","B":2}
+            """)
+    void anOuterJoinKeepsTheUnmatchedRowsOfItsSide(String side, String key, String rows) {
+        try (TopologyTestDriver driver =
+                driver("SELECT %s, a, b FROM l %s JOIN r WITHIN 10 MILLISECONDS ON l.k = r.k".formatted(key, side), 0)) {
+            TestInputTopic<String, String> left =
+                    driver.createInputTopic("l2", new StringSerializer(), new StringSerializer());
+            TestInputTopic<String, String> right =
+                    driver.createInputTopic("r2", new StringSerializer(), new StringSerializer());
+
+            left.pipeInput("x", "{\"a\":\"p\"}", 0L);
+            right.pipeInput("x", "{\"b\":1}", 5L);
+            right.pipeInput("x", "{\"b\":2}", 100L);
+            left.pipeInput("x", "{\"a\":\"q\"}", 105L);
+
+            assertThat(driver.createOutputTopic("O", new StringDeserializer(), new StringDeserializer())
+                            .readValuesToList())
+                    .containsExactly(rows.split(" ", -1));
         }
     }
 
