@@ -75,7 +75,7 @@ final class ReplicaJournal implements AutoCloseable {
             writeFully(channel, content.flip());
             channel.force(true);
             Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
- new NioLogFiles().forceDirectory(file.toAbsolutePath().getParent());
+            new NioLogFiles().forceDirectory(file.toAbsolutePath().getParent());
         } catch (IOException | RuntimeException failed) {
             channel.close();
             throw failed;

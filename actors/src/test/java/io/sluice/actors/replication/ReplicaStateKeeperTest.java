@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.replication;
 
-import io.sluice.testing.ForcedFiles;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.log.file.DiskReserve;
+import io.sluice.testing.ForcedFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -25,12 +25,13 @@ class ReplicaStateKeeperTest {
     private final List<Throwable> answers = new ArrayList<>();
 
     @Test
-void aPowerLossCannotBringBackTheJournalOfTheLastRun() throws Exception {
-assertThat(ForcedFiles.whileOpening(() -> ReplicaJournal.open(folder.resolve("replica-state")))).containsSubsequence(folder.resolve("replica-state.new"), folder);
-}
+    void aPowerLossCannotBringBackTheJournalOfTheLastRun() throws Exception {
+        assertThat(ForcedFiles.whileOpening(() -> ReplicaJournal.open(folder.resolve("replica-state"))))
+                .containsSubsequence(folder.resolve("replica-state.new"), folder);
+    }
 
-@Test
-void allThatWaitsIsWrittenTogether() throws Exception {
+    @Test
+    void allThatWaitsIsWrittenTogether() throws Exception {
         // Given
         ReplicaStateKeeper keeper =
                 ReplicaStateKeeper.open(folder.resolve("replica-state"), DiskReserve.NONE, tasks::add);

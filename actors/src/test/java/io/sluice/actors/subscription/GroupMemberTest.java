@@ -42,7 +42,8 @@ class GroupMemberTest implements GroupAccess {
 
     private GroupResponse answer(GroupRequest<?> request) {
         if (request instanceof GroupRequest.Join join) {
-            var me = new GroupResponse.JoinedMember("me", null, join.protocols().get(0).metadata());
+            var me = new GroupResponse.JoinedMember(
+                    "me", null, join.protocols().get(0).metadata());
             return new GroupResponse.Joined(
                     ErrorCode.NONE, ++generation, "consumer", "range", "me", false, "me", List.of(me));
         } else if (request instanceof GroupRequest.Commit commit) {

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.directory;
 
-import io.sluice.log.file.NioLogFiles;
 import io.sluice.cluster.StartupException;
 import io.sluice.cluster.metadata.TopicNames;
 import io.sluice.cluster.sharding.EntityIds;
 import io.sluice.cluster.sharding.PartitionFolders;
 import io.sluice.log.file.DiskReserve;
+import io.sluice.log.file.NioLogFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
@@ -14,7 +14,6 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Properties;
 import java.util.UUID;
@@ -195,7 +194,8 @@ public final class DataDirectory implements AutoCloseable {
                 + "node.id=" + nodeId + "\n"
                 + "directory.id=" + directoryId + "\n"
                 + (clusterId == null ? "" : "cluster.id=" + clusterId + "\n");
-        new NioLogFiles().writeAtomically(path.resolve("node.properties"), StandardCharsets.UTF_8.encode(content), true);
+        new NioLogFiles()
+                .writeAtomically(path.resolve("node.properties"), StandardCharsets.UTF_8.encode(content), true);
     }
 
     private static String describe(IOException failure) {

@@ -215,7 +215,12 @@ public final class NodeStart {
             ActorSystem<Void> system = ActorSystem.create(
                     Behaviors.empty(),
                     "sluice",
-                    ports.akkaSetup(AkkaConfig.of(options.settings(), options.settings().cluster().listen().host(), port.port()), port));
+                    ports.akkaSetup(
+                            AkkaConfig.of(
+                                    options.settings(),
+                                    options.settings().cluster().listen().host(),
+                                    port.port()),
+                            port));
             port.relayTo(system);
             return system;
         } catch (RuntimeException failure) {

@@ -126,8 +126,8 @@ final class PeriodicTasks {
         List<Runnable> group = tasks.computeIfAbsent(interval, first -> new CopyOnWriteArrayList<>());
         group.add(task);
         if (group.size() == 1) {
-            tickers.add(repeat(
-                    parts.system.classicSystem().scheduler(), parts.system.executionContext(), interval, group));
+            tickers.add(
+                    repeat(parts.system.classicSystem().scheduler(), parts.system.executionContext(), interval, group));
         }
     }
 

@@ -178,7 +178,8 @@ class MetadataBackupTest {
     @Test
     void aNodeThatShouldRestoreDoesNotJoinAnotherCluster(@TempDir Path folder) throws IOException {
         new FolderStore(folder).put("c/" + MetadataBackup.KEY, ObjectStore.Content.of(backup()));
-        var settings = BrokerSettings.parse(Map.of("sluice.tier.store", folder.toString(), "sluice.tier.restore", "true"));
+        var settings =
+                BrokerSettings.parse(Map.of("sluice.tier.store", folder.toString(), "sluice.tier.restore", "true"));
         var options = NodeOptions.of(settings, Path.of("target", "unused"));
         var images = Publishers.of(new MetadataRecord.ClusterCreated("other", 8));
         var node = new ServiceContext(options, null, null, null, images, null, null, null, null, Runnable::run);

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.directory;
 
-import io.sluice.testing.ForcedFiles;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.cluster.StartupException;
+import io.sluice.testing.ForcedFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.UUID;
@@ -40,12 +40,13 @@ class DataDirectoryTest {
     }
 
     @Test
-void itsIdentitySurvivesAPowerLoss() throws Exception {
-assertThat(ForcedFiles.whileOpening(() -> DataDirectory.open(folder, 1))).containsSubsequence(folder.resolve("node.properties.tmp"), folder);
-}
+    void itsIdentitySurvivesAPowerLoss() throws Exception {
+        assertThat(ForcedFiles.whileOpening(() -> DataDirectory.open(folder, 1)))
+                .containsSubsequence(folder.resolve("node.properties.tmp"), folder);
+    }
 
-@Test
-void isUsedByOneNodeAtATime() throws Exception {
+    @Test
+    void isUsedByOneNodeAtATime() throws Exception {
         // Given
         try (DataDirectory directory = DataDirectory.open(folder, 1)) {
             // When, then

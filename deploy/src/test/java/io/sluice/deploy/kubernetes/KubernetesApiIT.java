@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.deploy.kubernetes;
 
-import io.sluice.testing.OwnThread;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.deploy.process.Distribution;
 import io.sluice.deploy.process.Distribution.Running;
+import io.sluice.testing.OwnThread;
 import io.sluice.testing.Patience;
 import io.sluice.testing.Requirement;
 import io.sluice.testing.ReservedPorts;
@@ -122,13 +122,16 @@ class KubernetesApiIT {
                 + " -D sluice.cluster.minority.grace.ms=" + Patience.WITHIN.toMillis()
                 + " -D sluice.cluster.discovery.selector=app.kubernetes.io/instance=orders"
                 + " -D sluice.cluster.discovery.credentials=" + api.credentials();
-        return CompletableFuture.supplyAsync(() -> {
-            try {
-                return Distribution.start(folder.resolve("data-" + ordinal), api.environment(), arguments.split(" "));
-            } catch (Exception failed) {
-                throw new IllegalStateException(failed);
-            }
-        }, OwnThread::start);
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    try {
+                        return Distribution.start(
+                                folder.resolve("data-" + ordinal), api.environment(), arguments.split(" "));
+                    } catch (Exception failed) {
+                        throw new IllegalStateException(failed);
+                    }
+                },
+                OwnThread::start);
     }
 
     /** An address of its own, where nobody listens yet. */

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.deploy.process;
 
-import io.sluice.testing.QuickJvm;
-import io.sluice.testing.OwnThread;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.testing.OwnThread;
+import io.sluice.testing.QuickJvm;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -72,8 +72,10 @@ public final class Distribution {
         List<String> words = new ArrayList<>(List.of(launcher().toString()));
         words.addAll(List.of(arguments));
         Process process = launch(words, environment);
-        CompletableFuture<byte[]> out = CompletableFuture.supplyAsync(() -> drain(process.getInputStream()), OwnThread::start);
-        CompletableFuture<byte[]> err = CompletableFuture.supplyAsync(() -> drain(process.getErrorStream()), OwnThread::start);
+        CompletableFuture<byte[]> out =
+                CompletableFuture.supplyAsync(() -> drain(process.getInputStream()), OwnThread::start);
+        CompletableFuture<byte[]> err =
+                CompletableFuture.supplyAsync(() -> drain(process.getErrorStream()), OwnThread::start);
         try (OutputStream in = process.getOutputStream()) {
             in.write(stdin);
         } catch (IOException brokenPipe) {
@@ -118,7 +120,8 @@ public final class Distribution {
     private static Process launch(List<String> words, Map<String, String> environment) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(words);
         builder.environment().putAll(environment);
-        builder.environment().compute("SLUICE_JAVA_OPTS", (name, options) -> QuickJvm.withCoverage(options == null ? "" : options));
+        builder.environment()
+                .compute("SLUICE_JAVA_OPTS", (name, options) -> QuickJvm.withCoverage(options == null ? "" : options));
         return builder.start();
     }
 

@@ -47,13 +47,14 @@ class LibraryInternalsIT {
             "akka\\.(.*\\.(impl|internal)\\.|remote\\.(Remote|artery\\.(?!tcp\\.SSL))|actor\\.SchedulerException)");
 
     /** The interfaces for headers have no other implementation, and the generated messages extend the hash collections. */
-    private static final Pattern KAFKA =
-            Pattern.compile("org\\.apache\\.kafka\\.(?!common\\.header)(.*\\.[iI]nternal|common\\.requests\\.|common\\.utils\\.(?!(Bytes|Time|Utils|ImplicitLinkedHash.*)$))");
+    private static final Pattern KAFKA = Pattern.compile(
+            "org\\.apache\\.kafka\\.(?!common\\.header)(.*\\.[iI]nternal|common\\.requests\\.|common\\.utils\\.(?!(Bytes|Time|Utils|ImplicitLinkedHash.*)$))");
 
     private static final Pattern OTHER_HELPERS = Pattern.compile("org\\.apache\\.kafka\\.common\\.utils\\.Utils\\."
-        + "(?!(delete|entriesWithPrefix|murmur2|newInstance|sleep|toArray|toPositive|wrapNullable)\\()");
+            + "(?!(delete|entriesWithPrefix|murmur2|newInstance|sleep|toArray|toPositive|wrapNullable)\\()");
 
-    private static final Pattern CONNECT_RUNTIME = Pattern.compile("org\\.apache\\.kafka\\.connect\\.(runtime|util)\\.");
+    private static final Pattern CONNECT_RUNTIME =
+            Pattern.compile("org\\.apache\\.kafka\\.connect\\.(runtime|util)\\.");
 
     @Test
     void onlyTheKnownClassesUseInternals() throws IOException {
@@ -64,7 +65,10 @@ class LibraryInternalsIT {
                     .filter(used -> isInternal(used, user))
                     .forEach(used -> uses.add(topLevelName(user) + " " + topLevelName(used)));
             user.getMethodCallsFromSelf().stream()
-                    .filter(call -> call.getName().equals("setAccessible") || OTHER_HELPERS.matcher(call.getTarget().getFullName()).lookingAt()
+                    .filter(call -> call.getName().equals("setAccessible")
+                            || OTHER_HELPERS
+                                    .matcher(call.getTarget().getFullName())
+                                    .lookingAt()
                             || call.getTarget().isAnnotatedWith("akka.annotation.InternalApi"))
                     .forEach(call -> uses.add(topLevelName(user) + " " + call.getName()));
         }

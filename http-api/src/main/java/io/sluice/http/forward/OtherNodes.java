@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.forward;
 
-import java.net.NoRouteToHostException;
-import java.net.UnknownHostException;
 import akka.actor.typed.ActorSystem;
 import akka.http.javadsl.ConnectionContext;
 import akka.http.javadsl.Http;
@@ -33,6 +31,8 @@ import io.sluice.http.route.ProblemKind;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
+import java.net.NoRouteToHostException;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -268,8 +268,7 @@ public final class OtherNodes {
                     .asException();
         } else if (cause instanceof SSLHandshakeException) {
             return unreachable(broker, "the TLS handshake failed (" + cause.getMessage() + ")");
-        } else if (cause instanceof StreamTcpException
-                && (method.isSafe() || neverConnected(cause.getCause()))) {
+        } else if (cause instanceof StreamTcpException && (method.isSafe() || neverConnected(cause.getCause()))) {
             return unreachable(broker, "the connection failed");
         }
         return Problem.of(
@@ -279,7 +278,9 @@ public final class OtherNodes {
                 .asException();
     }
 
-private static boolean neverConnected(Throwable cause) {
-return cause instanceof ConnectException || cause instanceof NoRouteToHostException || cause instanceof UnknownHostException;
-}
+    private static boolean neverConnected(Throwable cause) {
+        return cause instanceof ConnectException
+                || cause instanceof NoRouteToHostException
+                || cause instanceof UnknownHostException;
+    }
 }

@@ -237,8 +237,8 @@ class SocketIT {
     @Test
     void aMessageThatIsTooLongClosesTheSocket() throws Exception {
         // Given
-        try (TestSocket socket = new TestSocket(
-                server(SocketLimits.withMaxBytes(100, 100)).uri(), FrameFormat.JSON)) {
+        try (TestSocket socket =
+                new TestSocket(server(SocketLimits.withMaxBytes(100, 100)).uri(), FrameFormat.JSON)) {
             // When
             socket.socket.sendText("x".repeat(101), true).join();
 

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.socket;
 
-import io.sluice.testing.OwnThread;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -19,6 +18,7 @@ import io.sluice.cluster.security.acl.Operation;
 import io.sluice.cluster.security.acl.Resource;
 import io.sluice.http.testing.Web;
 import io.sluice.log.ErrorCode;
+import io.sluice.testing.OwnThread;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -190,11 +190,15 @@ class SocketRightsIT {
                 .toCompletableFuture()
                 .join();
         NODE.produce("mine", 1);
-        var deleted = CompletableFuture.runAsync(() -> {
-            await().until(() ->
-                    NODE.get("/v1/topics/mine/partitions/0/records").get("end").asInt() == 2);
-            NODE.controller().alterUsers(List.of(Controller.UserChange.delete("fay", ScramMechanism.SHA_256)));
-        }, OwnThread::start);
+        var deleted = CompletableFuture.runAsync(
+                () -> {
+                    await().until(() -> NODE.get("/v1/topics/mine/partitions/0/records")
+                                    .get("end")
+                                    .asInt()
+                            == 2);
+                    NODE.controller().alterUsers(List.of(Controller.UserChange.delete("fay", ScramMechanism.SHA_256)));
+                },
+                OwnThread::start);
 
         List<String> output = NODE.script("fay", """
     const fay = { user: 'fay', password: 'pässword' };

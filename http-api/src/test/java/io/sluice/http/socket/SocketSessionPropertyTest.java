@@ -33,8 +33,7 @@ class SocketSessionPropertyTest {
         private final Random random;
         private final String where;
         private final List<SocketEffect> effects = new ArrayList<>();
-        private final SocketSession session =
-                new SocketSession(SocketLimits.withMaxBytes(1000, 50), this::take);
+        private final SocketSession session = new SocketSession(SocketLimits.withMaxBytes(1000, 50), this::take);
 
         /** The engine: null if no subscription runs. */
         private Map<Integer, Long> engine;

@@ -143,7 +143,9 @@ class GuardsTest {
 
         TopicGuards.create(withSqlAndClusterRight(7, CREATE), request);
 
-        assertThat(request.topics().valuesList()).extracting(CreatableTopic::name).containsExactly("orders");
+        assertThat(request.topics().valuesList())
+                .extracting(CreatableTopic::name)
+                .containsExactly("orders");
     }
 
     @Test
@@ -176,6 +178,8 @@ class GuardsTest {
 
         var verdict = GroupGuards.list(withSqlAndClusterRight(5, DESCRIBE), new ListGroupsRequestData());
 
-        assertThat(verdict.applyTo(served).groups()).extracting(ListedGroup::groupId).containsExactly("billing");
+        assertThat(verdict.applyTo(served).groups())
+                .extracting(ListedGroup::groupId)
+                .containsExactly("billing");
     }
 }

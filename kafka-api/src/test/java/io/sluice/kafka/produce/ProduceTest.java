@@ -337,7 +337,8 @@ class ProduceTest {
 
     @Test
     void aRequestBeyondTheMemoryOfItsConnectionWaitsForTheOneBefore() throws Exception {
-        try (Broker small = new Broker(BrokerSettings.parse(Map.of("sluice.connection.inflight.max.bytes", "1048576")));
+        try (Broker small =
+                        new Broker(BrokerSettings.parse(Map.of("sluice.connection.inflight.max.bytes", "1048576")));
                 RawClient producer = small.client()) {
             FakePartition partition = small.topic("orders", 1).get(0);
             partition.stalled = true;

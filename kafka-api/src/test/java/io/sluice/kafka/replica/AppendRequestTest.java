@@ -33,6 +33,7 @@ class AppendRequestTest {
 
         request.write(bytes, 1);
 
-        assertThat(AppendRequest.read(head, new WireReader(bytes.skipBytes(head.sizeInBytes())))).isEqualTo(request);
+        assertThat(AppendRequest.read(head, new WireReader(bytes.skipBytes(head.sizeInBytes()))))
+                .isEqualTo(request);
     }
 }

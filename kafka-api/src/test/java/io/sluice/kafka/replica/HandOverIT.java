@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.replica;
 
-import io.sluice.testing.OwnThread;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.kafka.testing.Cluster;
 import io.sluice.kafka.testing.Cluster.Member;
+import io.sluice.testing.OwnThread;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +45,8 @@ class HandOverIT {
                     .boxed()
                     .toList();
             assertThat(led).as("led by the node that is to stop").isNotEmpty();
-            CompletableFuture<Void> load = CompletableFuture.runAsync(() -> produce(cluster.bootstrap(), over), OwnThread::start);
+            CompletableFuture<Void> load =
+                    CompletableFuture.runAsync(() -> produce(cluster.bootstrap(), over), OwnThread::start);
 
             // When
             stopping.node().handOver().toCompletableFuture().get(90, TimeUnit.SECONDS);

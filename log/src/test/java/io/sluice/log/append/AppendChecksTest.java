@@ -256,7 +256,8 @@ class AppendChecksTest {
         BatchBuilder plain = records(1).producer(7, (short) 1, 0);
         BatchBuilder older = records(1).producer(7, (short) 0, 0).transactional();
         for (BatchBuilder first : List.of(plain, older)) {
-            ByteBuffer later = records(1).producer(7, (short) 1, 1).transactional().build();
+            ByteBuffer later =
+                    records(1).producer(7, (short) 1, 1).transactional().build();
 
             assertRefused(client(together(first.build(), later)), ErrorCode.INVALID_RECORD, "same transaction");
         }

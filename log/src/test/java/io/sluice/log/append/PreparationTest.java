@@ -74,7 +74,10 @@ class PreparationTest {
     }
 
     private static ByteBuffer twoBatches() {
-        return ByteBuffer.allocate(1_000).put(batch(0).build()).put(batch(1).build()).flip();
+        return ByteBuffer.allocate(1_000)
+                .put(batch(0).build())
+                .put(batch(1).build())
+                .flip();
     }
 
     private static void assertRejected(AppendResult result, ErrorCode error) {

@@ -306,7 +306,8 @@ class LogCompactionTest {
     void aBatchLargerThanTheBuffersSurvivesCompactionAndRecovery() throws Exception {
         // Given
         CompactedLog log = log(4 << 20, 1, PLENTY);
-        ByteBuffer large = BatchBuilder.create().add(1, bytes("large"), new byte[1 << 20]).build();
+        ByteBuffer large =
+                BatchBuilder.create().add(1, bytes("large"), new byte[1 << 20]).build();
         for (ByteBuffer batch : List.of(plain("a"), plain("a"), large, plain("b"))) {
             log.log.prepare(batch, AppendOrigin.COORDINATOR, 1);
         }

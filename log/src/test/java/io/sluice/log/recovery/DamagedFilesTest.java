@@ -47,8 +47,12 @@ class DamagedFilesTest {
                 assertThat(steps).isLessThan(100);
             }
 
-            assertThat(offsets(open(files.afterProcessDeath()))).as("killed at step %d", steps).containsExactly(0L);
-            assertThat(offsets(open(files.afterPowerLoss(random)))).as("no power at step %d", steps).containsExactly(0L);
+            assertThat(offsets(open(files.afterProcessDeath())))
+                    .as("killed at step %d", steps)
+                    .containsExactly(0L);
+            assertThat(offsets(open(files.afterPowerLoss(random))))
+                    .as("no power at step %d", steps)
+                    .containsExactly(0L);
         }
     }
 
@@ -125,7 +129,8 @@ class DamagedFilesTest {
     private static PartitionLog open(MemoryFiles files) throws IOException {
         LogContext context =
                 LogContext.of(files, () -> Instant.ofEpochMilli(LogModel.NOW_MS), task -> {}, LogLimits.DEFAULTS);
-        return PartitionLog.open(context, FOLDER, new TestConfig().segmentBytes(2 * BATCH_BYTES).build());
+        return PartitionLog.open(
+                context, FOLDER, new TestConfig().segmentBytes(2 * BATCH_BYTES).build());
     }
 
     private static List<Long> offsets(PartitionLog log) throws IOException {

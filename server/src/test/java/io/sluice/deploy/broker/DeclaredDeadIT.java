@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.deploy.broker;
 
-import io.sluice.testing.OwnThread;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.Address;
@@ -13,6 +12,7 @@ import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.node.NodeStart;
 import io.sluice.kafka.server.KafkaListener;
 import io.sluice.testing.NodeSettings;
+import io.sluice.testing.OwnThread;
 import io.sluice.testing.ReservedPorts;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -51,7 +51,8 @@ class DeclaredDeadIT {
             SluiceNode.Address address =
                     new SluiceNode.Address("127.0.0.1", listener.address().getPort());
             CompletableFuture<Void> entered = one.enter(address, address).toCompletableFuture();
-            CompletableFuture<Broker> two = CompletableFuture.supplyAsync(() -> Broker.start(settings(2, ports)), OwnThread::start);
+            CompletableFuture<Broker> two =
+                    CompletableFuture.supplyAsync(() -> Broker.start(settings(2, ports)), OwnThread::start);
             Cluster cluster = Cluster.get(one.actorSystem());
             Address addressOfTwo = new Address(cluster.selfAddress().protocol(), "sluice", "127.0.0.1", ports.get(1));
             Awaitility.await("2 is in").atMost(WITHIN).until(() -> run(cluster, addressOfTwo)
@@ -60,7 +61,8 @@ class DeclaredDeadIT {
 
             // When
             cluster.down(addressOfTwo);
-            CompletableFuture<Broker> three = CompletableFuture.supplyAsync(() -> Broker.start(settings(3, ports)), OwnThread::start);
+            CompletableFuture<Broker> three =
+                    CompletableFuture.supplyAsync(() -> Broker.start(settings(3, ports)), OwnThread::start);
 
             // Then
             try (Broker second = two.get(WITHIN.toSeconds(), TimeUnit.SECONDS);

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.deploy.http;
 
-import io.sluice.testing.OwnThread;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,6 +10,7 @@ import io.sluice.client.SluiceClient;
 import io.sluice.client.SluiceException;
 import io.sluice.client.TransactionalWriter;
 import io.sluice.deploy.testing.SluiceBroker;
+import io.sluice.testing.OwnThread;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

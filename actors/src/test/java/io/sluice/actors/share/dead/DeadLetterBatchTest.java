@@ -69,7 +69,8 @@ class DeadLetterBatchTest {
     void aCompactedRecordDoesNotGetTheValueOfTheNextOne() {
         Record next = new Record(1, 0, null, UTF_8.encode("next"), List.of());
 
-        Record letter = first(batch(BatchBuilder.create().baseOffset(0).add(next).build(), 0, 0));
+        Record letter =
+                first(batch(BatchBuilder.create().baseOffset(0).add(next).build(), 0, 0));
 
         assertThat(letter.value()).isNull();
         assertThat(headers(letter)).last().asString().contains("deleted");

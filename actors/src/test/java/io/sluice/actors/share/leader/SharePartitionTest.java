@@ -86,7 +86,8 @@ class SharePartitionTest {
         LogContext logs = LogContext.of(new NioLogFiles(), clock, Runnable::run, LogLimits.DEFAULTS);
         log = PartitionLog.open(logs, folder.resolve("0"), LogConfig.DEFAULTS);
         for (int i = 0; i < ALL.size(); i++) {
-            log.prepare(BatchBuilder.create().add(nowMs.get(), null, new byte[1]).build(), AppendOrigin.CLIENT, 1);
+            log.prepare(
+                    BatchBuilder.create().add(nowMs.get(), null, new byte[1]).build(), AppendOrigin.CLIENT, 1);
         }
         log.write();
         log.advanceHighWatermark(Long.MAX_VALUE);
@@ -101,7 +102,8 @@ class SharePartitionTest {
                 metrics,
                 task -> background.execute(task),
                 clock);
-        shares = new SharePartitions(KIT.system(), (topic, index) -> Stubs.stub(PartitionHandle.class, leader), context);
+        shares =
+                new SharePartitions(KIT.system(), (topic, index) -> Stubs.stub(PartitionHandle.class, leader), context);
     }
 
     @AfterEach

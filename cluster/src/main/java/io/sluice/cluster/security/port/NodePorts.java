@@ -38,8 +38,8 @@ public final class NodePorts {
 
     public NodePorts(NodeOptions options) {
         settings = options.settings().security();
-        exposure = OpenPorts.check(
-                options.settings(), options.settings().cluster().listen(), OpenPorts::ofThisMachine);
+        exposure =
+                OpenPorts.check(options.settings(), options.settings().cluster().listen(), OpenPorts::ofThisMachine);
         for (ListenerSettings listener : withTls(settings)) {
             sources.put(listener.name(), new TlsSource(listener, options.metrics(), options.clock()));
         }

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.sql;
 
-import java.util.concurrent.FutureTask;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.concurrent.FutureTask;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -75,9 +75,12 @@ class LimitsTest {
 
         FutureTask<?> planning = new FutureTask<>(() -> new Planning(Limits.DEFAULT).run(statement));
 
-new Thread(null, planning, "planner", Limits.STACK_BYTES).start();
+        new Thread(null, planning, "planner", Limits.STACK_BYTES).start();
 
-assertThatThrownBy(planning::get).cause().isInstanceOf(SqlException.class).hasMessageContaining("sluice.sql.nesting.max");
+        assertThatThrownBy(planning::get)
+                .cause()
+                .isInstanceOf(SqlException.class)
+                .hasMessageContaining("sluice.sql.nesting.max");
     }
 
     @Test

@@ -80,8 +80,8 @@ class PartitionedPlansTest {
             RIGHT | r.k | {"A":"p","B":1} {"A":null,"B":2} {"A":"q","B":2}
             """)
     void anOuterJoinKeepsTheUnmatchedRowsOfItsSide(String side, String key, String rows) {
-        try (TopologyTestDriver driver =
-                driver("SELECT %s, a, b FROM l %s JOIN r WITHIN 10 MILLISECONDS ON l.k = r.k".formatted(key, side), 0)) {
+        try (TopologyTestDriver driver = driver(
+                "SELECT %s, a, b FROM l %s JOIN r WITHIN 10 MILLISECONDS ON l.k = r.k".formatted(key, side), 0)) {
             TestInputTopic<String, String> left =
                     driver.createInputTopic("l2", new StringSerializer(), new StringSerializer());
             TestInputTopic<String, String> right =

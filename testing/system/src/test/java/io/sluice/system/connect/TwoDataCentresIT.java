@@ -108,8 +108,9 @@ class TwoDataCentresIT {
         }
         westNode.awaitTasks("large.records", "FAILED");
         // The task runs for a moment whenever the node restarts it.
-        await().untilAsserted(() -> assertThat(mirror("status", "large").tryRun("").lines())
-                .anyMatch(line -> line.matches(".*failed: .*larger than.*")));
+        await().untilAsserted(
+                        () -> assertThat(mirror("status", "large").tryRun("").lines())
+                                .anyMatch(line -> line.matches(".*failed: .*larger than.*")));
 
         // When
         create.with("producer.override.compression.type=gzip").run("");

@@ -189,7 +189,8 @@ class SqlLimitsIT {
     @Order(Integer.MAX_VALUE)
     void aLiveRunEndsAfterItsLastReader() throws Exception {
         await().atMost(Duration.ofMinutes(3))
-                .until(() -> !sql.node().get("/v1/topics?internal=true").toString().contains(run(left)));
+                .until(() ->
+                        !sql.node().get("/v1/topics?internal=true").toString().contains(run(left)));
 
         assertThat(outcome(sql.follow("SELECT text FROM texts EMIT CHANGES", left)))
                 .contains("run-gone");

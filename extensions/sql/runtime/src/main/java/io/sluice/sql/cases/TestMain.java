@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.sql.cases;
 
-import io.sluice.sql.Limits;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
+import io.sluice.sql.Limits;
 import io.sluice.sql.type.RowException;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -57,7 +57,6 @@ import java.util.stream.Stream;
  * </pre>
  */
 final class NodeRoutes {
-    
 
     private static final Duration SEND_GRACE = Duration.ofSeconds(30);
 
@@ -91,7 +90,8 @@ final class NodeRoutes {
         System.setProperty("sun.net.httpserver.maxIdleConnections", Integer.toString(Integer.MAX_VALUE));
         HttpServer server =
                 HttpServer.create(new InetSocketAddress(InetAddress.getByAddress(new byte[] {127, 0, 0, 1}), 0), 256);
-        server.setExecutor(Executors.newCachedThreadPool(work -> new Thread(null, work, "sql-request", Limits.STACK_BYTES)));
+        server.setExecutor(
+                Executors.newCachedThreadPool(work -> new Thread(null, work, "sql-request", Limits.STACK_BYTES)));
         server.createContext("/", this::handle);
         server.start();
         return server.getAddress().getPort();

@@ -139,7 +139,8 @@ class TestMainTest {
 
     @Test
     void aCaseHasTheLargeStackOfARequest() throws Exception {
-        assertThat(TestMain.contained(() -> recurse(80_000), Duration.ofMinutes(1))).isEmpty();
+        assertThat(TestMain.contained(() -> recurse(80_000), Duration.ofMinutes(1)))
+                .isEmpty();
     }
 
     private static Optional<String> recurse(int calls) {
