@@ -74,14 +74,8 @@ public final class TopicText {
         };
     }
 
-    /** Java would read 7d and 70F as numbers, and 1e999 as infinity. */
     private static double parseDouble(String text) {
-        double value = Double.parseDouble(text);
-        boolean endsWithLetter = text.charAt(text.length() - 1) > '9';
-        if (Double.isFinite(value) ? endsWithLetter : !(text.endsWith("Infinity") || text.endsWith("NaN"))) {
-            throw new IllegalArgumentException();
-        }
-        return value;
+        return text.endsWith("Infinity") || text.endsWith("NaN") ? Double.parseDouble(text) : Casts.parseDouble(text);
     }
 
     /** @param number days for a {@code DATE}, and milliseconds for the others */

@@ -91,9 +91,10 @@ public final class Casts {
         return !text.isEmpty() && word.regionMatches(true, 0, text, 0, text.length());
     }
 
-    private static Double parseDouble(String text) {
+    /** Java would read 7d and 70F as numbers, and 1e999 as infinity. */
+    public static double parseDouble(String text) {
         double value = Double.parseDouble(text);
-        if (!Double.isFinite(value)) {
+        if (!Double.isFinite(value) || Character.isLetter(text.charAt(text.length() - 1))) {
             throw new NumberFormatException();
         }
         return value;
