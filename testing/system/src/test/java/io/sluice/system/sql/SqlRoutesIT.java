@@ -14,10 +14,13 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -96,6 +99,33 @@ class SqlRoutesIT {
         assertThat(node.metric("sluice_engine_starts_total")).isZero();
         assertThat(data.resolve("sql")).doesNotExist();
         assertThat(data.resolve("logs/sql.log")).doesNotExist();
+    }
+
+    @Test
+    @Order(2)
+    void thePortOfTheProcessRefusesEverybodyButTheNode() {
+        ksql("SHOW TYPES;").ok();
+        Pattern ready = Pattern.compile("is ready on port (\\d+)");
+        Matcher port = await().ignoreExceptions()
+                .until(() -> ready.matcher(Files.readString(data.resolve("logs/sql.log"))), Matcher::find);
+
+        for (String path : List.of("/statements", "/query", "/runs", "/status")) {
+            String url = "http://127.0.0.1:" + port.group(1) + path;
+            assertThat(List.of(
+                            ConnectNode.request("POST", url, "{}"),
+                            ConnectNode.request("POST", url, "{}", "Authorization", "Bearer 00")))
+                    .as(path)
+                    .map(Response::status)
+                    .containsOnly(401);
+        }
+    }
+
+    @Test
+    void aStatementCreatesNoTopicWithThePrefixOfInternalOnes() {
+        Response response = ksql("CREATE STREAM intruder (n INT)" + WITH.formatted("_sluice_sql_intruder"));
+
+        assertThat(response.body()).contains("begin with _sluice_sql_ are reserved");
+        assertThat(node.get("/v1/sql/sources").body()).doesNotContain("INTRUDER");
     }
 
     @Test

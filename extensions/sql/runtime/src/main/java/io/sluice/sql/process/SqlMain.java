@@ -88,7 +88,9 @@ public final class SqlMain {
         Runtime.getRuntime().addShutdownHook(new Thread(() -> queries.close(STOP_TIMEOUT), "sql-stop"));
         Services services = new Services(
                 resources, catalog, queries, live, lookups, new AtomicLong(), new Semaphore(2, true), reconciler::wake);
-        child.ready(new NodeRoutes(child, services).start(), () -> true);
+        int port = new NodeRoutes(child, services).start();
+        LoggerFactory.getLogger(SqlMain.class).info("The process is ready on port {}", port);
+        child.ready(port, () -> true);
     }
 
     /** The node reads standard error, and repeats the first line of each warning in its own log. */
