@@ -19,6 +19,7 @@ import io.sluice.sql.source.SourceReader;
 import io.sluice.sql.type.RowException;
 import io.sluice.sql.type.SqlType;
 import io.sluice.sql.type.Values;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -60,7 +61,7 @@ class LossyValuesTest {
                                 SchemaType.PROTOBUF,
                                 "package google.protobuf.test; import 'google/protobuf/wrappers.proto';"
                                         + " import 'google/protobuf/struct.proto'; message R { "
-                                        + (field.startsWith("oneof") ? field : "optional " + field + " v_0 = 1;")
+                                        + (field.contains("=") ? field : "optional " + field + " v_0 = 1;")
                                         + " }",
                                 List.of());
                     default -> new SchemaSource(SchemaType.JSON, "{}", List.of());
@@ -189,6 +190,36 @@ class LossyValuesTest {
         byte[] data = writer.write(new Object[] {-1L}, 0);
 
         assertThat(read("PROTOBUF", field, "STRING", data)).isEqualTo("18446744073709551615");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            repeated bool v_0 = 1; | BOOLEAN | true | 08000801
+            repeated int32 v_0 = 1; | INT | 7 | 08000807
+            repeated int64 v_0 = 1 [packed = true]; | BIGINT | 7 | 0a020007
+            repeated double v_0 = 1; | DOUBLE | 2 | 090000000000000000090000000000000040
+            repeated string v_0 = 1; | STRING | a | 0a000a0161
+            repeated bytes v_0 = 1; | BYTES | AQ== | 0a000a0101
+            enum E { A = 3; B = 4; } repeated E v_0 = 1; | STRING | B | 08030804
+            """)
+    void aNullInARepeatedFieldKeepsItsPlaceAsTheDefault(String field, String type, String value, String hex) {
+        assertThat(HexFormat.of().formatHex(writeAfterNull(field, type, value))).isEqualTo("000000000000" + hex);
+    }
+
+    @Test
+    void aRepeatedMessageCannotBeNull() {
+        assertThatThrownBy(() -> writeAfterNull("repeated Int32Value v_0 = 1;", "INT", "7"))
+                .isInstanceOf(RowException.class)
+                .hasMessageContaining("cannot hold null");
+    }
+
+    private static byte[] writeAfterNull(String field, String type, String value) {
+        Source source = stream("PROTOBUF", "ARRAY<" + type + ">");
+        Object element = TopicText.parse(value, column(source).element());
+        return formats("PROTOBUF", field)
+                .of(source.value().format())
+                .writer(source.valueLayout())
+                .write(new Object[] {Arrays.asList(null, element)}, 0);
     }
 
     @Test

@@ -44,6 +44,26 @@ class PartitionedPlansTest {
     }
 
     @Test
+    void aSessionThatNoLongerMatchesHavingHasNoFinalRow() {
+        try (TopologyTestDriver driver = driver("""
+                SELECT k, COUNT(*) FROM l WINDOW SESSION (10 MILLISECONDS, GRACE PERIOD 0 SECONDS)
+                GROUP BY k HAVING COUNT(*) = 1 EMIT FINAL""", 0)) {
+            write(driver, "l2", "twice at once", 1, 1);
+            write(driver, "l2", "once", 2);
+            write(driver, "l2", "twice", 3, 4);
+
+            write(driver, "l2", "still open", 100);
+
+            assertThat(driver.createOutputTopic("O", new StringDeserializer(), new StringDeserializer())
+                            .readRecordsToList())
+                    .map(TestRecord::key)
+                    .singleElement()
+                    .asString()
+                    .startsWith("once");
+        }
+    }
+
+    @Test
     void anOpenSessionTakesAnOldRow() {
         String select = "SELECT k, COUNT(*) FROM l WINDOW SESSION (10 MILLISECONDS, GRACE PERIOD 0 SECONDS) GROUP BY k";
 

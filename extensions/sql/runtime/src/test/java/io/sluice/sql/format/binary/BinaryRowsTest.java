@@ -2,9 +2,11 @@
 package io.sluice.sql.format.binary;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.sql.format.RandomRows;
 import io.sluice.sql.type.Field;
+import io.sluice.sql.type.RowException;
 import io.sluice.sql.type.SqlType;
 import io.sluice.testing.Seed;
 import java.math.BigDecimal;
@@ -13,6 +15,8 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class BinaryRowsTest {
     @Test
@@ -35,6 +39,28 @@ class BinaryRowsTest {
         byte[] data = format.write(new Object[] {-2, "é", new BigDecimal("1.5"), Arrays.asList(true, null)});
 
         assertThat(HexFormat.of().formatHex(data)).isEqualTo("01" + "0203" + "0604c3a9" + "0402020f" + "0b04010100");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            no bytes | '' | version
+            a later version | 0200 | version
+            another type | 010202 | is no STRUCT
+            a missing field | 010d0400 | damaged
+            a cut number | 010d020480 | damaged
+            an endless number | 010d8080808080808080808000 | damaged
+            a decimal without digits | 010d02040200 | damaged
+            a negative length | 010d02040201 | damaged
+            a length of 2 GiB | 010d020402feffffff0f | damaged
+            an unknown tag in a further field | 010d04007f | damaged
+            """)
+    void aDamagedRowIsRefused(String damage, String hex, String reason) {
+        BinaryRows format = new BinaryRows(List.of(SqlType.struct(List.of(Field.of("D", SqlType.decimal(3, 1))))));
+
+        assertThatThrownBy(() -> format.read(HexFormat.of().parseHex(hex)))
+                .as(damage)
+                .isInstanceOf(RowException.class)
+                .hasMessageContaining(reason);
     }
 
     @Test
