@@ -53,6 +53,18 @@ class LoginSettingsTest {
                 .hasMessageStartingWith("Remove the setting \"" + name + "\"");
     }
 
+    @ParameterizedTest
+    @CsvSource({"JdbcSink, sluice.admin.", "io.debezium.MySqlConnector, schema.history.internal.producer."})
+    void aClientLosesTheLoginWhenItGetsServersOfItsOwn(String type, String client) {
+        var cipher = new SecretCipher(new byte[32]);
+        var settings = new HashMap<>(Map.of("connector.class", type, "schema.history.internal.kafka.topic", "history"));
+        assertThat(LoginSettings.of(cipher, "shop", "login", settings)).containsKey(client + "sasl.jaas.config");
+
+        settings.put(client + "bootstrap.servers", "given");
+
+        assertThat(LoginSettings.of(cipher, "shop", "login", settings)).doesNotContainKey(client + "sasl.jaas.config");
+    }
+
     @Test
     void aJdbcSinkKeepsTheNameOfItsStoredOffsets() {
         Map<String, String> sink = Map.of("connector.class", "io.sluice.connectors.jdbc.JdbcSinkConnector");
