@@ -36,6 +36,18 @@ class KnownSecretsTest {
     }
 
     @Test
+    void aLineThatIsTooLongToHoldBackIsRedactedToo() throws Exception {
+        known.add("hunter2");
+        ByteArrayOutputStream log = new ByteArrayOutputStream();
+        OutputStream out = new RedactedOutput(log, known);
+
+        out.write(("hunter2 " + "x".repeat(1 << 20)).getBytes(UTF_8));
+        out.write('x');
+
+        assertThat(log.toString(UTF_8)).startsWith("[hidden] x");
+    }
+
+    @Test
     void secretsThatOverlapLeaveNoRest() {
         known.add("aaaaaaaa-shared");
         known.add("shared-bbbbbbbb");

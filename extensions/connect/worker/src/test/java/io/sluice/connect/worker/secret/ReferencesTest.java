@@ -80,6 +80,15 @@ class ReferencesTest {
     }
 
     @Test
+    void aTaskKeepsAReferenceThatContainsAWeakPassword() {
+        KnownSecrets known = new KnownSecrets(InstantSource.system());
+        known.add("password");
+        Map<String, String> task = Map.of("pin", "${file:db:password}");
+
+        assertThat(TaskSecrets.encrypt(cipher, "shop", task, Map.of(), known)).isEqualTo(task);
+    }
+
+    @Test
     void aSecretThatATaskGetsUnderAnotherNameIsEncryptedForThatName() throws Exception {
         KnownSecrets known = new KnownSecrets(InstantSource.system());
         known.add("debezium");
