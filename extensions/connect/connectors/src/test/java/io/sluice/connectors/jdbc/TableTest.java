@@ -54,6 +54,22 @@ class TableTest {
     }
 
     @Test
+    void anUpdateWithOnlyUnavailableValuesWritesNothing() {
+        Change update = envelope("postgresql", "u", "{'id':'k'}", "{'b':'__debezium_unavailable_value'}");
+
+        assertThat(table.plan(update)).isNull();
+    }
+
+    @Test
+    void anUpdateOfATableWithoutAPrimaryKeyInsertsNoSecondRow() {
+        var keyless =
+                new Table(TableName.parse("s.t"), List.of(Column.of("a", "text", false, false)), new PostgresDialect());
+        Change update = envelope("postgresql", "u", "{'id':'k'}", "{'a':'x'}");
+
+        assertThatThrownBy(() -> keyless.plan(update)).hasMessageContaining("needs a primary key");
+    }
+
+    @Test
     void whatDoesNotFitTheTableIsRefused() {
         assertThatThrownBy(() -> table.plan(change("'k'", "{'c':1}"))).hasMessageContaining("no column \"c\"");
         assertThatThrownBy(() -> table.plan(change("'k'", "{'a':1,'A':2}"))).hasMessageContaining("two fields");

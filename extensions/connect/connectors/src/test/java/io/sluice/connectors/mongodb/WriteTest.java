@@ -62,6 +62,20 @@ class WriteTest {
     }
 
     @Test
+    void aFinishedCopyIsNotResumed() {
+        var token = BsonDocument.parse("{_data:'82'}");
+        var last = new Position(token, false, BsonDocument.parse("{_id:1}"));
+
+        assertThat(Position.of(last.offset())).isEqualTo(new Position(token, false, null));
+    }
+
+    @Test
+    void anOffsetMayBeRemovedButNotLoseItsToken() {
+        assertThat(Position.of(null)).isNull();
+        assertThatThrownBy(() -> Position.of(Map.of("copied", "{_id:1}"))).hasMessageContaining("resume token");
+    }
+
+    @Test
     void anOffsetKeepsTheTypeOfTheLastCopiedId() {
         var position =
                 new Position(BsonDocument.parse("{_data:'82'}"), true, BsonDocument.parse("{_id:NumberLong(1)}"));
