@@ -65,7 +65,7 @@ class ConnectSecurityIT {
     private static final String ROUTES = """
             DESCRIBE GET /v1/connectors /v1/connector-plugins /connect /connect/health /connect/connector-plugins
             DESCRIBE GET /connect/connector-plugins/x/config /connect/connectors @/status @/tasks/0/status
-            DESCRIBE_CONFIGS GET @ @/config @/tasks @/topics @/offsets
+            DESCRIBE_CONFIGS GET @ @/config @/tasks @/topics @/offsets /v1/connector-topics
             ALTER_CONFIGS PUT @/pause @/resume @/stop @/topics/reset
             ALTER_CONFIGS POST @/restart @/tasks/0/restart
             ALTER POST /connect/connectors
@@ -189,7 +189,10 @@ class ConnectSecurityIT {
         assertThat(put("root", "sink", sink).ok().at("/config/sluice.user").asText())
                 .isEqualTo("User:app");
 
-        assertError(put("ALTER", "x", TestPlugin.source("t", "sluice.user", "root")), 403, "super user");
+        assertThat(get("/v1/connector-topics").toString()).contains("numbers");
+        assertThat(send("DESCRIBE_CONFIGS", "GET", "/v1/connector-topics", null).ok().toString()).contains("sink").doesNotContain("numbers");
+
+assertError(put("ALTER", "x", TestPlugin.source("t", "sluice.user", "root")), 403, "super user");
         assertError(put("ALTER", "x", TestPlugin.source("t", "sluice.user", "ghost")), 400, "no user \"ghost\"");
         assertError(
                 put("root", "x", TestPlugin.source("t", "producer.override.sasl.mechanism", "PLAIN")), 400, "Remove");
