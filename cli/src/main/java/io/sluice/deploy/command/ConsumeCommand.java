@@ -6,6 +6,8 @@ import static io.sluice.deploy.command.TopicsCommand.plural;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -126,6 +128,10 @@ final class ConsumeCommand implements Callable<Integer> {
                 ProgressLine progress = ProgressLine.besideOutput()) {
             start(consumer, starts);
             runUntilInterrupted(consumer, formatted, out, progress);
+            // System.out hides the reason. The reader of a pipe may leave early, but a file must take everything.
+            if (System.out.checkError() && Files.isRegularFile(Path.of("/dev/stdout"))) {
+                throw CommandFailure.failed("can't write the output file, so it is incomplete; is the disk full?");
+            }
             progress.finish(plural(records, "record") + " from " + topic);
         } catch (TopicAuthorizationException denied) {
             throw CommandFailure.denied("READ", "topic " + topic);
@@ -158,7 +164,7 @@ final class ConsumeCommand implements Callable<Integer> {
             commit(consumer);
         } finally {
             // A schema can be out of reach in the middle of a batch, and closing commits the records before it.
-            out.flush();
+            flush(out);
         }
     }
 
@@ -199,10 +205,15 @@ final class ConsumeCommand implements Callable<Integer> {
         }
     }
 
-    /** False when nobody reads any more ({@code consume ... | head}): no error, just the end. */
-    private static boolean flush(OutputStream out) throws IOException {
+    /** Returns false if the output takes no more, as with {@code consume ... | head}. */
+    private boolean flush(OutputStream out) throws IOException {
         out.flush();
-        return !System.out.checkError();
+        if (System.out.checkError()) {
+            // Closing the consumer would commit records that nobody has received.
+            written.clear();
+            return false;
+        }
+        return true;
     }
 
     private void start(Consumer<byte[], byte[]> consumer, Map<TopicPartition, Long> starts) {

@@ -13,6 +13,7 @@ import io.sluice.deploy.testing.SluiceTest;
 import io.sluice.log.AbortedTransaction;
 import io.sluice.log.batch.EndMarker;
 import io.sluice.log.transaction.AbortedTransactions;
+import io.sluice.testing.QuickJvm;
 import io.sluice.testing.ReservedPorts;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -309,6 +310,27 @@ class CommandsIT {
                 .containsPattern(topic + " +0 +3 +1\n");
         assertThat(sluice("consume", topic, "--group", topic)).isEqualTo("b\nc\n");
         assertThat(sluice("groups", "delete", topic)).isEqualTo("deleted " + topic + "\n");
+    }
+
+    @Test
+    void recordsThatTheOutputFileRefusesFailTheCommandAndAreNotCommitted() throws Exception {
+        // Given a standard output that is open only for reading, so that writes fail as on a full disk
+        lines("a", "b");
+        String out = Files.createFile(folder.resolve("out")).toString();
+        List<String> command = new ArrayList<>(List.of("sh", "-c", "exec \"$@\" 1<\"$0\"", out));
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(List.of(QuickJvm.OPTIONS.strip().split(" +", -1)));
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), "io.sluice.deploy.Main"));
+        command.addAll(List.of(withBootstrap("consume", topic, "--group", topic)));
+
+        // When
+        Process consume = new ProcessBuilder(command).start();
+
+        // Then
+        assertThat(new String(consume.getErrorStream().readAllBytes(), UTF_8))
+                .contains("sluice: can't write the output file");
+        assertThat(consume.waitFor()).isEqualTo(1);
+        assertThat(sluice("consume", topic, "--group", topic)).isEqualTo("a\nb\n");
     }
 
     @Test
