@@ -49,8 +49,8 @@ record PartitionOffsets(Map<TopicPartition, Long> start, Map<TopicPartition, Lon
         if (position instanceof Position.Latest) {
             return bounds.end;
         }
-        Map<TopicPartition, Long> found = position instanceof Position.Time
-                ? list(connection, admin, partitions, position.spec(), IsolationLevel.READ_UNCOMMITTED)
+        Map<TopicPartition, Long> found = position instanceof Position.Time time
+                ? list(connection, admin, partitions, time.spec(), IsolationLevel.READ_UNCOMMITTED)
                 : new HashMap<>(bounds.end);
         found.replaceAll((partition, offset) -> {
             long wanted = position instanceof Position.At at ? at.offset() : offset;

@@ -29,7 +29,12 @@ sealed interface Position {
     record At(long offset) implements Position {}
 
     /** The first record at or after a moment. */
-    record Time(Instant moment) implements Position {}
+    record Time(Instant moment) implements Position {
+        /** Negative timestamps have other meanings in the protocol: -1 is the end of the log. */
+        OffsetSpec spec() {
+            return OffsetSpec.forTimestamp(Math.max(0, moment.toEpochMilli()));
+        }
+    }
 
     Pattern AGO = Pattern.compile("(\\d+)\\s*(s|m|h|d)");
 
@@ -76,13 +81,5 @@ sealed interface Position {
             return OffsetDateTime.parse(text).toInstant();
         }
         return LocalDateTime.parse(text).atZone(zone).toInstant();
-    }
-
-    /** What to ask the broker for; an offset needs no asking but for its bounds. */
-    default OffsetSpec spec() {
-        if (this instanceof Time time) {
-            return OffsetSpec.forTimestamp(time.moment().toEpochMilli());
-        }
-        return this instanceof Latest ? OffsetSpec.latest() : OffsetSpec.earliest();
     }
 }

@@ -71,4 +71,12 @@ class PurgeIT {
         assertThat(cli.run("", "topics", "purge", topic, "--yes").err())
                 .startsWith("sluice: topic " + topic + " is compacted: ");
     }
+
+    @Test
+    void aTimeBefore1970DeletesNothing() {
+        cli.out("topics", "purge", topic, "--yes", "--before", "1969-12-31T23:59:59.999Z");
+        cli.out("topics", "purge", topic, "--yes", "--before", "1970-01-01T00:00+01:00");
+
+        assertThat(left()).isEqualTo("2001 2001 2002 2002 2003 2003");
+    }
 }
