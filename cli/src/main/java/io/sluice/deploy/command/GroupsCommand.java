@@ -17,6 +17,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.GroupNotEmptyException;
 import org.apache.kafka.common.errors.UnknownMemberIdException;
@@ -192,27 +193,32 @@ final class GroupsCommand {
     }
 
     @Command(description = "Delete groups and their offsets. The groups must have no active members.")
-    void delete(
+    int delete(
             @Mixin Connection connection,
             @Mixin Output output,
             @Parameters(paramLabel = "GROUP", arity = "1..*") List<String> groups)
             throws Exception {
+        List<String> deleted = new ArrayList<>();
         try (Admin admin = connection.admin()) {
             var results = admin.deleteConsumerGroups(groups).deletedGroups();
             for (String group : groups) {
                 try {
                     connection.await(results.get(group));
+                    deleted.add(group);
+                    output.say("deleted " + group);
                 } catch (GroupIdNotFoundException missing) {
-                    throw missing(group, missing);
+                    output.warn(missing(group, missing).getMessage());
                 } catch (GroupNotEmptyException busy) {
-                    throw busy(group, busy);
+                    output.warn(busy(group, busy).getMessage());
+                } catch (AuthorizationException refused) {
+                    output.warn(group + ": " + Failures.line(refused));
                 }
-                output.say("deleted " + group);
             }
         }
         output.printedJson(groups.stream()
-                .map(group -> ordered("group", group, "deleted", true))
+                .map(group -> ordered("group", group, "deleted", deleted.contains(group)))
                 .toList());
+        return deleted.size() == groups.size() ? 0 : CommandFailure.FAILED;
     }
 
     static Position position(String option, String text) {

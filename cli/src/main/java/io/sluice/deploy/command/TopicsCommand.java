@@ -22,6 +22,7 @@ import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import picocli.CommandLine.Command;
@@ -204,30 +205,38 @@ public final class TopicsCommand {
     }
 
     @Command(description = "Delete topics and all their records.")
-    void delete(
+    int delete(
             @Mixin Connection connection,
             @Mixin Output output,
             @Parameters(paramLabel = "TOPIC", arity = "1..*") List<String> names,
             @Option(names = "--if-exists", description = "Do not fail if a topic does not exist.") boolean ifExists)
             throws Exception {
         List<Map<String, Object>> json = new ArrayList<>();
+        int exitCode = 0;
         try (Admin admin = connection.admin()) {
             var results = admin.deleteTopics(names).topicNameValues();
             for (String name : names) {
-                boolean deleted = true;
+                boolean deleted = false;
                 try {
                     connection.await(results.get(name));
+                    deleted = true;
+                    output.say("deleted " + name);
                 } catch (UnknownTopicOrPartitionException missing) {
-                    if (!ifExists) {
-                        throw missing(connection, admin, name, missing);
+                    if (ifExists) {
+                        output.say(name + " does not exist");
+                    } else {
+                        output.warn(missing(connection, admin, name, missing).getMessage());
+                        exitCode = CommandFailure.FAILED;
                     }
-                    deleted = false;
+                } catch (AuthorizationException refused) {
+                    output.warn(name + ": " + Failures.line(refused));
+                    exitCode = CommandFailure.FAILED;
                 }
-                output.say(deleted ? "deleted " + name : name + " does not exist");
                 json.add(ordered("topic", name, "deleted", deleted));
             }
         }
         output.printedJson(json);
+        return exitCode;
     }
 
     static TopicDescription describeOne(Connection connection, Admin admin, String name) throws Exception {

@@ -141,6 +141,17 @@ class CommandsIT {
     }
 
     @Test
+    void whatIsDeletedAfterAMissingNameIsReported() throws IOException {
+        lines("a");
+        sluice("groups", "reset", topic, "--topic", topic, "--to", "latest");
+
+        for (String kind : List.of("groups", "topics")) {
+            assertThat(run(1, withBootstrap(kind, "delete", "nobody", topic))).isEqualTo("deleted " + topic + "\n");
+            assertThat(err.toString()).contains("nobody does not exist").hasLineCount(1);
+        }
+    }
+
+    @Test
     void aTopicThatExistsIsNotMadeAgain() {
         sluice("topics", "create", topic);
 
