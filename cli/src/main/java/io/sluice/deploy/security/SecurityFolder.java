@@ -15,6 +15,7 @@ import java.security.KeyFactory;
 import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.SecureRandom;
+import java.security.SignatureException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
@@ -86,7 +87,13 @@ public record SecurityFolder(Path path) {
         }
         names.addAll(more);
         var authority = new KeyStore.PrivateKeyEntry(key(AUTHORITY), new X509Certificate[] {certificate(AUTHORITY)});
-        write(NODE, new Authority(authority).issue(names));
+        KeyStore.PrivateKeyEntry renewed = new Authority(authority).issue(names);
+        try {
+            renewed.getCertificate().verify(authority.getCertificate().getPublicKey());
+        } catch (SignatureException e) {
+            throw new GeneralSecurityException("ca.key is not the key of ca.pem", e);
+        }
+        write(NODE, renewed);
         return certificate(NODE);
     }
 

@@ -155,6 +155,22 @@ class SecurityCommandIT {
     }
 
     @Test
+    void aWrongKeyOfTheAuthorityRenewsNothing() throws IOException {
+        Path mixed = Files.createDirectory(temp.resolve("mixed"));
+        for (String name : List.of("ca.pem", "node.pem", "node.key")) {
+            Files.copy(folder.resolve(name), mixed.resolve(name));
+        }
+        Files.copy(folder.resolve("node.key"), mixed.resolve("ca.key"));
+
+        Cli.Said said = Cli.offline("", "security", "renew", mixed.toString());
+
+        assertThat(said.exitCode()).isEqualTo(1);
+        assertThat(said.err()).contains("ca.key is not the key of ca.pem");
+        assertThat(mixed.resolve("node.pem")).hasSameBinaryContentAs(folder.resolve("node.pem"));
+        assertThat(mixed.resolve("node.key")).hasSameBinaryContentAs(folder.resolve("node.key"));
+    }
+
+    @Test
     void aFirstUserMayHaveAnyPasswordAndNeedsNoRightForTheClusterStatus() {
         Cli.Said said = run(temp.resolve("first"), "", "cluster status");
 
