@@ -345,6 +345,16 @@ class CommandsIT {
     }
 
     @Test
+    void aResetWithAMissingPartitionMovesNoOther() throws IOException {
+        lines("a");
+
+        run(2, withBootstrap("groups", "reset", topic, "--topic", topic + ":0,1", "--to", "latest"));
+
+        assertThat(err.toString()).contains("its partitions are 0 to 0");
+        assertThat(failing("groups", "reset", topic, "--to", "latest")).contains("has no committed offsets");
+    }
+
+    @Test
     void aGroupWithMembersIsDescribedAndNotMoved() throws IOException {
         lines("a");
         try (var consumer = new KafkaConsumer<>(

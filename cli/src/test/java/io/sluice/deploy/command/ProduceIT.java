@@ -10,11 +10,14 @@ import static org.awaitility.Awaitility.await;
 import io.sluice.deploy.command.Cli.Said;
 import io.sluice.deploy.testing.SluiceBroker;
 import io.sluice.deploy.testing.SluiceTest;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PipedInputStream;
 import java.io.PipedOutputStream;
+import java.io.SequenceInputStream;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,6 +35,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What {@code produce} makes of lines and of topics that do not exist. Each test has topics of its own. */
 @SluiceTest
@@ -237,5 +241,20 @@ class ProduceIT {
         // Then
         assertThat(producing.get().err()).startsWith("sluice: line 3: ").endsWith("the lines before it were written\n");
         assertThat(cli.out("consume", "endless")).isEqualTo("café\ntea\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"value", "json"})
+    void anInputThatBreaksIsNotTakenForItsEnd(String format) {
+        String topic = "broken-" + format;
+        InputStream stdin = new SequenceInputStream(
+                new ByteArrayInputStream((FIRST + "\nhalf a li").getBytes(UTF_8)), new PipedInputStream());
+
+        // A pipe that was never connected fails every read.
+        Said said = cli.run(stdin, "produce", topic, "--format", format);
+
+        assertThat(said.exitCode()).isEqualTo(1);
+        assertThat(said.err()).endsWith("sluice: line 2: Pipe not connected; the lines before it were written\n");
+        assertThat(cli.out("consume", topic)).contains("café").hasLineCount(1);
     }
 }

@@ -79,4 +79,14 @@ class PurgeIT {
 
         assertThat(left()).isEqualTo("2001 2001 2002 2002 2003 2003");
     }
+
+    @Test
+    void aMistypedPositionOrPartitionDeletesNothing() {
+        assertThat(cli.run("", "topics", "purge", topic, "--yes", "--before", "2002-13-01").err())
+                .startsWith("sluice: --before: ");
+        assertThat(cli.run("", "topics", "purge", topic, "--yes", "-p", "0,-1").err())
+                .contains("there is no -1");
+
+        assertThat(left()).isEqualTo("2001 2001 2002 2002 2003 2003");
+    }
 }

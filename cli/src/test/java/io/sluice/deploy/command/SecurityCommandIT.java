@@ -171,6 +171,18 @@ class SecurityCommandIT {
     }
 
     @Test
+    void anEmptyPasswordCreatesNoAdministrator(@TempDir Path own) throws IOException {
+        Files.writeString(own.resolve("username"), "admin");
+        Files.writeString(own.resolve("password"), "\n");
+        String path = own.toString();
+
+        Cli.Said said = Cli.offline("", "security", "login-files", path, "--admin", path, "--ca", "ca.pem");
+
+        assertThat(said).isEqualTo(new Cli.Said(2, "", "sluice: " + own.resolve("password") + " is empty\n"));
+        assertThat(own.resolve("first-users")).doesNotExist();
+    }
+
+    @Test
     void aFirstUserMayHaveAnyPasswordAndNeedsNoRightForTheClusterStatus() {
         Cli.Said said = run(temp.resolve("first"), "", "cluster status");
 
