@@ -128,10 +128,6 @@ final class ConsumeCommand implements Callable<Integer> {
                 ProgressLine progress = ProgressLine.besideOutput()) {
             start(consumer, starts);
             runUntilInterrupted(consumer, formatted, out, progress);
-            // System.out hides the reason. The reader of a pipe may leave early, but a file must take everything.
-            if (System.out.checkError() && Files.isRegularFile(Path.of("/dev/stdout"))) {
-                throw CommandFailure.failed("can't write the output file, so it is incomplete; is the disk full?");
-            }
             progress.finish(plural(records, "record") + " from " + topic);
         } catch (TopicAuthorizationException denied) {
             throw CommandFailure.denied("READ", "topic " + topic);

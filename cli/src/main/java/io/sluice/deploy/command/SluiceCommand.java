@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.deploy.command;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import io.sluice.deploy.command.connect.ConnectCommand;
 import io.sluice.deploy.command.mirror.MirrorCommand;
 import io.sluice.deploy.command.schemas.SchemasCommand;
@@ -70,7 +72,13 @@ public final class SluiceCommand {
     /** Runs a command line and answers the exit code: 0 done, 1 failed, 2 wrongly called or configured. */
     public static int run(String... args) {
         String[] words = withoutHelpWord(args);
-        return commandLine(words.length == 0 ? "" : words[0]).execute(words);
+        int exitCode = commandLine(words.length == 0 ? "" : words[0]).execute(words);
+        // System.out hides the reason. The reader of a pipe may leave early, but a file must take everything.
+        if (exitCode == 0 && System.out.checkError() && Files.isRegularFile(Path.of("/dev/stdout"))) {
+            System.err.println("sluice: can't write the output file, so it is incomplete; is the disk full?");
+            return CommandFailure.FAILED;
+        }
+        return exitCode;
     }
 
     /** {@code sluice help topics create} is {@code sluice topics create --help}. */
