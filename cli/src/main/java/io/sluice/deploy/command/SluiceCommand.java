@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.deploy.command;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
 import io.sluice.deploy.command.connect.ConnectCommand;
 import io.sluice.deploy.command.mirror.MirrorCommand;
 import io.sluice.deploy.command.schemas.SchemasCommand;
 import io.sluice.deploy.command.sql.SqlCommand;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -10,7 +10,8 @@ import picocli.CommandLine;
 class AclOptionsTest {
     @Test
     void denyGrantsNothing() {
-        assertThat(acls("User:ann --deny --operation read --topic pay")).containsExactly("User:ann DENY READ TOPIC pay");
+        assertThat(acls("User:ann --deny --operation read --topic pay"))
+                .containsExactly("User:ann DENY READ TOPIC pay");
     }
 
     @Test

@@ -82,7 +82,8 @@ class PurgeIT {
 
     @Test
     void aMistypedPositionOrPartitionDeletesNothing() {
-        assertThat(cli.run("", "topics", "purge", topic, "--yes", "--before", "2002-13-01").err())
+        assertThat(cli.run("", "topics", "purge", topic, "--yes", "--before", "2002-13-01")
+                        .err())
                 .startsWith("sluice: --before: ");
         assertThat(cli.run("", "topics", "purge", topic, "--yes", "-p", "0,-1").err())
                 .contains("there is no -1");

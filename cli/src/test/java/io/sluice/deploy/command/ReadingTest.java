@@ -22,7 +22,6 @@ class ReadingTest {
         Reading reading = Reading.upTo(Map.of(partition, 2L), consumer, Duration.ZERO);
 
         assertThat(reading.isDone()).isFalse();
-        assertThatThrownBy(reading::next)
-                .hasMessageStartingWith("partition 0 of orders has no leader that answers");
+        assertThatThrownBy(reading::next).hasMessageStartingWith("partition 0 of orders has no leader that answers");
     }
 }

@@ -190,7 +190,11 @@ class ConnectSecurityIT {
                 .isEqualTo("User:app");
 
         assertThat(get("/v1/connector-topics").toString()).contains("numbers");
-        assertThat(send("DESCRIBE_CONFIGS", "GET", "/v1/connector-topics", null).ok().toString()).contains("sink").doesNotContain("numbers");
+        assertThat(send("DESCRIBE_CONFIGS", "GET", "/v1/connector-topics", null)
+                        .ok()
+                        .toString())
+                .contains("sink")
+                .doesNotContain("numbers");
 
         assertError(put("ALTER", "x", TestPlugin.source("t", "sluice.user", "root")), 403, "super user");
         assertError(put("ALTER", "x", TestPlugin.source("t", "sluice.user", "ghost")), 400, "no user \"ghost\"");

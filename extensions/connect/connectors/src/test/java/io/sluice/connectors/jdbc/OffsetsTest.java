@@ -26,8 +26,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class OffsetsTest {
     private static final TopicPartition PARTITION = new TopicPartition("shop", 0);
 
-    private final Offsets offsets = new Offsets(
-            new Settings(JdbcSinkConnector.definition(), Map.of("name", "copy", Settings.URL, "unused")));
+    private final Offsets offsets =
+            new Offsets(new Settings(JdbcSinkConnector.definition(), Map.of("name", "copy", Settings.URL, "unused")));
     private final List<SinkRecord> records = List.of(record(5), record(6));
     private final List<String> updates = new ArrayList<>();
 

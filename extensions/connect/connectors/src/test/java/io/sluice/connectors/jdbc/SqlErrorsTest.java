@@ -11,7 +11,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class SqlErrorsTest {
     @ParameterizedTest
-    @CsvSource({"HY000, 3819, true, false", "HY000, 1290, false, true", "40001, 0, false, true", "42501, 0, false, false"})
+    @CsvSource({
+        "HY000, 3819, true, false",
+        "HY000, 1290, false, true",
+        "40001, 0, false, true",
+        "42501, 0, false, false"
+    })
     void onlyTheFaultOfARecordMakesItADeadLetter(String state, int code, boolean refused, boolean retried) {
         var error = new SQLException("failed", state, code);
 
