@@ -136,7 +136,7 @@ class TopicOwnerIT {
                         writer.send("POST", "/v1/schemas/take-over", null).body())
                 .contains("must have one partition"));
 
-        assertThat(setting(OWNER).value()).isNotEqualTo("sluice");
+        assertThat(setting(OWNER)).isNull();
     }
 
     @Test
