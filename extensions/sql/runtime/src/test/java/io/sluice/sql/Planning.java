@@ -71,7 +71,7 @@ public final class Planning {
         return created.get(topic).configs();
     }
 
-    Catalog catalog() {
+    public Catalog catalog() {
         return catalog;
     }
 

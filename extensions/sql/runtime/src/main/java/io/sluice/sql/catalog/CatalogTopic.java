@@ -25,9 +25,11 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.KafkaException;
@@ -48,15 +50,15 @@ public final class CatalogTopic {
     private static final Duration POLL = Duration.ofMillis(100);
     private static final int BACKOFF_MAX_MS = 500;
 
-    private final Connection connection;
+    private final Supplier<Producer<byte[], byte[]>> producers;
     private final Client engine;
     private final Limits limits;
-    private final KafkaConsumer<byte[], byte[]> consumer;
+    private final Consumer<byte[], byte[]> consumer;
     private final Entries entries = new Entries();
     private final ReentrantLock writing = new ReentrantLock(true);
     private Snapshot snapshot;
     private volatile Read read;
-    private KafkaProducer<byte[], byte[]> producer;
+    private Producer<byte[], byte[]> producer;
 
     private record Read(long position, Snapshot snapshot) {}
 
@@ -64,10 +66,22 @@ public final class CatalogTopic {
     private static final class FencedException extends RuntimeException {}
 
     public CatalogTopic(Clients clients, Limits limits) {
+        this(
+                clients.engine(),
+                Connection.reader(clients.connection().ofEngine()),
+                () -> newProducer(clients.connection()),
+                limits);
+    }
+
+    CatalogTopic(
+            Client engine,
+            Consumer<byte[], byte[]> consumer,
+            Supplier<Producer<byte[], byte[]>> producers,
+            Limits limits) {
         this.limits = limits;
-        this.connection = clients.connection();
-        this.engine = clients.engine();
-        this.consumer = Connection.reader(connection.ofEngine());
+        this.producers = producers;
+        this.engine = engine;
+        this.consumer = consumer;
         consumer.assign(List.of(PARTITION));
     }
 
@@ -223,21 +237,7 @@ public final class CatalogTopic {
 
     private void takeId() {
         if (producer == null) {
-            Map<String, Object> settings = connection.ofEngine();
-            settings.putAll(Map.of(
-                    "transactional.id",
-                    Names.ENGINE,
-                    "linger.ms",
-                    0,
-                    "max.block.ms",
-                    TIMEOUT.toMillis(),
-                    "delivery.timeout.ms",
-                    (int) TIMEOUT.toMillis(),
-                    "max.request.size",
-                    32 << 20,
-                    "compression.type",
-                    "gzip"));
-            producer = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
+            producer = producers.get();
             try {
                 producer.initTransactions();
             } catch (KafkaException failure) {
@@ -245,6 +245,24 @@ public final class CatalogTopic {
                 throw failure;
             }
         }
+    }
+
+    private static Producer<byte[], byte[]> newProducer(Connection connection) {
+        Map<String, Object> settings = connection.ofEngine();
+        settings.putAll(Map.of(
+                "transactional.id",
+                Names.ENGINE,
+                "linger.ms",
+                0,
+                "max.block.ms",
+                TIMEOUT.toMillis(),
+                "delivery.timeout.ms",
+                (int) TIMEOUT.toMillis(),
+                "max.request.size",
+                32 << 20,
+                "compression.type",
+                "gzip"));
+        return new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
     }
 
     private void dropId() {

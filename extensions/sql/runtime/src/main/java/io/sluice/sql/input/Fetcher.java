@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.sql.input;
 
+import io.sluice.sql.Limits;
 import io.sluice.sql.Limits.Limit;
 import io.sluice.sql.SqlException;
 import io.sluice.sql.broker.Client;
@@ -16,12 +17,15 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.CloseOptions;
+import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -50,7 +54,8 @@ final class Fetcher {
     private static final int LARGE_BATCH_BYTES = 1 << 20;
     private static final Pattern METADATA = Pattern.compile("(\\S+) (-?\\d{1,18})");
 
-    private final Job job;
+    private final Limits limits;
+    private final Supplier<List<TopicDescription>> sources;
     private final Merge merge;
     private final Map<String, PartitionQueue.Reader> readers;
     private final Problems problems;
@@ -59,7 +64,7 @@ final class Fetcher {
     private final Set<TopicPartition> overflowed = new HashSet<>();
     private final Rate rate = new Rate();
     private final MetricConfig rateSamples = new MetricConfig();
-    private final KafkaConsumer<byte[], byte[]> consumer;
+    private final Consumer<byte[], byte[]> consumer;
     private boolean hasNewMetadata;
 
     /** The consumer follows a name to a new topic without a word, but it tells its deserializers of all new metadata. */
@@ -71,10 +76,25 @@ final class Fetcher {
     }
 
     Fetcher(Job job, Merge merge, Map<String, PartitionQueue.Reader> readers, int partitions, Problems problems) {
-        this.job = job;
+        this(job.limits(), job::describeSources, keys -> newConsumer(job, partitions, keys), merge, readers, problems);
+    }
+
+    Fetcher(
+            Limits limits,
+            Supplier<List<TopicDescription>> sources,
+            Function<ByteArrayDeserializer, Consumer<byte[], byte[]>> consumers,
+            Merge merge,
+            Map<String, PartitionQueue.Reader> readers,
+            Problems problems) {
+        this.limits = limits;
+        this.sources = sources;
         this.merge = merge;
         this.readers = readers;
         this.problems = problems;
+        this.consumer = consumers.apply(new MetadataListener());
+    }
+
+    private static Consumer<byte[], byte[]> newConsumer(Job job, int partitions, ByteArrayDeserializer keys) {
         Map<String, Object> settings = job.clients().connection().ofJob(job.login(), job.name());
         settings.put("client.id", "sluice-sql-" + job.name() + "-sources");
         settings.put("isolation.level", "read_committed");
@@ -85,7 +105,7 @@ final class Fetcher {
         settings.put("max.partition.fetch.bytes", Math.min(LARGE_BATCH_BYTES, share(partitions)));
         // A partition that is resumed must wait for the fetch that is under way.
         settings.put("fetch.max.wait.ms", 250);
-        consumer = new KafkaConsumer<>(settings, new MetadataListener(), new ByteArrayDeserializer());
+        return new KafkaConsumer<>(settings, keys, new ByteArrayDeserializer());
     }
 
     private static int share(int partitions) {
@@ -121,7 +141,7 @@ final class Fetcher {
 
     /** The rest of the limit is for single records that are larger than this. */
     private long capacity() {
-        return job.limits().getLong(Limit.FETCH_BYTES) / 4 / queues.size();
+        return limits.getLong(Limit.FETCH_BYTES) / 4 / queues.size();
     }
 
     private PartitionQueue queue(TopicPartition partition, OffsetAndMetadata committed, long now) {
@@ -155,21 +175,18 @@ final class Fetcher {
             ConsumerRecords<byte[], byte[]> records = consumer.poll(timeout);
             if (hasNewMetadata && !records.nextOffsets().isEmpty()) {
                 hasNewMetadata = false;
-                follow(job.describeSources(), Map.of(), clock.getAsLong());
+                follow(sources.get(), Map.of(), clock.getAsLong());
             }
             long now = clock.getAsLong();
             records.nextOffsets()
                     .forEach((partition, next) ->
                             add(queues.get(partition), records.records(partition), next.offset(), now));
-            job.limits()
-                    .require(
-                            Limit.FETCH_BYTES,
-                            queues.values().stream()
-                                    .mapToLong(PartitionQueue::bytes)
-                                    .sum(),
-                            "A query must hold the next record of each partition. Their size in bytes");
+            limits.require(
+                    Limit.FETCH_BYTES,
+                    queues.values().stream().mapToLong(PartitionQueue::bytes).sum(),
+                    "A query must hold the next record of each partition. Their size in bytes");
         } catch (OffsetOutOfRangeException outside) {
-            follow(job.describeSources(), Map.of(), clock.getAsLong());
+            follow(sources.get(), Map.of(), clock.getAsLong());
             outside.offsetOutOfRangePartitions()
                     .forEach((partition, offset) -> skipDeleted(queues.get(partition), offset, clock.getAsLong()));
         }

@@ -46,7 +46,9 @@ public final class PersistentQueries {
         runs.values().stream().filter(run -> !wanted.contains(run.query())).forEach(this::end);
         Set<Long> uncached = new Lineage(snapshot.catalog()).uncached();
         for (PersistentQuery query : wanted) {
-            Run run = runs.computeIfAbsent(query.number(), number -> new Run(query, resources, catalog));
+            Run run = runs.computeIfAbsent(
+                    query.number(),
+                    number -> new Run(query, resources, new TopicWatch(query, resources.clients(), catalog)));
             // A statement may have ended the query since the snapshot, and found no run to wait for.
             boolean isCurrent = query.equals(catalog.known().catalog().queries().get(query.id()));
             if (isCurrent && !closed && !run.isEnding()) {

@@ -7,7 +7,6 @@ import io.sluice.sql.broker.Deadline;
 import io.sluice.sql.broker.Names;
 import io.sluice.sql.broker.RequestException;
 import io.sluice.sql.broker.RequestException.Reason;
-import io.sluice.sql.catalog.CatalogTopic;
 import io.sluice.sql.catalog.QueryTopics;
 import io.sluice.sql.definition.PersistentQuery;
 import java.time.Duration;
@@ -54,8 +53,8 @@ public final class Run {
     /** Why a query must stop until somebody resumes it, and what it then remembers of its topics. */
     record Stop(String reason, QueryTopics topics) {}
 
-    Run(PersistentQuery query, Resources resources, CatalogTopic catalog) {
-        this.topics = new TopicWatch(query, resources.clients(), catalog);
+    Run(PersistentQuery query, Resources resources, TopicWatch topics) {
+        this.topics = topics;
         this.query = query;
         this.resources = resources;
         this.errors = new RowErrors(resources.rowErrors());

@@ -26,7 +26,7 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
  * Compares the topics of one query with those in the catalog, and notes new ones there. Kafka Streams would notice a
  * change only after minutes, and replace a missing changelog with an empty one. One thread uses it.
  */
-final class TopicWatch {
+class TopicWatch {
     private static final Duration INTERVAL = Duration.ofSeconds(5);
 
     /** The broker that answers may not know a new topic yet, so a difference must last this long. */
