@@ -214,7 +214,8 @@ public final class CatalogTopic {
             producer.commitTransaction();
         } catch (KafkaException | IllegalStateException failure) {
             dropId();
-            if (RequestException.of(failure).getCause() instanceof RecordTooLargeException) {
+            // After one record was refused, sending the next one throws that failure as its cause.
+            if (failure instanceof RecordTooLargeException || failure.getCause() instanceof RecordTooLargeException) {
                 throw new SqlException("The definition is too large for the catalog. Use fewer columns or joins");
             }
             return false;

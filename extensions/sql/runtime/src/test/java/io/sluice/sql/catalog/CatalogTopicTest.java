@@ -15,7 +15,9 @@ import java.util.Map;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.MockConsumer;
 import org.apache.kafka.clients.producer.MockProducer;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.Test;
@@ -137,6 +139,13 @@ class CatalogTopicTest {
 
         assertThatThrownBy(this::define).hasMessage("no coordinator");
         assertThat(second.closed()).isTrue();
+    }
+
+    @Test
+    void aTooLargeEntryBeforeAnotherIsNotTakenForFencing() {
+        first.sendException = new KafkaException("in an error state", new RecordTooLargeException());
+
+        assertThatThrownBy(this::define).hasMessageContaining("too large for the catalog");
     }
 
     @Test
