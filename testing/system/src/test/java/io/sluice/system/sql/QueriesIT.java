@@ -156,6 +156,26 @@ class QueriesIT {
     }
 
     @Test
+    void aDropThatCannotDeleteItsTopicSaysSo() throws Exception {
+        // Given a subject that can't be deleted, because another refers to it
+        sql.run("CREATE STREAM held (n INT) WITH (kafka_topic = 'held', partitions = 1, value_format = 'AVRO')");
+        JsonNode referrer = cluster.node(1).post("/subjects/holder/versions", """
+                {"schema": "{\\"type\\": \\"record\\", \\"name\\": \\"Holder\\", \\"fields\\": []}",
+                 "references": [{"name": "held", "subject": "held-value", "version": 1}]}
+                """);
+        assertThat(referrer.has("id")).as("%s", referrer).isTrue();
+
+        // When
+        JsonNode result = sql.run("DROP STREAM held DELETE TOPIC");
+
+        // Then
+        assertThat(result.get("message").asText()).isEqualTo("Dropped the stream HELD");
+        assertThat(result.get("warnings").toString()).contains("its topic held is still there", "refers to");
+        assertThat(sql.refusal("DESCRIBE held")).startsWith("There is no stream or table HELD");
+        sql.run("ASSERT TOPIC 'held'");
+    }
+
+    @Test
     void aScriptStopsAtItsFirstMistakeAndTellsWhatHasRun() throws Exception {
         JsonNode problem = sql.send("""
                 DEFINE name = 'pets';

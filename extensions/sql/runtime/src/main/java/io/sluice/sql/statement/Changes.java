@@ -68,7 +68,11 @@ final class Changes {
                 warnings.accept("The query " + old.id() + " is still stopping, and may write a few more rows");
             }
         }
-        change.deleteTopic().ifPresent(source -> deleteTopic(source, warnings));
+        Optional<Source> dropped = change.deleteTopic();
+        if (dropped.isPresent() && !deleteTopic(dropped.get(), warnings)) {
+            Source source = dropped.get();
+            return Change.of(change.catalog(), "Dropped the " + source.kind() + " " + source.name());
+        }
         return change;
     }
 
@@ -206,7 +210,7 @@ final class Changes {
     }
 
     /** The subjects go first, because their rights may depend on the topic. */
-    private void deleteTopic(Source source, Consumer<String> warnings) {
+    private boolean deleteTopic(Source source, Consumer<String> warnings) {
         try {
             NodeRegistry registry = services.resources().clients().connection().registry(caller.login());
             Stream.of(source.keyLayout(), source.valueLayout())
@@ -220,10 +224,12 @@ final class Changes {
                 Deadline.after(STOP_TIMEOUT)
                         .await(() -> caller.client().topic(source.topic()).isEmpty());
             }
+            return true;
         } catch (KafkaException | RegistryClientException e) {
             // No error, because the catalog has changed, and only a result gets into the audit log.
             warnings.accept(source.name() + " was dropped, but its topic " + source.topic() + " is still there. "
                     + RequestException.of(e).getMessage());
+            return false;
         }
     }
 }
