@@ -305,6 +305,10 @@ public final class TieredLog {
         log.truncateTo(Math.max(offset, view().localStartOffset()));
         try {
             log.settleCompaction();
+            if (offset < writer.logEndOffset()) {
+                // The store was rolled back. After a crash, even an empty later segment would leave a gap in the log.
+                writer.truncateTo(offset);
+            }
             checkpoints.beforeCut(offset);
             folder.deleteEpochs();
             know(next);

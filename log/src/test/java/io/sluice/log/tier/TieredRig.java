@@ -42,6 +42,8 @@ final class TieredRig {
     MemoryFiles files = new MemoryFiles();
     FaultyLogFiles faults;
     Executor background = Runnable::run;
+    int generation = 1;
+    long freeBytesAtOpening = Long.MAX_VALUE;
     long nowMs = START_MS;
     LogContext context;
     PartitionLog log;
@@ -70,6 +72,7 @@ final class TieredRig {
     void open(MemoryFiles left, ObjectStore used) throws IOException {
         files = left;
         faults = new FaultyLogFiles(files, 1);
+        faults.freeBytes(freeBytesAtOpening);
         context = LogContext.of(
                 faults, () -> Instant.ofEpochMilli(nowMs), task -> background.execute(task), LogLimits.DEFAULTS);
         tier = new Tier(
@@ -88,7 +91,7 @@ final class TieredRig {
     }
 
     PartitionObjects objects() {
-        return tiered.objects(1);
+        return tiered.objects(generation);
     }
 
     void append(BatchBuilder batch) throws IOException {
@@ -119,7 +122,7 @@ final class TieredRig {
             stored = objects.replace(stored, longer);
         }
         tiered.acknowledge(
-                new TierMark(1, stored.manifest().endOffset(), stored.manifest().bytes()));
+                new TierMark(generation, stored.manifest().endOffset(), stored.manifest().bytes()));
     }
 
     private Upload next(PartitionObjects.Stored stored) {
