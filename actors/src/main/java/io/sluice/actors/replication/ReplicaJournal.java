@@ -54,6 +54,12 @@ final class ReplicaJournal implements AutoCloseable {
         }
     }
 
+    /** Tests replace the write with one that fails halfway. */
+    @FunctionalInterface
+    interface Write {
+        void fully(FileChannel channel, ByteBuffer buffer) throws IOException;
+    }
+
     private final FileChannel channel;
     private final Map<ReplicaKey, ReplicaState> states;
 
@@ -93,11 +99,15 @@ final class ReplicaJournal implements AutoCloseable {
      * append does not end up behind half an entry.
      */
     void append(List<Entry> entries) throws IOException {
+        append(entries, ReplicaJournal::writeFully);
+    }
+
+    void append(List<Entry> entries, Write write) throws IOException {
         ByteBuffer buffer = ByteBuffer.allocate(entries.size() * ENTRY_BYTES);
         entries.forEach(entry -> put(buffer, entry));
         long before = channel.position();
         try {
-            writeFully(channel, buffer.flip());
+            write.fully(channel, buffer.flip());
             channel.force(false);
         } catch (IOException failed) {
             channel.truncate(before);

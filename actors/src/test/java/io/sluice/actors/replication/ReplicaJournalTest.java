@@ -153,6 +153,25 @@ class ReplicaJournalTest {
         assertThatThrownBy(() -> ReplicaJournal.open(file)).hasMessageContaining("is not a replica-state journal");
     }
 
+    @Test
+    void aPartialWriteDoesNotHideLaterEntries() throws IOException {
+        ReplicaState state = new ReplicaState(1, 1);
+        ReplicaJournal.Write half = (channel, buffer) -> {
+            channel.write(buffer.limit(ReplicaJournal.ENTRY_BYTES / 2));
+            throw new IOException("No space left on device");
+        };
+        try (ReplicaJournal journal = ReplicaJournal.open(file)) {
+            journal.append(List.of(new ReplicaJournal.Entry(ORDERS, state)));
+            assertThatThrownBy(() -> journal.append(List.of(new ReplicaJournal.Entry(ORDERS_1, state)), half))
+                    .hasMessage("No space left on device");
+            journal.append(List.of(new ReplicaJournal.Entry(USERS, state)));
+        }
+
+        try (ReplicaJournal journal = ReplicaJournal.open(file)) {
+            assertThat(journal.states()).containsOnlyKeys(ORDERS, USERS);
+        }
+    }
+
     private void append(ReplicaJournal.Entry... entries) throws IOException {
         try (ReplicaJournal journal = ReplicaJournal.open(file)) {
             journal.append(List.of(entries));
