@@ -48,6 +48,7 @@ final class PartitionRig implements PartitionObserver, AutoCloseable {
     final BlockingQueue<TopicPartition> stopped = new LinkedBlockingQueue<>();
     final ExecutorService background = Executors.newFixedThreadPool(2);
     final BlockingQueue<ReplicaState> notStored = new LinkedBlockingQueue<>();
+    final BlockingQueue<Path> notOpened = new LinkedBlockingQueue<>();
     volatile IOException storeFailure;
     volatile IOException openFailure;
     /** Opening a log waits for it. */
@@ -146,8 +147,10 @@ final class PartitionRig implements PartitionObserver, AutoCloseable {
 
     private PartitionStore open(Path folder, LogConfig config) throws IOException {
         awaitLatch(opening);
-        if (openFailure != null) {
-            throw openFailure;
+        IOException failure = openFailure;
+        if (failure != null) {
+            notOpened.add(folder);
+            throw failure;
         }
         MemoryStore store = new MemoryStore(config);
         stores.put(folder.getFileName().toString(), store);

@@ -10,6 +10,7 @@ import io.sluice.actors.replication.ReplicaOrigin;
 import io.sluice.actors.replication.ReplicaState;
 import io.sluice.log.AppendResult;
 import io.sluice.log.ErrorCode;
+import io.sluice.log.file.DiskFullException;
 import java.io.IOException;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -105,6 +106,18 @@ class StorageFailureTest {
 
         rig.store(0).diskFull = false;
         assertThat(PartitionRig.append(leader, 5).get(90, TimeUnit.SECONDS)).isInstanceOf(AppendResult.Appended.class);
+    }
+
+    @Test
+    void aLogIsOpenedOnceTheDiskHasSpace() throws Exception {
+        rig.openFailure = new DiskFullException("No space left on device", null);
+        rig.spawn(0);
+        PartitionRig.next(rig.notOpened);
+
+        rig.openFailure = null;
+
+        assertThat(rig.awaitLead().isClosed()).isFalse();
+        assertThat(rig.failures).isEmpty();
     }
 
     private ErrorCode failingDeletion(PartitionHandle leader) throws Exception {

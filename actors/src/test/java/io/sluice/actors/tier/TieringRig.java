@@ -37,6 +37,7 @@ import org.slf4j.helpers.NOPLogger;
 final class TieringRig implements Tiering.Host {
     private static final TopicPartition PARTITION = new TopicPartition(new UUID(1, 2), "t", 0);
 
+    final SimulatedDisk disk;
     final PartitionStore log;
     final Tiering tiering;
     long nowMs = 1_700_000_000_000L;
@@ -50,7 +51,8 @@ final class TieringRig implements Tiering.Host {
 
     TieringRig(ObjectStore store) throws IOException {
         InstantSource clock = () -> Instant.ofEpochMilli(nowMs);
-        LogContext context = LogContext.of(new SimulatedDisk(clock), clock, Runnable::run, LogLimits.DEFAULTS);
+        disk = new SimulatedDisk(clock);
+        LogContext context = LogContext.of(disk, clock, Runnable::run, LogLimits.DEFAULTS);
         tier = new Tier(
                 store,
                 context,

@@ -7,12 +7,14 @@ import io.sluice.actors.replication.ReplicaCore;
 import io.sluice.actors.replication.ReplicaMessage;
 import io.sluice.log.LogConfig;
 import io.sluice.log.TierMark;
+import io.sluice.log.segment.SegmentFiles;
 import io.sluice.log.tier.Manifest;
 import io.sluice.log.tier.ObjectStore;
 import io.sluice.log.tier.PartitionObjects;
 import io.sluice.testing.store.MemoryStore;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -163,6 +165,68 @@ class TieringTest {
         second.receive(2, new ReplicaMessage.Restart(1, second.lastFetch.number(), 0, mark));
 
         assertThat(second.log.view().logEndOffset()).isEqualTo(end);
+    }
+
+    @Test
+    void withoutTheDeletePolicyOldObjectsStay() throws IOException {
+        first.log.configure(withoutDeletion(TieringRig.config(1, false)));
+        first.nowMs += LogConfig.DEFAULTS.retentionMs() + 1;
+
+        first.lead(1);
+
+        assertThat(manifest().entries()).hasSize(2);
+    }
+
+    @Test
+    void theLogStartFollowsTheManifestOnceTheDiskHasSpace() throws IOException {
+        first.nowMs += LogConfig.DEFAULTS.retentionMs() + 1;
+        first.disk.setFull(true);
+        first.lead(1);
+        assertThat(first.log.view().logStartOffset()).isZero();
+
+        first.disk.setFull(false);
+        first.endPause();
+
+        assertThat(first.log.view().logStartOffset()).isEqualTo(2);
+    }
+
+    @Test
+    void anEvictionIsRepeatedUntilTheDiskHasSpace() throws IOException {
+        Path segment = Path.of("/t/0", SegmentFiles.log(0));
+        first.disk.setFull(true);
+        first.tiering.freeDisk(Long.MAX_VALUE, false);
+        first.tiering.freeDisk(Long.MAX_VALUE, false);
+        assertThat(first.disk.readWhole(segment)).isNotNull();
+
+        first.disk.setFull(false);
+        first.tiering.freeDisk(Long.MAX_VALUE, false);
+
+        assertThat(first.disk.readWhole(segment)).isNull();
+    }
+
+    private static LogConfig withoutDeletion(LogConfig config) {
+        return new LogConfig(
+                config.segmentBytes(),
+                config.segmentMs(),
+                config.indexIntervalBytes(),
+                config.retentionMs(),
+                config.retentionBytes(),
+                config.maxMessageBytes(),
+                config.compact(),
+                false,
+                config.compression(),
+                config.compressionLevel(),
+                config.logAppendTime(),
+                config.timestampBeforeMaxMs(),
+                config.timestampAfterMaxMs(),
+                config.deleteRetentionMs(),
+                config.minCompactionLagMs(),
+                config.maxCompactionLagMs(),
+                config.minCleanableDirtyRatio(),
+                config.flushMessages(),
+                config.flushMs(),
+                config.minInsyncReplicas(),
+                config.tier());
     }
 
     private Manifest manifest() throws IOException {

@@ -52,7 +52,7 @@ public final class FaultyLogFiles implements LogFiles {
             return 0;
         }
         if (freeBytes == 0) {
-            throw new IOException("No space left on device");
+            throw new DiskFullException("No space left on device", null);
         }
         int allowed = (int) Math.min(bytes, freeBytes);
         int taken = shortWrites ? 1 + random.nextInt(allowed) : allowed;

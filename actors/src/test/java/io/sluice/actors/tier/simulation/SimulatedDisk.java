@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.tier.simulation;
 
+import io.sluice.log.file.DiskFullException;
 import io.sluice.log.file.LogFile;
 import io.sluice.log.file.LogFiles;
 import java.io.IOException;
@@ -43,9 +44,23 @@ public final class SimulatedDisk implements LogFiles {
     private final Map<String, HeapFile> forced = new HashMap<>();
     private final List<Change> unforced = new ArrayList<>();
     private int changesLeft = Integer.MAX_VALUE;
+    private boolean full;
 
     public SimulatedDisk(InstantSource clock) {
         this.clock = clock;
+    }
+
+    /** This affects only the small files beside the segments. */
+    public void setFull(boolean full) {
+        this.full = full;
+    }
+
+    @Override
+    public void writeAtomically(Path file, ByteBuffer content, boolean durable) throws IOException {
+        if (full) {
+            throw new DiskFullException("No space left on device", null);
+        }
+        LogFiles.super.writeAtomically(file, content, durable);
     }
 
     void dieAfter(int changes) {
