@@ -2,6 +2,7 @@
 package io.sluice.actors.share.leader;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import com.typesafe.config.ConfigFactory;
@@ -18,6 +19,7 @@ import io.sluice.actors.share.ShareRequest;
 import io.sluice.actors.share.ShareResponse;
 import io.sluice.actors.share.ShareStates;
 import io.sluice.actors.share.core.DeliveryState;
+import io.sluice.actors.share.core.Demand;
 import io.sluice.actors.share.core.StateRange;
 import io.sluice.actors.share.state.MemoryStateLog;
 import io.sluice.actors.share.state.StateRequest;
@@ -75,6 +77,7 @@ class SharePartitionTest {
     private volatile String offsetReset = "earliest";
     private volatile Map<String, Object> leader;
     private PartitionLog log;
+    private ShareContext context;
     private SharePartitions shares;
 
     @TempDir
@@ -93,7 +96,7 @@ class SharePartitionTest {
         log.advanceHighWatermark(Long.MAX_VALUE);
         lead(1);
         resetOffsets(1);
-        ShareContext context = new ShareContext(
+        context = new ShareContext(
                 new ShareContext.Limits(1_000, 10, 10, 1, 60_000),
                 group -> new ShareConfig(60_000, 5, 100, true, false, offsetReset, "", false),
                 this::answer,
@@ -250,6 +253,76 @@ class SharePartitionTest {
         ShareResponse described = submit(new ShareRequest.Describe(KEY)).join();
 
         assertThat(described.error()).isEqualTo(ErrorCode.COORDINATOR_NOT_AVAILABLE);
+    }
+
+    @Test
+    void aStoppingBrokerRefusesPendingAndLaterRequests() {
+        ActorTestKit broker = ActorTestKit.create("stopping", KIT.system().settings().config());
+        List<CompletableFuture<ShareResponse>> pending;
+        try {
+            shares = new SharePartitions(
+                    broker.system(), (topic, index) -> Stubs.stub(PartitionHandle.class, leader), context);
+            acquire();
+            beforeAnswer = request -> stateFailures.add(ErrorCode.NOT_COORDINATOR);
+            var accepted = List.of(new Acknowledgement(0, 2, Acknowledgement.Type.ACCEPT));
+            pending = List.of(
+                    submit(new ShareRequest.Await(KEY)), submit(new ShareRequest.Acknowledge(KEY, OWNER, accepted)));
+            await().until(() -> metrics.writeRetries.sum() > 0);
+        } finally {
+            broker.shutdownTestKit();
+        }
+
+        assertThat(pending.stream().map(response -> response.join().error()))
+                .containsOnly(ErrorCode.NOT_LEADER_OR_FOLLOWER);
+        assertThat(acquire().message()).isEqualTo("The broker is stopping.");
+        assertThat(shares.size()).isZero();
+    }
+
+    @Test
+    void aFetchThatFoundTheHandleBeforeItClosedIsRefused() {
+        ShareHandle handle = new ShareHandle(KEY, Stubs.stub(PartitionHandle.class, leader), context);
+        handle.close(ErrorCode.NOT_LEADER_OR_FOLLOWER, null);
+        Queue<Fetched> replies = new ConcurrentLinkedQueue<>();
+
+        handle.fetch(Demand.NOTHING, replies::add);
+        assertThat(replies).hasSize(1);
+        handle.await(OWNER, new ShareHandle.Waiter(Demand.NOTHING, 1_000, () -> true, replies::add));
+
+        assertThat(replies).hasSize(2).extracting(Fetched::error).containsOnly(ErrorCode.NOT_LEADER_OR_FOLLOWER);
+        assertThat(metrics.waiting.sum()).isZero();
+    }
+
+    @Test
+    void aFormerLeaderDescribesNothing() {
+        var terms = new ConcurrentLinkedQueue<>(List.of(Stubs.stub(PartitionHandle.class, leader)));
+        shares = new SharePartitions(KIT.system(), (topic, index) -> terms.poll(), context);
+        beforeAnswer = request -> stateFailures.add(ErrorCode.NOT_COORDINATOR);
+        shares.open(KEY);
+        CompletableFuture<ShareResponse> whileLoading = submit(new ShareRequest.Describe(KEY));
+
+        leader.put("isClosed", true);
+
+        assertThat(whileLoading.join().error()).isEqualTo(ErrorCode.NOT_LEADER_OR_FOLLOWER);
+    }
+
+    @Test
+    void twoFirstRequestsDoNotLockTheSameRecords() {
+        Queue<Runnable> overtaking = new ConcurrentLinkedQueue<>();
+        overtaking.add(() -> assertThat(acquire().ranges()).containsExactly(ALL));
+        shares = new SharePartitions(
+                KIT.system(),
+                (topic, index) -> {
+                    if (!overtaking.isEmpty()) {
+                        overtaking.remove().run();
+                    }
+                    return Stubs.stub(PartitionHandle.class, leader);
+                },
+                context);
+
+        ShareResponse.Acquired overtaken = acquire();
+
+        assertThat(overtaken.error()).isEqualTo(ErrorCode.NONE);
+        assertThat(overtaken.ranges()).isEmpty();
     }
 
     /** Actors are named after the topic, so each test has its own. */
