@@ -19,6 +19,7 @@
 
   <dependencies>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-http-api</artifactId></dependency>
+    <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-actor-testkit-typed_2.13</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>
