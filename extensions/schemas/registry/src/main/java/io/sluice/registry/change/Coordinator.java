@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.cluster.Node;
-import io.sluice.cluster.service.ServiceContext;
 import io.sluice.log.AppendOrigin;
 import io.sluice.log.AppendResult;
 import io.sluice.log.ErrorCode;
@@ -21,7 +20,10 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
 /**
@@ -33,21 +35,34 @@ import java.util.function.Supplier;
 final class Coordinator {
     private static final short ACKS_ALL = -1;
 
-    private final Node node;
-    private final ServiceContext context;
-    private final ImageFollower follower;
+    /** What this node has of {@code _schemas}. */
+    record Replica(
+            BooleanSupplier isOwned,
+            Supplier<Optional<PartitionHandle>> leader,
+            LongFunction<CompletableFuture<Boolean>> reach,
+            Supplier<RegistryImage> image) {
+        static Replica of(Node node, ImageFollower follower) {
+            return new Replica(
+                    () -> SchemasTopic.TOPIC.isOwned(node.metadata()),
+                    () -> node.metadata().topic(SchemasTopic.NAME).map(topic -> node.leader(topic.id(), 0)),
+                    follower::reach,
+                    follower::image);
+        }
+    }
+
+    private final Replica replica;
+    private final Executor background;
     private final RegistryLimits limits;
     private final InstantSource clock;
     private final int timeoutMs;
 
     private CompletableFuture<?> last = CompletableFuture.completedFuture(null);
 
-    Coordinator(Node node, ServiceContext context, ImageFollower follower, RegistryLimits limits) {
-        this.node = node;
-        this.context = context;
-        this.follower = follower;
+    Coordinator(Replica replica, Executor background, RegistryLimits limits, InstantSource clock) {
+        this.replica = replica;
+        this.background = background;
         this.limits = limits;
-        this.clock = context.steadyClock();
+        this.clock = clock;
         this.timeoutMs = limits.value(RegistryLimits.TIMEOUT_MS);
     }
 
@@ -68,21 +83,22 @@ final class Coordinator {
                     requireLeader(clock.millis() < deadlineMs);
                     return carryOut(change.get());
                 },
-                context.background());
+                background);
         last = outcome.exceptionally(failure -> null);
         return outcome;
     }
 
     private CompletableFuture<Outcome> carryOut(Change change) {
         // The sender has checked the owner, so this node's metadata is behind if it disagrees.
-        requireLeader(SchemasTopic.TOPIC.isOwned(node.metadata()));
+        requireLeader(replica.isOwned().getAsBoolean());
         return confirmedLeader().thenCompose(leader -> {
             long end = leader.view().logEndOffset();
-            return follower.reach(end)
+            return replica.reach()
+                    .apply(end)
                     .thenComposeAsync(
                             reached -> {
                                 requireLeader(reached);
-                                RegistryImage before = follower.image();
+                                RegistryImage before = replica.image().get();
                                 Decision decision = new Decision(before, change);
                                 RegistryImage after = decision.after();
                                 if (after.size() > before.size()) {
@@ -92,7 +108,7 @@ final class Coordinator {
                                         ? CompletableFuture.completedFuture(Outcome.done(end, decision.result()))
                                         : append(leader, decision);
                             },
-                            context.background());
+                            background);
         });
     }
 
@@ -119,8 +135,7 @@ final class Coordinator {
 
     /** A leader that is cut off does not know what its successor has done. */
     private CompletableFuture<PartitionHandle> confirmedLeader() {
-        Optional<PartitionHandle> leader =
-                node.metadata().topic(SchemasTopic.NAME).map(topic -> node.leader(topic.id(), 0));
+        Optional<PartitionHandle> leader = replica.leader().get();
         var confirmed = new CompletableFuture<Boolean>();
         leader.ifPresentOrElse(handle -> handle.confirmLeads(confirmed::complete), () -> confirmed.complete(false));
         return confirmed
