@@ -166,6 +166,10 @@ class PostgresSinkIT extends JdbcSinkCases {
         assertThat(sql("copy", "SELECT count(*), count(DISTINCT n) FROM many")).containsExactly(rows + "|" + rows);
     }
 
+    private SharedPostgres shared() {
+        return new SharedPostgres(sluice, postgres);
+    }
+
     @Override
     List<String> sql(String database, String script) {
         return postgres.sql(database, script);
@@ -173,7 +177,7 @@ class PostgresSinkIT extends JdbcSinkCases {
 
     @Override
     String url(String database) {
-        return "postgres://postgres@127.0.0.1:" + postgres.port() + "/" + database;
+        return shared().url(database);
     }
 
     @Override
