@@ -3,8 +3,12 @@ package io.sluice.connectors;
 
 import java.time.InstantSource;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
 import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.metrics.Gauge;
+import org.apache.kafka.common.metrics.PluginMetrics;
 import org.apache.kafka.connect.errors.RetriableException;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.sink.SinkTask;
@@ -14,6 +18,7 @@ import org.apache.kafka.connect.sink.SinkTask;
  * and Connect may commit whatever it has delivered.
  */
 public abstract class BatchSinkTask extends SinkTask {
+    private final Map<String, String> notices = new ConcurrentSkipListMap<>();
     private Retries retries;
 
     protected abstract ConfigDef definition();
@@ -32,6 +37,7 @@ public abstract class BatchSinkTask extends SinkTask {
     public final void start(Map<String, String> values) {
         var settings = new Settings(definition(), values);
         retries = new Retries(settings.getLong(Settings.RETRY_TIMEOUT), InstantSource.system());
+        publishNotices();
         start(settings);
     }
 
@@ -45,6 +51,20 @@ public abstract class BatchSinkTask extends SinkTask {
         } catch (RetriableException e) {
             context.timeout(retries.failed(e.getMessage()));
             throw e;
+        }
+    }
+
+    /** Shows a line among the connector's warnings until the task ends. Null withdraws the line of this subject. */
+    protected final void notice(String subject, String line) {
+        notices.compute(subject, (same, earlier) -> line == null ? null : Messages.oneLine(line));
+    }
+
+    /** A metric is the only thing that a running task can show to its worker. */
+    private void publishNotices() {
+        PluginMetrics metrics = context == null ? null : context.pluginMetrics();
+        if (metrics != null) {
+            Gauge<String> lines = (config, now) -> String.join("\n", notices.values());
+            metrics.addMetric(metrics.metricName("sluice-notices", "Warnings, one a line.", new LinkedHashMap<>()), lines);
         }
     }
 
