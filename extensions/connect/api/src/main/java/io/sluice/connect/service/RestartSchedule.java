@@ -51,6 +51,13 @@ final class RestartSchedule {
         return due;
     }
 
+    /** These wait for a change of their target, which only a restart notices. Their delay does not grow. */
+    void keepFirstDelay(Set<Job> waiting) {
+        for (Job job : waiting) {
+            histories.computeIfPresent(job, (same, history) -> history.delayMs() > firstDelayMs ? null : history);
+        }
+    }
+
     /** A new connector that gets the name of a deleted one begins with the first delay. */
     void retain(Set<String> connectors) {
         histories.keySet().removeIf(job -> !connectors.contains(job.connector()));

@@ -28,6 +28,9 @@ import org.slf4j.LoggerFactory;
 public final class TaskRestarter {
     private static final Logger LOG = LoggerFactory.getLogger(TaskRestarter.class);
 
+    /** What Sluice's sinks throw while they wait for a change of their target. */
+    private static final String WAITING = "io.sluice.connectors.TableProblem: ";
+
     private final Node node;
     private final EngineProxy worker;
     private final InstantSource clock;
@@ -68,8 +71,7 @@ public final class TaskRestarter {
             return;
         }
         call(HttpRequest.GET("/connectors?expand=status"))
-                .thenCompose(answer -> restartDue(
-                        failed(answer.body(), WorkerId.of(node.httpAddress().orElseThrow()))))
+                .thenCompose(answer -> restartDue(answer.body()))
                 .whenComplete((done, failure) -> {
                     if (failure != null) {
                         LOG.debug("could not check the tasks of the Connect worker: {}", failure.toString());
@@ -94,13 +96,27 @@ public final class TaskRestarter {
         return failed;
     }
 
+    static Set<Job> waiting(JsonNode connectors) {
+        Set<Job> waiting = new HashSet<>();
+        for (Map.Entry<String, JsonNode> connector : connectors.properties()) {
+            for (JsonNode task : connector.getValue().at("/status/tasks")) {
+                if (task.path("trace").asText().contains(WAITING)) {
+                    waiting.add(new Job(connector.getKey(), task.path("id").asInt()));
+                }
+            }
+        }
+        return waiting;
+    }
+
     private static boolean hasFailedOn(String workerId, JsonNode status) {
         return status.path("state").asText().equals("FAILED")
                 && status.path("worker_id").asText().equals(workerId);
     }
 
     /** One after the other, as the worker would do them anyway. */
-    private CompletionStage<?> restartDue(Set<Job> failed) {
+    private CompletionStage<?> restartDue(JsonNode connectors) {
+        Set<Job> failed = failed(connectors, WorkerId.of(node.httpAddress().orElseThrow()));
+        schedule.keepFirstDelay(waiting(connectors));
         failedNow = failed.size();
         CompletionStage<?> done = CompletableFuture.completedFuture(null);
         for (Job job : schedule.due(firstDelayMs == 0 ? Set.of() : failed, clock.millis())) {

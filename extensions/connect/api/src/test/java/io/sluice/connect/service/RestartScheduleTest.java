@@ -65,6 +65,25 @@ class RestartScheduleTest {
     }
 
     @Test
+    void theDelayOfASinkThatWaitsForItsTableDoesNotGrow() throws IOException {
+        Set<Job> waiting = TaskRestarter.waiting(Json.MAPPER.readTree("""
+                {"shop": {"status": {"tasks": [
+                    {"id": 0, "trace": "Caused by: io.sluice.connectors.TableProblem: The column is missing"},
+                    {"id": 1, "trace": "Caused by: java.io.IOException"}]}}}"""));
+        List<Long> restarts = new ArrayList<>();
+
+        for (long second = 0; second < 40; second++) {
+            schedule.keepFirstDelay(waiting);
+            if (!schedule.due(waiting, second * 1_000).isEmpty()) {
+                restarts.add(second);
+            }
+        }
+
+        assertThat(waiting).containsExactly(TASK);
+        assertThat(restarts).containsExactly(10L, 21L, 32L);
+    }
+
+    @Test
     void aNodeLooksOnlyAtFailuresOfItsOwnWorker() throws IOException {
         String status = """
                 {"shop": {"status": {"connector": {"state": "FAILED", "worker_id": "a:1"}, "tasks": [
