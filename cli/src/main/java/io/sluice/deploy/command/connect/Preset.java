@@ -72,6 +72,9 @@ record Preset(Map<String, String> settings, String passwordSetting, List<String>
         List<String> tables = qualified("public", named);
         settings.put("database.dbname", url.database());
         url.parameters().forEach((key, value) -> settings.put("database." + key, value));
+        settings.put("include.unknown.datatypes", "true");
+        // Debezium would send NULL for a value that it can't convert.
+        settings.put("event.converting.failure.handling.mode", "fail");
         settings.put("plugin.name", "pgoutput");
         settings.put("slot.name", slot(name));
         settings.put("publication.name", slot(name));
@@ -100,6 +103,8 @@ record Preset(Map<String, String> settings, String passwordSetting, List<String>
         settings.put("database.server.id", Long.toString(1_000_000_000 + checksum(name) % 1_000_000_000));
         settings.put("schema.history.internal.kafka.topic", name + ".schema-history");
         settings.put("include.schema.changes", "false");
+        // Debezium would move the year 1 to 2001.
+        settings.put("enable.time.adjuster", "false");
         if (tables.isEmpty()) {
             settings.put("database.include.list", patterns("", List.of(url.database())));
         } else {

@@ -1,0 +1,95 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.connect.worker.check.column;
+
+import static io.sluice.connect.worker.check.column.SourceSettings.when;
+
+import io.sluice.connect.worker.check.column.ColumnCheck.Finding;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A column of MySQL. A type that is not listed here counts as one that may not arrive.
+ *
+ * @param declared the whole type, such as {@code bigint unsigned}
+ * @param digits those of a second
+ * @param counter whether it is AUTO_INCREMENT
+ * @param zeroDates whether the server's mode allows a zero for a month or a day
+ */
+record MySqlColumn(String base, String declared, String charset, int digits, boolean counter, boolean zeroDates) {
+    static final String QUERY = """
+            SELECT CONCAT(table_schema, '.', table_name) AS relation, column_name AS name, data_type AS base,
+                column_type AS declared, COALESCE(character_set_name, '') AS encoding, datetime_precision AS digits,
+                extra LIKE '%auto_increment%' AS counter,
+                is_nullable = 'YES' AND column_default IS NOT NULL AS optional_default,
+                @@GLOBAL.sql_mode NOT LIKE '%STRICT%NO_ZERO_IN_DATE%NO_ZERO_DATE%' AS zero_dates
+            FROM information_schema.columns
+            WHERE table_schema NOT IN ('information_schema', 'performance_schema', 'mysql', 'sys')
+            ORDER BY relation, ordinal_position""";
+
+    private static final Set<String> CHARSETS = Set.of("utf8mb4", "utf8mb3", "utf8", "ascii", "latin1");
+
+    static MySqlColumn of(ResultSet row) throws SQLException {
+        return new MySqlColumn(
+                row.getString("base"),
+                row.getString("declared"),
+                row.getString("encoding"),
+                row.getInt("digits"),
+                row.getBoolean("counter"),
+                row.getBoolean("zero_dates"));
+    }
+
+    List<Finding> findings(SourceSettings settings) {
+        return loss(settings).map(Finding::warning).stream().toList();
+    }
+
+    private Optional<String> loss(SourceSettings settings) {
+        return switch (base) {
+            case "tinyint", "smallint", "mediumint", "int", "double", "bit", "json", "year" -> Optional.empty();
+            case "geometry", "point", "linestring", "polygon" -> Optional.empty();
+            case "geomcollection", "multipoint", "multilinestring", "multipolygon" -> Optional.empty();
+            case "bigint" -> declared.contains("unsigned") ? unsigned(settings) : Optional.empty();
+            case "decimal" -> settings.decimals();
+            case "float" -> Optional.of("the snapshot keeps only six digits of a FLOAT; use DOUBLE");
+            case "binary", "varbinary", "tinyblob", "blob", "mediumblob", "longblob" -> settings.bytes();
+            case "char", "varchar", "tinytext", "text", "mediumtext", "longtext" ->
+                when(!CHARSETS.contains(charset), "some characters of " + charset + " may not arrive; use utf8mb4");
+            case "enum", "set" ->
+                when(hasEscapedLabel(), "a label with a comma, a quote or a backslash may change; use VARCHAR");
+            case "time" -> settings.times(6);
+            case "timestamp" -> settings.times(0).or(this::zeros);
+            case "date", "datetime" -> settings.times(digits).or(this::zeros).or(() -> earlyYears(settings));
+            default -> SourceSettings.unknown(declared);
+        };
+    }
+
+    private boolean hasEscapedLabel() {
+        String labels = declared.substring(declared.indexOf('\'') + 1, declared.lastIndexOf('\'')).replace("','", "");
+        return labels.contains(",") || labels.contains("'") || labels.contains("\\");
+    }
+
+    /** Without schemas, the user creates the target, and the sink restores the number for an unsigned column. */
+    private Optional<String> unsigned(SourceSettings settings) {
+        if (settings.is("bigint.unsigned.handling.mode", "precise")) {
+            return when(!settings.hasSchemas(), "JSON gets base64; remove bigint.unsigned.handling.mode");
+        }
+        return when(
+                settings.hasSchemas() && !counter,
+                "numbers from 2^63 on become negative; set bigint.unsigned.handling.mode=precise");
+    }
+
+    private Optional<String> zeros() {
+        return when(
+                zeroDates,
+                "a date with a zero month or day becomes NULL or 1970-01-01; correct such dates, and add"
+                        + " STRICT_TRANS_TABLES, NO_ZERO_IN_DATE and NO_ZERO_DATE to sql_mode");
+    }
+
+    private static Optional<String> earlyYears(SourceSettings settings) {
+        return when(
+                !settings.is("enable.time.adjuster", "false"),
+                "years below 100 move to between 1970 and 2069; set enable.time.adjuster=false");
+    }
+}

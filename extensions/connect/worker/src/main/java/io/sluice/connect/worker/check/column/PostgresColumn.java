@@ -1,0 +1,93 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.connect.worker.check.column;
+
+import static io.sluice.connect.worker.check.column.SourceSettings.LEAVE_OUT;
+import static io.sluice.connect.worker.check.column.SourceSettings.when;
+
+import io.sluice.connect.worker.check.column.ColumnCheck.Finding;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A column of PostgreSQL.
+ *
+ * @param fullIdentity the statements that give its table and the partitions a full replica identity; null if they have it
+ */
+record PostgresColumn(PostgresType type, boolean generated, boolean deferrableKey, boolean toastable, String fullIdentity) {
+    static final String QUERY = """
+            WITH RECURSIVE domains AS (
+                SELECT oid, typbasetype AS base, typtypmod AS modifier, typndims AS dimensions
+                FROM pg_type WHERE typtype = 'd'
+                UNION ALL
+                SELECT d.oid, t.typbasetype, t.typtypmod, t.typndims
+                FROM domains d JOIN pg_type t ON t.oid = d.base AND t.typtype = 'd'),
+            tables AS (
+                SELECT c.oid, n.nspname || '.' || c.relname AS relation,
+                    (SELECT string_agg(format('ALTER TABLE %s.%I REPLICA IDENTITY FULL',
+                                              p.relnamespace::regnamespace, p.relname), '; ' ORDER BY p.oid)
+                     FROM pg_class p
+                     WHERE p.oid = ANY (c.oid || ARRAY(SELECT relid::oid FROM pg_partition_tree(c.oid) WHERE isleaf))
+                         AND p.relreplident <> 'f') AS full_identity
+                FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace
+                WHERE c.relkind IN ('r', 'p') AND n.nspname !~ '^pg_' OFFSET 0)
+            SELECT c.relation, a.attname AS name, c.full_identity,
+                format_type(a.atttypid, a.atttypmod) AS declared,
+                COALESCE(e.typname, t.typname) AS base, COALESCE(e.typtype, t.typtype) AS kind,
+                COALESCE(d.modifier, a.atttypmod) AS modifier, d.oid IS NOT NULL AS is_domain,
+                CASE WHEN e.oid IS NULL THEN 0 ELSE GREATEST(1, a.attndims, d.dimensions) END AS dimensions,
+                a.attgenerated <> '' AS is_generated, a.atthasdef AND NOT a.attnotnull AS optional_default,
+                a.attnum = ANY (k.conkey) AS deferrable_key, t.typstorage <> 'p' AS toastable
+            FROM tables c
+            JOIN pg_attribute a ON a.attrelid = c.oid AND a.attnum > 0 AND NOT a.attisdropped
+            LEFT JOIN domains d ON d.oid = a.atttypid
+            JOIN pg_type t ON t.oid = COALESCE(d.base, a.atttypid) AND t.typtype <> 'd'
+            LEFT JOIN pg_type e ON e.oid = t.typelem AND e.typarray = t.oid
+            LEFT JOIN pg_constraint k ON k.conrelid = c.oid AND k.contype = 'p' AND k.condeferrable
+            ORDER BY c.relation, a.attnum""";
+
+    private static final String PLACEHOLDER = "__debezium_unavailable_value";
+
+    static PostgresColumn of(ResultSet row) throws SQLException {
+        String base =
+                switch (row.getString("kind")) {
+                    case "e" -> PostgresType.ENUM;
+                    case "c", "m" -> PostgresType.COMPOUND;
+                    case "d" -> "a domain";
+                    case "r" -> PostgresType.range(row.getString("base"));
+                    default -> row.getString("base");
+                };
+        var type = new PostgresType(
+                row.getString("declared"), base, row.getInt("modifier"), row.getInt("dimensions"), row.getBoolean("is_domain"));
+        return new PostgresColumn(
+                type, row.getBoolean("is_generated"), row.getBoolean("deferrable_key"), row.getBoolean("toastable"), row.getString("full_identity"));
+    }
+
+    List<Finding> findings(SourceSettings settings) {
+        var findings = new ArrayList<Finding>();
+        type.loss(settings).map(Finding::warning).ifPresent(findings::add);
+        if (settings.readsChanges()) {
+            lossInChanges(settings).map(Finding::warning).ifPresent(findings::add);
+            if (fullIdentity != null && !generated && type.lacksPlaceholder(settings)) {
+                findings.add(new Finding(
+                        "Debezium loses a large value when an update leaves it alone; run " + fullIdentity, true));
+            }
+        }
+        return findings;
+    }
+
+    private Optional<String> lossInChanges(SourceSettings settings) {
+        if (generated) {
+            return Optional.of("changes lack a generated column; generate it in the target, and " + LEAVE_OUT);
+        } else if (deferrableKey) {
+            return Optional.of("a copy loses rows when they take each other's keys, as in SET id = id + 1;"
+                    + " make the primary key NOT DEFERRABLE");
+        }
+        return when(
+                fullIdentity != null && toastable
+                        && !settings.get("unavailable.value.placeholder", PLACEHOLDER).equals(PLACEHOLDER),
+                "sinks write the placeholder over a large value; remove unavailable.value.placeholder");
+    }
+}
