@@ -5,20 +5,24 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
  * What a record asks a sink to do. The record is a plain object, Debezium's envelope or a tombstone.
  *
  * @param key the decoded key, or null
- * @param row the fields to write, or null to delete the key
+ * @param row the fields to write, or null to delete the key, or without a key to empty the table
  * @param origin the kind of database that an envelope names, such as {@code postgresql}; empty without an envelope
- * @param update whether an envelope says that the row exists already
+ * @param update whether an envelope or a placeholder says that the row exists already
  * @param unavailable the fields that are left out of the row, because their values are {@link Unavailable}
  */
 public record Change(
         SinkRecord record, Object key, Map<?, ?> row, String origin, boolean update, List<String> unavailable) {
     private static final Set<String> OPERATIONS = Set.of("r", "c", "u", "d", "t", "m");
+
+    /** Where an envelope says that its row is from. What it does not name is empty. */
+    public record Source(String database, String schema, String table) {}
 
     /** Returns null for a tombstone without a key, which asks for nothing. Throws a {@link Refusal}. */
     public static Change of(SinkRecord record) {
@@ -42,11 +46,21 @@ public record Change(
                 && source.get("connector") instanceof String origin) {
             return ofEnvelope(record, key, operation, origin, fields.get("after"));
         }
-        return new Change(record, key, fields, "", false, List.of());
+        return new Change(record, key, fields, "", false, List.of()).withoutPlaceholders();
     }
 
     public boolean isDelete() {
-        return row == null;
+        return row == null && key != null;
+    }
+
+    public boolean isTruncate() {
+        return row == null && key == null;
+    }
+
+    public Source source() {
+        Object source = origin.isEmpty() ? null : field(record.value(), "source");
+        return new Source(
+                text(source, "db"), text(source, "schema"), text(source, origin.equals("mongodb") ? "collection" : "table"));
     }
 
     /** The key as one value: an object with one field stands for that field. */
@@ -67,9 +81,11 @@ public record Change(
         return new Change(record, ExtendedJson.unwrap(key), plain, origin, update, unavailable);
     }
 
-    /** For a write that cannot keep the values that the target has. */
+    /** For a write that cannot keep the values that the target has, and cannot empty it. */
     public void requireWholeRow() {
-        if (!unavailable.isEmpty()) {
+        if (isTruncate()) {
+            throw new Refusal("TRUNCATE has no order among the partitions; empty the target yourself");
+        } else if (!unavailable.isEmpty()) {
             throw new Refusal(Unavailable.reason(unavailable.get(0)));
         }
     }
@@ -90,20 +106,39 @@ public record Change(
         } else if (delete) {
             return new Change(record, key, null, origin, false, List.of());
         } else if (operation.equals("t")) {
-            throw new Refusal("TRUNCATE has no order among the partitions; empty the target yourself");
+            return new Change(record, null, null, origin, false, List.of());
         }
         if (!(after instanceof Map<?, ?> row)) {
             throw new Refusal("the field \"after\" of its envelope is not an object");
         }
-        if (!origin.equals("postgresql") || row.values().stream().noneMatch(Unavailable::is)) {
-            return new Change(record, key, row, origin, update, List.of());
+        var change = new Change(record, key, row, origin, update, List.of());
+        // These rows are always whole, so what resembles a placeholder is data.
+        boolean whole = origin.equals("mongodb") || (origin.equals("postgresql") && operation.equals("r"));
+        return whole ? change : change.withoutPlaceholders();
+    }
+
+    private Change withoutPlaceholders() {
+        if (!Unavailable.isAmong(row.values())) {
+            return this;
         }
         var available = new LinkedHashMap<Object, Object>(row);
-        List<String> unavailable = row.entrySet().stream()
+        List<String> missing = row.entrySet().stream()
                 .filter(field -> Unavailable.is(field.getValue()) && !isKey(key, field.getKey()))
                 .map(field -> field.getKey().toString())
                 .toList();
-        unavailable.forEach(available::remove);
-        return new Change(record, key, available, origin, update, unavailable);
+        missing.forEach(available::remove);
+        boolean exists = origin.isEmpty() ? key != null && !missing.isEmpty() : update;
+        return new Change(record, key, available, origin, exists, missing);
+    }
+
+    private static String text(Object object, String name) {
+        return field(object, name) instanceof String text ? text : "";
+    }
+
+    private static Object field(Object object, String name) {
+        if (object instanceof Struct struct) {
+            return struct.schema().field(name) == null ? null : struct.get(name);
+        }
+        return object instanceof Map<?, ?> fields ? fields.get(name) : null;
     }
 }

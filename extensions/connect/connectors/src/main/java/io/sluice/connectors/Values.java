@@ -100,7 +100,10 @@ public final class Values {
 
     private static Object decodeParts(Schema schema, Object value) {
         if (value instanceof List<?> list) {
-            return list.stream().map(item -> decode(schema.valueSchema(), item)).toList();
+            // The placeholder for an array of dates would become 28 dates.
+            return Unavailable.is(list)
+                    ? list
+                    : list.stream().map(item -> decode(schema.valueSchema(), item)).toList();
         }
         if (value instanceof Struct struct) {
             var fields = new LinkedHashMap<String, Object>();

@@ -46,8 +46,36 @@ class ChangeTest {
     @Test
     void whatNoSinkCanApplyIsRefused() {
         assertThatThrownBy(() -> envelope("postgresql", "u", null, "{}")).hasMessageContaining("primary key");
-        assertThatThrownBy(() -> envelope("postgresql", "t", null, null)).hasMessageContaining("TRUNCATE");
         assertThatThrownBy(() -> change("1", "'text'")).isInstanceOf(Refusal.class);
+    }
+
+    @Test
+    void aTruncateNamesItsTable() {
+        Change change = change(null, "{'op':'t','source':{'connector':'mysql','db':'shop','table':'stock'}}");
+
+        assertThat(change.isTruncate()).isTrue();
+        assertThat(change.isDelete()).isFalse();
+        assertThat(change.source()).isEqualTo(new Change.Source("shop", "", "stock"));
+    }
+
+    @Test
+    void aPlaceholderIsNoticedFromAnyDatabaseAndWithoutAnEnvelope() {
+        String row = "{'id':1,'text':'__debezium_unavailable_value'}";
+
+        for (Change change : List.of(envelope("oracle", "u", "1", row), change("1", row))) {
+            assertThat(change.unavailable()).containsExactly("text");
+            assertThat(change.update()).isTrue();
+        }
+        assertThat(envelope("postgresql", "r", "1", row).row()).isEqualTo(json(row));
+    }
+
+    @Test
+    void aPlaceholderDoesNotBecomeDates() {
+        Schema days = SchemaBuilder.array(SchemaBuilder.int32().name("io.debezium.time.Date"));
+        Schema schema = SchemaBuilder.struct().field("days", days);
+        var row = new Struct(schema).put("days", "__debezium_unavailable_value".chars().boxed().toList());
+
+        assertThat(Change.of(new SinkRecord("t", 0, null, 1, schema, row, 0)).unavailable()).containsExactly("days");
     }
 
     @ParameterizedTest

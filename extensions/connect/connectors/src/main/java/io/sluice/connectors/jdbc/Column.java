@@ -20,7 +20,7 @@ record Column(
         boolean key,
         boolean generated,
         boolean identity) {
-    private static final Pattern TYPE = Pattern.compile("(\\w*)(?:\\((\\d{1,9}))?");
+    private static final Pattern TYPE = Pattern.compile("(?:\\w+\\.)?(\\w*)(?:\\((\\d{1,9}))?");
 
     /** The types that need a conversion of their own. All others are given text. */
     enum Kind {
@@ -34,8 +34,11 @@ record Column(
         BINARY,
         BITS,
         JSON,
-        POINT,
-        TEXT
+        HSTORE,
+        GEOMETRY,
+        YEAR,
+        TEXT,
+        OTHER
     }
 
     /** The type is as the database prints it: {@code timestamp(3) with time zone[]}, or {@code bigint unsigned}. */
@@ -69,8 +72,14 @@ record Column(
             case "bytea", "binary", "varbinary", "tinyblob", "blob", "mediumblob", "longblob" -> Kind.BINARY;
             case "bit" -> Kind.BITS;
             case "json", "jsonb" -> Kind.JSON;
-            case "point" -> Kind.POINT;
-            default -> Kind.TEXT;
+            case "hstore" -> Kind.HSTORE;
+            case "point", "line", "lseg", "box", "path", "polygon", "circle" -> Kind.GEOMETRY;
+            case "geometry", "linestring", "geomcollection" -> Kind.GEOMETRY;
+            case "multipoint", "multilinestring", "multipolygon" -> Kind.GEOMETRY;
+            case "year" -> Kind.YEAR;
+            case "character", "bpchar", "char", "varchar", "citext" -> Kind.TEXT;
+            case "tinytext", "text", "mediumtext", "longtext" -> Kind.TEXT;
+            default -> Kind.OTHER;
         };
     }
 }

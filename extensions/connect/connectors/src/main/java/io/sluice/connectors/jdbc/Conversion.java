@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.connectors.jdbc;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
+
+import io.sluice.connectors.Change;
 import io.sluice.connectors.Json;
 import io.sluice.connectors.Refusal;
 import io.sluice.connectors.Values;
@@ -19,9 +23,13 @@ import java.util.Map;
  * @param origin the database that the record's envelope names, or the empty string
  * @param target the kind of database that is written to
  */
-record Conversion(String origin, String target) {
+record Conversion(String origin, String target, SourceTypes types) {
     /** Above what either database stores. The text 1e999999999 must not be expanded. */
     private static final int MAX_DIGITS = 150_000;
+
+    static Conversion of(Change change, String target) {
+        return new Conversion(change.origin(), target, SourceTypes.of(change.record()));
+    }
 
     Object convert(Column column, Object value) {
         if (value == null) {
@@ -34,15 +42,17 @@ record Conversion(String origin, String target) {
                 case INTEGER -> integer(column, value);
                 case DECIMAL, FLOAT -> number(column, value);
                 case DATE -> Times.date(value);
-                case TIME -> Times.time(value, timeMayBeMillis(column));
-                case TIMESTAMP -> Times.timestamp(value, millisBelow(column));
+                case TIME -> Times.time(value, types.unit(column), timeMayBeMillis(column));
+                case TIMESTAMP -> Times.timestamp(value, types.unit(column), millisBelow(column));
                 case INTERVAL -> Times.interval(value);
                 case BINARY -> bytes(value);
-                case BITS -> bits(value);
-                case JSON -> json(value);
-                case POINT ->
-                    value instanceof Map<?, ?> xy ? "(" + xy.get("x") + "," + xy.get("y") + ")" : Json.text(value);
+                case BITS -> bits(column, value);
+                case JSON -> json(column, value);
+                case HSTORE -> hstore(value);
+                case GEOMETRY -> value instanceof Map<?, ?> shape ? geometry(shape) : Json.text(value);
+                case YEAR -> year(Json.text(value));
                 case TEXT -> Json.text(value);
+                case OTHER -> other(column, value);
             };
         } catch (IllegalArgumentException | ArithmeticException | DateTimeException e) {
             throw new Refusal("the column \"" + column.name() + "\" needs " + expected(column));
@@ -54,12 +64,13 @@ record Conversion(String origin, String target) {
             case INTEGER -> "a whole number";
             case DECIMAL, FLOAT ->
                 origin.isEmpty() ? "a number" : "a number; set decimal.handling.mode=string in the source";
-            case BINARY, BITS -> "bytes in base64";
+            case BINARY, BITS, OTHER -> "bytes in base64";
+            case GEOMETRY -> "a geometry";
             default -> "a valid date or time";
         };
     }
 
-    /** Debezium's unit depends on the precision of the source's column, of which the target's is the best hint. */
+    /** If a record names no unit, the precision of the target's column is the best hint at that of the source. */
     private long millisBelow(Column column) {
         if (column.precision() <= 3) {
             return Times.MILLIS_OF_YEAR_10000;
@@ -104,7 +115,7 @@ record Conversion(String origin, String target) {
         throw new ArithmeticException("too many digits");
     }
 
-    private static byte[] bytes(Object value) {
+    static byte[] bytes(Object value) {
         if (value instanceof String base64) {
             return Base64.getDecoder().decode(base64);
         } else if (value instanceof byte[] bytes) {
@@ -113,21 +124,49 @@ record Conversion(String origin, String target) {
         throw new IllegalArgumentException("no bytes");
     }
 
-    private BigInteger bits(Object value) {
+    private BigInteger bits(Column column, Object value) {
         if (value instanceof Boolean set) {
             return set ? BigInteger.ONE : BigInteger.ZERO;
         } else if (value instanceof Number number) {
             return decimal(number).toBigIntegerExact();
         }
-        return origin.isEmpty() && value instanceof String digits && digits.matches("[01]+")
+        return origin.isEmpty() && !types.isBytes(column) && value instanceof String digits && digits.matches("[01]+")
                 ? new BigInteger(digits, 2)
                 : Values.bits(bytes(value));
     }
 
+    private Object geometry(Map<?, ?> shape) {
+        return target.equals("mysql") ? Geometry.mysql(shape) : Geometry.postgres(shape);
+    }
+
+    /** The binary log counts from 1900, which stands for the year 0000. MySQL would read the text "0" as 2000. */
+    private String year(String year) {
+        return origin.equals("mysql") && (year.equals("1900") || year.equals("0")) ? "0000" : year;
+    }
+
+    /** For a type that it does not know, Debezium sends PostgreSQL's text as bytes. */
+    private String other(Column column, Object value) {
+        return value instanceof byte[] || types.isBytes(column) ? new String(bytes(value), UTF_8) : Json.text(value);
+    }
+
+    private static String hstore(Object value) {
+        Object parsed = value instanceof String text ? Json.read(text) : value;
+        if (!(parsed instanceof Map<?, ?> pairs)) {
+            return Json.text(value);
+        }
+        return pairs.entrySet().stream()
+                .map(pair -> quoted(pair.getKey()) + "=>" + quoted(pair.getValue()))
+                .collect(joining(","));
+    }
+
+    private static String quoted(Object item) {
+        return item == null ? "NULL" : '"' + Json.text(item).replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+    }
+
     /** Debezium sends JSON inside a string. A string from elsewhere is JSON only if it holds an object or an array. */
-    private String json(Object value) {
+    private String json(Column column, Object value) {
         if (value instanceof String text) {
-            if (origin.equals("postgresql") || origin.equals("mysql")) {
+            if (origin.equals("postgresql") || origin.equals("mysql") || types.isJson(column)) {
                 return text;
             }
             Object parsed = Json.read(text);

@@ -54,7 +54,7 @@ final class Table {
         placeKey(fields, change.key());
         List<Object> key = fields.subList(firstKey, fields.size());
         Action action = action(change, change.key() != null && !key.isEmpty() && !key.contains(ABSENT));
-        var conversion = new Conversion(change.origin(), dialect.origin());
+        var conversion = Conversion.of(change, dialect.origin());
         var used = new ArrayList<Column>(columns.size());
         var values = new ArrayList<Object>(columns.size());
         for (int i = 0; i < columns.size(); i++) {

@@ -35,10 +35,12 @@ final class Times {
         return text(date);
     }
 
-    /** A number is in milliseconds below the given limit, and otherwise in the unit that stays below the year 10000. */
-    static String timestamp(Object value, long millisBelow) {
+    /** Without a unit (null), a number is milliseconds below the limit, and else what stays below the year 10000. */
+    static String timestamp(Object value, ChronoUnit unit, long millisBelow) {
         Object timestamp = value;
-        if (isWhole(value)) {
+        if (isWhole(value) && unit != null) {
+            timestamp = Values.timestamp(((Number) value).longValue(), unit);
+        } else if (isWhole(value)) {
             long number = ((Number) value).longValue();
             double size = Math.abs((double) number);
             ChronoUnit fine = size < 1000.0 * MILLIS_OF_YEAR_10000 ? ChronoUnit.MICROS : ChronoUnit.NANOS;
@@ -53,8 +55,10 @@ final class Times {
         return text(timestamp);
     }
 
-    static String time(Object value, boolean mayBeMillis) {
-        if (isWhole(value)) {
+    static String time(Object value, ChronoUnit unit, boolean mayBeMillis) {
+        if (isWhole(value) && unit != null) {
+            return Values.timeText(Duration.of(((Number) value).longValue(), unit));
+        } else if (isWhole(value)) {
             long number = ((Number) value).longValue();
             boolean millis = mayBeMillis && number <= MILLIS_OF_DAY;
             return Values.timeText(Duration.of(number, millis ? ChronoUnit.MILLIS : ChronoUnit.MICROS));

@@ -5,13 +5,37 @@ import static io.sluice.connectors.Records.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sluice.connectors.Change;
+import io.sluice.connectors.Records;
 import io.sluice.connectors.Refusal;
 import java.math.BigDecimal;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ConversionTest {
+    private static final SourceTypes UNKNOWN = new SourceTypes(Set.of(), null);
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            millis | timestamp without time zone    | 253402300799000    | 9999-12-31 23:59:59
+            micros | timestamp(0) without time zone | 1000000            | 1970-01-01 00:00:01
+            micros | timestamp without time zone    | 253402300800000000 | 10000-01-01 00:00
+            nanos  | time(3) without time zone      | 1000000            | 00:00:00.001
+            bytes  | pg_lsn                         | 'MC8x'             | 0/1
+            bytes  | text                           | 'MC8x'             | MC8x
+            json   | jsonb                          | '5'                | 5
+            """)
+    void aHeaderSaysHowAValueIsRead(String header, String type, String value, String expected) {
+        Change change = Records.change("1", "{}");
+        change.record().headers().addString("sluice." + header + ".C", "");
+
+        Object converted = Conversion.of(change, "postgresql").convert(Column.of("c", type, false, false), json(value));
+
+        assertThat(converted).isEqualTo(expected);
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             postgresql | timestamp without time zone    | 1000001                | 1970-01-01 00:00:01.000001
@@ -39,12 +63,15 @@ class ConversionTest {
             ``         | jsonb                          | '5'                    | "5"
             ``         | text                           | {'b':1,'a':[true]}     | {"a":[true],"b":1}
             postgresql | text[]                         | ['a\\'},b',null,'NULL'] | {"a\\"},b",NULL,"NULL"}
+            postgresql | extensions.hstore              | {'a':null,'b':'c'}     | "a"=>NULL,"b"=>"c"
+            postgresql | circle                         | {'center':{'x':1,'y':2},'radius':3} | <(1,2),3>
+            mysql      | year                           | 1900                   | 0000
             postgresql | date[]                         | [[0],[1]]              | {{"1970-01-01"},{"1970-01-02"}}
             """)
     void aValueWithoutASchemaIsReadByItsColumn(String origin, String type, String value, String expected) {
         Column column = Column.of("c", type, false, false);
 
-        Object converted = new Conversion(origin, "postgresql").convert(column, json(value));
+        Object converted = new Conversion(origin, "postgresql", UNKNOWN).convert(column, json(value));
 
         assertThat(PostgresDialect.text(column, converted)).isEqualTo(expected);
     }
@@ -55,13 +82,14 @@ class ConversionTest {
             int           | '0 OR 1=1'            | a whole number
             int           | '1e999999999'         | a whole number
             decimal(10,2) | 'AMg='                | decimal.handling.mode=string
+            point         | {'x':1}               | a geometry
             blob          | 'not base64!'         | base64
             date          | '2023-02-29'          | a valid date
             """)
     void aValueThatWouldChangeIsRefused(String type, String value, String hint) {
         Column column = Column.of("c", type, false, false);
 
-        assertThatThrownBy(() -> new Conversion("mysql", "mysql").convert(column, json(value)))
+        assertThatThrownBy(() -> new Conversion("mysql", "mysql", UNKNOWN).convert(column, json(value)))
                 .isInstanceOf(Refusal.class)
                 .hasMessageContainingAll("\"c\"", hint);
     }
@@ -69,7 +97,7 @@ class ConversionTest {
     @Test
     void theScaleInTheSchemaOfARecordCannotFillTheMemory() {
         Column column = Column.of("c", "text", false, false);
-        var conversion = new Conversion("", "postgresql");
+        var conversion = new Conversion("", "postgresql", UNKNOWN);
 
         assertThat((String) conversion.convert(column, new BigDecimal("1e-9"))).isEqualTo("0.000000001");
         assertThat(((String) conversion.convert(column, new BigDecimal("1e999999"))).length())

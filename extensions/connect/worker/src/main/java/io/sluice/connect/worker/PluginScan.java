@@ -2,6 +2,7 @@
 package io.sluice.connect.worker;
 
 import io.sluice.connect.worker.converter.NodeRegistry;
+import io.sluice.connect.worker.converter.TypeHeaders;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -74,7 +75,9 @@ final class PluginScan {
 
             @Override
             public Converter newConverter(AbstractConfig config, String setting, String versionSetting) {
-                return registry.logIn(super.newConverter(config, setting, versionSetting), setting, config.originals());
+                Converter converter = super.newConverter(config, setting, versionSetting);
+                Map<String, Object> given = config.originals();
+                return TypeHeaders.around(registry.logIn(converter, setting, given), setting, given);
             }
 
             /** The constructor calls this, with only the class path. */
