@@ -1,0 +1,37 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.connect.worker.converter;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaBuilder;
+import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.json.JsonConverter;
+import org.junit.jupiter.api.Test;
+
+class TypeHeadersTest {
+    @Test
+    void onlyTheFieldsThatASinkCouldMisreadGetAHeader() {
+        Schema micros = SchemaBuilder.int64().name("io.debezium.time.MicroTimestamp").optional();
+        Schema row = SchemaBuilder.struct()
+                .field("recent", micros)
+                .field("early", micros)
+                .field("absent", micros)
+                .field("coarse", SchemaBuilder.int64().name("io.debezium.time.Timestamp"));
+        Schema envelope = SchemaBuilder.struct().name("shop.public.stock.Envelope").field("after", row);
+        Struct after = new Struct(row).put("recent", 1_700_000_000_000_000L).put("early", 1L).put("coarse", 1L);
+        Struct value = new Struct(envelope).put("after", after);
+        var json = new JsonConverter();
+        json.configure(Map.of("schemas.enable", "false"), false);
+        var headers = new RecordHeaders();
+
+        byte[] written = TypeHeaders.around(json, "value.converter", Map.of("value.converter.schemas.enable", "false"))
+                .fromConnectData("t", headers, envelope, value);
+
+        assertThat(written).isEqualTo(json.fromConnectData("t", envelope, value));
+        assertThat(headers.toArray()).extracting(Header::key).containsExactly("sluice.micros.early", "sluice.millis.coarse");
+    }
+}
