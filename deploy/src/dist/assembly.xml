@@ -30,6 +30,11 @@
       <destName>sluice-connectors.jar</destName>
     </file>
     <file>
+      <source>${maven.multiModuleProjectDirectory}/extensions/connect/files/target/sluice-connect-files-${project.version}.jar</source>
+      <outputDirectory>lib/connect</outputDirectory>
+      <destName>sluice-connect-files.jar</destName>
+    </file>
+    <file>
       <source>${maven.multiModuleProjectDirectory}/extensions/sql/runtime/target/sluice-sql-${project.version}.jar</source>
       <outputDirectory>lib/sql</outputDirectory>
       <destName>sluice-sql.jar</destName>

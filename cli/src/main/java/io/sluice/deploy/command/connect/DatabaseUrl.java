@@ -29,12 +29,17 @@ record DatabaseUrl(
     private static final Pattern URL = Pattern.compile("(?:jdbc:)?(?<scheme>[\\w+]+)://"
             + "(?:(?<user>[^:/]*)(?::(?<password>[^/]*))?@)?"
             + "(?<servers>" + SERVER + "(?:," + SERVER + ")*)(?<path>/[^/?@]*)?(?:\\?(?<query>.*))?");
+    private static final Pattern STORE = Pattern.compile("(?<scheme>s3|file(?=:///))://"
+            + "(?:(?<user>[^:/]*)(?::(?<password>[^/]*))?@)?"
+            + "(?<servers>[\\w.-]*)(?<path>/[^?]*)?(?:\\?(?<query>.*))?");
     private static final Pattern PORT = Pattern.compile(":(\\d+)$");
 
     static DatabaseUrl parse(String option, String text) {
-        Matcher url = URL.matcher(text.strip());
+        boolean isStore = text.strip().matches("(?is)(s3|file):.*");
+        Matcher url = (isStore ? STORE : URL).matcher(text.strip());
         if (!url.matches()) {
-            throw CommandFailure.usage(option + ": must be like postgres://USER@HOST:PORT/DATABASE");
+            throw CommandFailure.usage(option + ": must be like "
+                    + (isStore ? "s3://KEY-ID@BUCKET/PREFIX or file:///FOLDER" : "postgres://USER@HOST:PORT/DATABASE"));
         }
         String user = group(url, "user");
         String password = group(url, "password");

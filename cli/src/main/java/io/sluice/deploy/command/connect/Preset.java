@@ -26,6 +26,9 @@ record Preset(Map<String, String> settings, String passwordSetting, List<String>
     /** A refused record that does not fit into the dead letters stops its sink. This is the size of a producer's buffer. */
     static final String DEAD_LETTER_BYTES_MAX = Integer.toString(32 << 20);
 
+    /** Every worker has this class, so it is no {@link KnownConnector} with a plugin. */
+    static final String FILES_SINK = "io.sluice.connectors.files.FilesSinkConnector";
+
     private static final int SLOT_LENGTH_MAX = 63;
     private static final Pattern SPECIAL = Pattern.compile("[\\p{ASCII}&&\\W]");
 
@@ -52,9 +55,11 @@ record Preset(Map<String, String> settings, String passwordSetting, List<String>
                     case "mongodb", "mongodb+srv" -> own(KnownConnector.MONGODB_SINK, url, url.as(url.scheme()));
                     case "elasticsearch", "elasticsearch+http" -> elasticsearch(url, "http");
                     case "elasticsearch+https" -> elasticsearch(url, "https");
+                    case "s3", "file" -> files(url);
                     default ->
                         throw unknown(
-                                url, "postgres://, mysql://, mongodb://, elasticsearch:// or elasticsearch+https://");
+                                url,
+                                "postgres://, mysql://, mongodb://, elasticsearch://, elasticsearch+https://, s3:// or file://");
                 };
         if (!topics.isEmpty()) {
             preset.settings.put("topics", String.join(",", topics));
@@ -140,14 +145,32 @@ record Preset(Map<String, String> settings, String passwordSetting, List<String>
     }
 
     private static Preset elasticsearch(DatabaseUrl url, String protocol) {
-        if (!url.query().isEmpty()) {
-            throw CommandFailure.usage(url.option() + ": this address has no parameters; add settings as KEY=VALUE");
-        }
+        requireNoParameters(url);
         Preset preset = own(KnownConnector.ELASTICSEARCH, url, protocol + "://" + url.host() + ":" + url.port(9200));
         if (!url.database().isEmpty()) {
             preset.settings.put("index", url.database());
         }
         return preset;
+    }
+
+    private static Preset files(DatabaseUrl url) {
+        requireNoParameters(url);
+        Map<String, String> settings = new LinkedHashMap<>();
+        settings.put(KnownConnector.CLASS, FILES_SINK);
+        settings.put("connection.url", url.toString());
+        if (!url.user().isEmpty()) {
+            settings.put("s3.access.key", url.user());
+        }
+        for (String part : List.of("key", "value", "header")) {
+            settings.put(part + ".converter", "org.apache.kafka.connect.converters.ByteArrayConverter");
+        }
+        return new Preset(settings, "s3.secret.key", List.of());
+    }
+
+    private static void requireNoParameters(DatabaseUrl url) {
+        if (!url.query().isEmpty()) {
+            throw CommandFailure.usage(url.option() + ": this address has no parameters; add settings as KEY=VALUE");
+        }
     }
 
     private static Preset own(KnownConnector connector, DatabaseUrl url, String address) {

@@ -22,6 +22,9 @@ final class RecordFormat {
         } else if (format.equals("avro")
                 && KnownConnector.MONGODB_SOURCE.className.equals(settings.get(KnownConnector.CLASS))) {
             throw CommandFailure.usage("--format avro: MongoDB's documents have no schema; use json or json-schema");
+        } else if (preset && format.equals("json") && Preset.FILES_SINK.equals(settings.get(KnownConnector.CLASS))) {
+            // This sink reads JSON itself, without rounding its numbers.
+            return;
         }
         for (String converter : List.of("key.converter", "value.converter")) {
             settings.keySet().removeIf(key -> key.startsWith(converter + "."));

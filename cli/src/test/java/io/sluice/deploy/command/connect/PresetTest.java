@@ -112,6 +112,19 @@ class PresetTest {
         assertThat(list).doesNotContain(",", "${");
     }
 
+    @ParameterizedTest
+    @CsvSource({"s3://id:hush@lake/a/b, s3://lake/a/b, id", "s3://lake, s3://lake/,", "file:///a/b@c, file:///a/b@c,"})
+    void aSinkForFilesGetsTheBytesOfJsonRecords(String url, String address, String key) {
+        Map<String, String> settings = Preset.sink("lake", DatabaseUrl.parse("--to", url), List.of("a"))
+                .settings();
+
+        RecordFormat.apply("json", settings, true);
+
+        assertThat(settings).containsEntry("connection.url", address);
+        assertThat(settings.get("s3.access.key")).isEqualTo(key);
+        assertThat(settings.get("value.converter")).endsWith("ByteArrayConverter");
+    }
+
     @Test
     void differentNamesGetDifferentValidSlots() {
         Stream<String> names = Stream.of("a_b", "a-b", "a.b", "A_b", "x".repeat(99), "x".repeat(100));

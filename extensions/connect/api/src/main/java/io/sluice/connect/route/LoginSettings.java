@@ -111,7 +111,8 @@ final class LoginSettings {
             login.put("iceberg.kafka." + SERVERS, ofNode(SERVERS));
             connect(login, "iceberg.kafka.", jaas);
         }
-        if (isJdbcSink(type) && !namesServers(settings, "sluice.admin.")) {
+        if ((isJdbcSink(type) || type.strip().matches("(.*\\.)?FilesSink(Connector)?"))
+                && !namesServers(settings, "sluice.admin.")) {
             login.put("sluice.admin." + SERVERS, ofNode(SERVERS));
             connect(login, "sluice.admin.", jaas);
         }

@@ -5,12 +5,14 @@ import io.sluice.connect.worker.offset.OffsetsTopicGuard;
 import io.sluice.connect.worker.secret.RedactedDeadLetters;
 import io.sluice.connect.worker.secret.WorkerSecrets;
 import io.sluice.engine.child.Child;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.kafka.connect.connector.policy.ConnectorClientConfigOverridePolicy;
 import org.apache.kafka.connect.runtime.Connect;
 import org.apache.kafka.connect.runtime.WorkerConfig;
@@ -42,7 +44,7 @@ final class NodeWorker {
         settings.put("producer.key.serializer", OffsetsTopicGuard.class.getName());
         settings.put("producer." + OffsetsTopicGuard.TOPIC, settings.get("offset.storage.topic"));
         settings.put("producer.value.serializer", RedactedDeadLetters.class.getName());
-        Plugins plugins = PluginScan.load(installed, settings);
+        Plugins plugins = PluginScan.load(withFilesSink(installed), settings);
         plugins.compareAndSwapWithDelegatingLoader();
         DistributedConfig config = new DistributedConfig(settings);
         // The first connection to the node takes as long as the start of the REST server.
@@ -69,5 +71,12 @@ final class NodeWorker {
         int port = server.serverUrl().getPort();
         LoggerFactory.getLogger(NodeWorker.class).info("The worker {} is ready on port {}", workerId, port);
         child.ready(port, health::isHealthy);
+    }
+
+    /** It is a plugin beside the worker's jar, because on the class path its AWS SDK would mix with that of others. */
+    private static List<Path> withFilesSink(List<Path> installed) {
+        Path jar = Path.of(System.getProperty("java.class.path")).resolveSibling("sluice-connect-files.jar");
+        return Stream.concat(installed.stream(), Stream.of(jar).filter(Files::exists))
+                .toList();
     }
 }
