@@ -131,6 +131,39 @@ groups:
         annotations:
           summary: "{{ $value }} partitions on {{ $labels.instance }} have stopped their uploads"
           description: A segment or an object is damaged, or the store does not fit the log. The log of the node says which and why.
+      - alert: SluiceConnectorsFailed
+        expr: max_over_time(sluice_connect_failed[2m]) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} connectors or tasks on {{ $labels.instance }} keep failing"
+          description: sluice connect list has the cause, or the statement that a sink waits for.
+      - alert: SluiceConnectorRefusedRecords
+        expr: max without (instance, node) (sluice_connector_refused_records) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.connector }} has refused {{ $value }} records{{ with $labels.topic }} of {{ . }}{{ end }}"
+          description: sluice connect list has the table and the reason. Correct it, and run sluice connect redeliver.
+      - alert: SluiceConnectorDroppedRecords
+        expr: sum without (instance, node) (sluice_connector_dropped_records) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.connector }} has dropped {{ $value }} records"
+          description: Set errors.tolerance=none, or give a sink a dead-letter topic that takes them.
+      - alert: SluiceReplicationSlotBehind
+        expr: max without (instance, node) (sluice_connector_slot_retained_bytes{state="behind"})
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "The slot {{ $labels.slot }} of {{ $labels.connector }} holds back {{ $value | humanize1024 }}B"
+          description: The disk of the database fills. Let the connector run, with a heartbeat if its tables are quiet.
+      - alert: SluiceReplicationSlotLost
+        expr: max without (instance, node) (sluice_connector_slot_retained_bytes{state="lost"})
+        labels: {severity: critical}
+        annotations:
+          summary: "The slot {{ $labels.slot }} of {{ $labels.connector }} is lost"
+          description: Changes are missing. Drop the slot, and reset the offsets of the connector for a new snapshot.
       - alert: SluiceSqlQueriesDown
         expr: max without (instance, node) (sluice_sql_queries{state=~"stopped|failed"}) > 0
         for: 5m

@@ -69,3 +69,19 @@ test('a node that has not reported', () => {
   const late = { total: 0, groups: [], missing: [1] };
   assert.deepEqual(found({ late }), ['warn Node 1 has not reported its figures']);
 });
+
+test('a running connector is a finding if it refuses records, or if its slot is in trouble', () => {
+  const connectors = [
+    { name: 'fine', refused: 0, dropped: 0, slot: { state: 'ok', retainedBytes: 1 }, warnings: [] },
+    { name: 'copy', refused: 2, dropped: 1, warnings: ['a column differs'] },
+    { name: 'shop', slot: { state: 'behind', retainedBytes: 1_024 } },
+    { name: 'old', slot: { state: 'lost', retainedBytes: 0 } },
+  ];
+  assert.deepEqual(found({ connectors: { connectors, warnings: [] } }), [
+    'bad The replication slot of shop holds back 1.0 KiB',
+    'bad The replication slot of old is lost',
+    'warn copy has refused 2 records',
+    'warn copy has dropped 1 record',
+    'warn copy has 1 warning',
+  ]);
+});

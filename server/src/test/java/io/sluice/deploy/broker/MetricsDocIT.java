@@ -36,7 +36,7 @@ class MetricsDocIT {
 
     /** These appear with their first use. */
     private static final Pattern NOT_ON_A_PLAIN_NODE =
-            Pattern.compile("sluice\\.((mirror|tls|audit|authentication|authorization)\\..*|share\\.lag)");
+            Pattern.compile("sluice\\.((connector|mirror|tls|audit|authentication|authorization)\\..*|share\\.lag)");
 
     /** For what is counted by group and partition: of the one topic that there is, the groups' own. */
     private static void commitAnOffset(Node node) {

@@ -33,6 +33,12 @@ class DashboardIT {
     @TempDir
     private static Path data;
 
+    /** These need a connector. RefusalCases finds them on a node that has some. */
+    private static final Set<String> OF_CONNECTORS = Set.of(
+            "sluice_connector_refused_records",
+            "sluice_connector_dropped_records",
+            "sluice_connector_slot_retained_bytes");
+
     private static Set<String> published;
 
     @BeforeAll
@@ -107,7 +113,9 @@ class DashboardIT {
             while (metric.find()) {
                 used.add(metric.group());
             }
-            assertThat(used).as(expression).isNotEmpty().isSubsetOf(published);
+            assertThat(used).as(expression).isNotEmpty();
+            used.removeAll(OF_CONNECTORS);
+            assertThat(used).as(expression).isSubsetOf(published);
         }
     }
 }

@@ -27,15 +27,17 @@ import picocli.CommandLine.Parameters;
             CreateCommand.class,
             ConfigureCommand.class,
             OffsetsCommand.class,
+            RedeliverCommand.class,
+            DismissCommand.class,
             DeleteCommand.class
         })
 public final class ConnectCommand {
-    @Command(description = "List the connectors, with the cause of each failure.")
+    @Command(description = "List the connectors, with the cause of each failure and refusal.")
     void list(@Mixin ConnectOptions options, @Mixin Output output) throws Exception {
         JsonNode answer = options.client().get(Connector.OVERVIEW);
         answer.path("warnings").forEach(warning -> output.warn(warning.asText()));
         JsonNode connectors = answer.path("connectors");
-        Table table = new Table("CONNECTOR", "DIRECTION", "STATE", "TASKS", "RECORDS", "LAG", "RESTARTS");
+        Table table = new Table("CONNECTOR", "DIRECTION", "STATE", "TASKS", "RECORDS", "LAG", "RESTARTS", "REFUSED");
         for (JsonNode connector : connectors) {
             JsonNode tasks = connector.path("tasks");
             long running = tasks.findValuesAsText("state").stream()
@@ -48,13 +50,16 @@ public final class ConnectCommand {
                     running + " of " + tasks.size(),
                     cell(connector, "records"),
                     cell(connector, "lag"),
-                    cell(connector, "restarts"));
+                    cell(connector, "restarts"),
+                    cell(connector, "refused"));
         }
         output.print(connectors, table, "no connectors yet: sluice connect create NAME");
         connectors
                 .valueStream()
                 .filter(connector -> connector.hasNonNull("error"))
                 .forEach(connector -> output.say(cell(connector, "name") + ": " + cell(connector, "error")));
+        connectors.forEach(connector ->
+                Findings.of(connector).forEach(line -> output.say(cell(connector, "name") + ": " + line)));
     }
 
     @Command(description = "List the installed plugins, and the nodes that have them.")
@@ -130,6 +135,7 @@ public final class ConnectCommand {
                 && !overview.path("tasks").findValues("error").contains(overview.get("error"))) {
             output.say("  error: " + cell(overview, "error"));
         }
+        Findings.of(overview).forEach(line -> output.say("  " + line));
     }
 
     @Command(description = "Let a connector wait. It keeps its offsets.")

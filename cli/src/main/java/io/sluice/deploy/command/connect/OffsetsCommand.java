@@ -44,7 +44,10 @@ final class OffsetsCommand implements Callable<Integer> {
         JsonNode wanted =
                 file == null ? null : SettingsFile.read(file, output::warn).json();
         Connector connector = new Connector(options.client(), name);
-        connector.require();
+        JsonNode overview = connector.require();
+        if (reset || wanted != null) {
+            Findings.warnOfOldRefusals(overview, output);
+        }
         if (reset) {
             confirmation.ask("let " + name + " start from the beginning, and repeat its records");
             change(connector, "DELETE", null);

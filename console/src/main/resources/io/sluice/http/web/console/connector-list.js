@@ -3,6 +3,7 @@
 import { RATE } from './axis.js';
 import { allowed, badge, causeOf, lagOf, overview, runningTasks, seriesOf, warningLines } from './connector-state.js';
 import { h, link, say, Table } from './dom.js';
+import { connectorFindings } from './findings.js';
 import { count, rate } from './format.js';
 import { failureLine } from './forms.js';
 import { spark } from './plot.js';
@@ -27,7 +28,8 @@ const COLUMNS = [
 function nameOf(item, before) {
   const box = before ?? h('div', { class: 'named' }, h('a'), h('small', { class: 'cause' }));
   link(box.children[0], item.page, item.name);
-  say(box.children[1], causeOf(item));
+  const found = item.connectors.flatMap(connectorFindings).map(({ title }) => title);
+  say(box.children[1], causeOf(item) || found.join('. '));
   return box;
 }
 

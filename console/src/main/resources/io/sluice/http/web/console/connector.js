@@ -6,6 +6,7 @@ import { deleteConnector } from './connector-delete.js';
 import { connectorSettings } from './connector-forms.js';
 import { allowed, badge, causeOf, lagOf, needs, overview, pageOf, runningTasks, seriesOf, warningLines } from './connector-state.js';
 import { announce, h, link, renew, say, Table } from './dom.js';
+import { connectorFindings, refusalLine } from './findings.js';
 import { count } from './format.js';
 import { failureLine, problemLine } from './forms.js';
 import { Plot } from './plot.js';
@@ -37,7 +38,7 @@ export function connector(name, isMirror, tab) {
       const { value, error } = overview();
       const item = value?.all.find((each) => each.page === page);
       failure.tell(error ?? (value && !item ? new Error(`The ${isMirror ? 'mirror' : 'connector'} "${name}" does not exist.`) : undefined));
-      warnings.tell(value?.warnings ?? []);
+      warnings.tell([...(value?.warnings ?? []), ...(item?.connectors.flatMap(findingLines) ?? [])]);
       body.hidden = state.hidden = actions.element.hidden = !item;
       if (!item) return;
       badge(state, item.state);
@@ -47,6 +48,12 @@ export function connector(name, isMirror, tab) {
     },
     close: () => inside.close(),
   };
+}
+
+/** The verdict has only the first reason and the first warning. @param {any} connector @returns {string[]} */
+function findingLines({ refusals = [], warnings = [], ...others }) {
+  const found = connectorFindings(others).map(({ title, advice }) => `${title}. ${advice}`);
+  return [...found, ...refusals.map(refusalLine), ...warnings];
 }
 
 function buttons() {

@@ -21,7 +21,7 @@ const some = (links, all, total = links.length) => [...links.slice(0, NAMED_MAX)
 
 /** Each member is the answer of a route, and is missing if the user may not see it. The worst come first. @param {Record<string, any>} facts @returns {Finding[]} */
 export function findings(facts) {
-  const all = [nodes, partitions, stores, disks, connectors, queries, transactions, groups].flatMap((check) => check(facts)).filter(Boolean);
+  const all = [nodes, partitions, stores, disks, connectors, copies, queries, transactions, groups].flatMap((check) => check(facts)).filter(Boolean);
   return [...all.filter(({ level }) => level === 'bad'), ...all.filter(({ level }) => level !== 'bad')];
 }
 
@@ -88,6 +88,41 @@ function connectors({ connectors: answer }) {
   return [
     failed.length > 0 && finding('bad', `${plural(failed.length, 'connector')} ${be(failed.length, 'has', 'have')} failed`, 'Its page shows the cause. Correct that, and restart the connector.', some(links, '#/connectors')),
     answer?.warnings.length > 0 && finding('warn', 'Not every Connect worker answers', answer.warnings.join(' '), [link('connectors', '#/connectors')]),
+  ];
+}
+
+/** What is wrong with a connector that may well be running. @param {any} connector @returns {Finding[]} */
+export function connectorFindings({ name, refused, refusals = [], dropped, slot, warnings = [] }) {
+  const page = [link(name, `#/connectors/${encodeURIComponent(name)}`)];
+  const reason = refusals.find((/** @type {any} */ each) => each.reason);
+  return [
+    slot?.state === 'lost' && finding('bad', `The replication slot of ${name} is lost`,
+      'Changes are missing. Drop the slot, and reset the offsets of the connector for a new snapshot.', page),
+    slot?.state === 'behind' && finding('bad', `The replication slot of ${name} holds back ${bytes(slot.retainedBytes)}`,
+      'The disk of the database fills. Let the connector run, with a heartbeat if its tables are quiet.', page),
+    refused > 0 && finding('warn', `${name} has refused ${plural(refused, 'record')}`,
+      `${reason ? `${refusalLine(reason)}. ` : ''}Correct the cause, and run sluice connect redeliver.`, page),
+    dropped > 0 && finding('warn', `${name} has dropped ${plural(dropped, 'record')}`,
+      'Set errors.tolerance=none, or give a sink a dead-letter topic that takes them.', page),
+    warnings.length > 0 && finding('warn', `${name} has ${plural(warnings.length, 'warning')}`, warnings[0], page),
+  ].filter(Boolean);
+}
+
+/** @param {{ topic: string | null, records: number, reason: string | null }} refusals */
+export const refusalLine = ({ topic, records, reason }) =>
+  `${plural(records, 'record')}${topic ? ` of ${topic}` : ''}${reason ? `: ${reason}` : ''}`;
+
+/** @param {Record<string, any>} facts */
+function copies({ connectors: answer }) {
+  /** @type {Finding[]} */
+  const all = answer?.connectors.flatMap(connectorFindings) ?? [];
+  const mild = all.filter(({ level }) => level !== 'bad');
+  const more = mild.length - NAMED_MAX;
+  return [
+    ...all.filter(({ level }) => level === 'bad'),
+    ...mild.slice(0, NAMED_MAX),
+    more > 0 && finding('warn', `Connectors have ${plural(more, 'more finding')}`, 'Their list shows all.',
+      [link('connectors', '#/connectors')]),
   ];
 }
 

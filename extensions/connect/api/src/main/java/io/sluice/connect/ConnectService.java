@@ -4,6 +4,7 @@ package io.sluice.connect;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.service.Service;
 import io.sluice.cluster.service.ServiceContext;
+import io.sluice.connect.health.ConnectorHealth;
 import io.sluice.connect.service.MirrorAges;
 import io.sluice.connect.service.PluginFolder;
 import io.sluice.connect.service.StoredConnectors;
@@ -32,6 +33,7 @@ public final class ConnectService implements Service.Instance {
     private final StoredConnectors stored;
     private final TaskRestarter restarter;
     private final MirrorAges mirrorAges;
+    private final ConnectorHealth health;
 
     private ConnectService(Node node, ServiceContext context) {
         this.node = node;
@@ -44,6 +46,7 @@ public final class ConnectService implements Service.Instance {
         this.stored = new StoredConnectors(node, context);
         this.restarter = new TaskRestarter(node, proxy, context);
         this.mirrorAges = new MirrorAges(proxy, context);
+        this.health = new ConnectorHealth(node, proxy, context);
     }
 
     /** This node's worker. */
@@ -74,6 +77,10 @@ public final class ConnectService implements Service.Instance {
         return mirrorAges;
     }
 
+    public ConnectorHealth health() {
+        return health;
+    }
+
     /** The node behind a {@code worker_id} in Connect's answers. Empty if no node is known to have that address. */
     public Optional<Integer> nodeOf(String workerId) {
         return WorkerId.nodeOf(workerId, node);
@@ -94,6 +101,7 @@ public final class ConnectService implements Service.Instance {
     private void check() {
         engine.setNeeded(node.httpAddress().isPresent() && !stored.known().isEmpty());
         restarter.check(stored.known().keySet());
+        health.check(stored.known());
         mirrorAges.check(engine.obstacle().isEmpty() ? stored.known() : Map.of());
     }
 }

@@ -14,6 +14,7 @@ import java.util.Map;
  *   {"restarts": {CONNECTOR: 2},
  *    "totals": [{"connector": CONNECTOR, "task": 0, "records": 1200}],
  *    "ages": {CONNECTOR of a mirror: milliseconds},
+ *    "health": [slots, warnings and dropped records, as ConnectorHealth has them],
  *    "statuses": {CONNECTOR: Connect's status, with only the root cause in each trace},
  *    "warning": why the worker could not be asked}
  * </pre>

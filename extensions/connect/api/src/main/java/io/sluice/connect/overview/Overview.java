@@ -12,6 +12,8 @@ import io.sluice.cluster.security.EngineResources;
 import io.sluice.cluster.security.acl.Operation;
 import io.sluice.cluster.security.acl.Resource;
 import io.sluice.connect.ConnectService;
+import io.sluice.connect.health.DeadLetterTopics;
+import io.sluice.connect.health.Slot;
 import io.sluice.connect.service.StoredConnector;
 import io.sluice.engine.proxy.EngineProxy.IfStopped;
 import io.sluice.http.forward.OtherNodes;
@@ -152,17 +154,25 @@ public final class Overview {
 
     private CompletionStage<HttpResponse> list(
             Caller caller, Collection<StoredConnector> stored, Map<Integer, JsonNode> reports) {
-        ConnectorList list =
-                new ConnectorList(reports, connect::nodeOf, caller.may(Operation.DESCRIBE_CONFIGS, Resource.CLUSTER));
+        boolean showsErrors = caller.may(Operation.DESCRIBE_CONFIGS, Resource.CLUSTER);
+        ConnectorList list = new ConnectorList(reports, connect::nodeOf, showsErrors);
+        HealthMembers health = new HealthMembers(reports.values(), node.settings().longValue(Slot.LIMIT), showsErrors);
+        DeadLetterTopics deadLetters = connect.health().deadLetters();
         List<ObjectNode> entries = new ArrayList<>();
         List<CompletableFuture<?>> lags = new ArrayList<>();
         for (StoredConnector connector : stored) {
             ObjectNode entry = list.entry(connector);
             entries.add(entry);
             if (entry.path("direction").asText().equals("sink")) {
+                boolean mayRead = deadLetters.topicOf(connector).stream()
+                        .allMatch(topic -> caller.may(Operation.READ, Resource.topic(topic.name())));
                 lags.add(lag.of(connector.name(), connector.config())
-                        .thenAccept(records -> entry.put("lag", records))
+                        .thenAcceptBoth(
+                                deadLetters.count(connector),
+                                (records, refusals) -> health.addTo(entry.put("lag", records), refusals, mayRead))
                         .toCompletableFuture());
+            } else {
+                health.addTo(entry, null, false);
             }
         }
         Map<String, Object> answer = new LinkedHashMap<>();
@@ -179,10 +189,11 @@ public final class Overview {
             return completedFuture(NodeReport.of(restarts));
         }
         return ofWorker("/connectors?expand=status")
-                .<JsonNode, JsonNode>thenCombine(
+                .thenCombine(
                         ofWorker("/sluice/tasks"),
                         (statuses, totals) -> NodeReport.of(
                                 restarts, statuses, totals, connect.mirrorAges().known()))
+                .thenCombine(connect.health().ofWorker(), (report, health) -> report.<JsonNode>set("health", health))
                 .exceptionally(failure -> NodeReport.of(restarts).put("warning", reason(failure)));
     }
 

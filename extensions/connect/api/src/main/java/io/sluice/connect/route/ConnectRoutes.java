@@ -95,7 +95,10 @@ final class ConnectRoutes implements Routes {
                 new Route(PUT, ONE + "/topics/reset", control, change("reset the list of topics of", pass)),
                 new Route(GET, ONE + "/offsets", read, show),
                 new Route(PATCH, ONE + "/offsets", alter, change("altered the offsets of", passBody)),
-                new Route(DELETE, ONE + "/offsets", alter, change("reset the offsets of", pass)));
+                new Route(DELETE, ONE + "/offsets", alter, change("reset the offsets of", pass)),
+                new Route(POST, ONE + "/refused/redelivery", alter, change("began a redelivery for", pass)),
+                new Route(GET, ONE + "/refused/redelivery", read, show),
+                new Route(DELETE, ONE + "/refused", alter, change("dismissed the refused records of", pass)));
     }
 
     @Override

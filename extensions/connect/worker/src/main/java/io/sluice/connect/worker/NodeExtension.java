@@ -2,6 +2,8 @@
 package io.sluice.connect.worker;
 
 import io.sluice.connect.worker.mirror.MirrorAge;
+import io.sluice.connect.worker.refusal.RefusedRecords;
+import io.sluice.connect.worker.refusal.TaskWarnings;
 import io.sluice.connect.worker.secret.WorkerSecrets;
 import io.sluice.engine.child.Child;
 import jakarta.ws.rs.Priorities;
@@ -37,6 +39,8 @@ public final class NodeExtension implements ConnectRestExtension {
         context.configurable().register(new TokenFilter(child), Priorities.AUTHENTICATION);
         context.configurable().register(secrets.responseFilter());
         context.configurable().register(TaskTotals.class);
+        context.configurable().register(TaskWarnings.class);
+        context.configurable().register(RefusedRecords.class);
         context.configurable().register(ActiveTopics.class);
         context.configurable().register(DamagedPlugins.class);
         context.configurable().register(MirrorAge.class);

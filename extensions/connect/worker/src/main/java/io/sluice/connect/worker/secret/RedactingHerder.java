@@ -3,6 +3,7 @@ package io.sluice.connect.worker.secret;
 
 import io.sluice.connect.worker.check.DatabaseCheck;
 import io.sluice.connect.worker.mirror.LocalConnectors;
+import io.sluice.connect.worker.refusal.Sinks;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -29,7 +30,7 @@ import org.apache.kafka.connect.util.Callback;
 import org.apache.kafka.connect.util.ConnectorTaskId;
 
 /** Resolves secrets before a validation, and removes them from a trace before it is written to the status topic. */
-final class RedactingHerder extends DistributedHerder implements LocalConnectors {
+final class RedactingHerder extends DistributedHerder implements Sinks.Owner, LocalConnectors {
     /** @param closeable is closed with the herder */
     record Parts(
             Worker worker,
@@ -40,6 +41,7 @@ final class RedactingHerder extends DistributedHerder implements LocalConnectors
             AutoCloseable closeable) {}
 
     private final SecretTransformer transformer;
+    private final Sinks sinks;
     private final OffsetBackingStore offsets;
     private final KnownSecrets known;
 
@@ -63,6 +65,7 @@ final class RedactingHerder extends DistributedHerder implements LocalConnectors
                 List.of(),
                 parts.closeable());
         this.transformer = parts.transformer();
+        this.sinks = new Sinks(parts.worker(), parts.configs(), client, known::hide);
         this.offsets = parts.offsets();
         this.known = known;
     }
@@ -93,6 +96,24 @@ final class RedactingHerder extends DistributedHerder implements LocalConnectors
             SourceConnector connector, ConfigDef definition, Map<String, String> settings) {
         return DatabaseCheck.addTo(
                 super.validateSourceConnectorConfig(connector, definition, settings), connector, settings);
+    }
+
+    @Override
+    public Sinks sinks() {
+        return sinks;
+    }
+
+    /** This runs on the connector's own thread, before a new connector gets its tasks. */
+    @Override
+    public void onStartup(String connector) {
+        sinks.createDeadLetterTopic(connector);
+        super.onStartup(connector);
+    }
+
+    @Override
+    public void onResume(String connector) {
+        sinks.createDeadLetterTopic(connector);
+        super.onResume(connector);
     }
 
     @Override
