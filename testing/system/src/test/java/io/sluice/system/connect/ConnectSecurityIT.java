@@ -65,13 +65,13 @@ class ConnectSecurityIT {
     private static final String ROUTES = """
             DESCRIBE GET /v1/connectors /v1/connector-plugins /connect /connect/health /connect/connector-plugins
             DESCRIBE GET /connect/connector-plugins/x/config /connect/connectors @/status @/tasks/0/status
-            DESCRIBE_CONFIGS GET @ @/config @/tasks @/topics @/offsets /v1/connector-topics
+            DESCRIBE_CONFIGS GET @ @/config @/tasks @/topics @/offsets @/refused/redelivery /v1/connector-topics
             ALTER_CONFIGS PUT @/pause @/resume @/stop @/topics/reset
             ALTER_CONFIGS POST @/restart @/tasks/0/restart
-            ALTER POST /connect/connectors
+            ALTER POST /connect/connectors @/refused/redelivery
             ALTER PUT @/config /connect/connector-plugins/x/config/validate
             ALTER PATCH @/config @/offsets
-            ALTER DELETE @ @/offsets
+            ALTER DELETE @ @/offsets @/refused
             """;
 
     private static final List<String> ANSWERS = new ArrayList<>();
@@ -326,6 +326,8 @@ class ConnectSecurityIT {
                                 .body(),
                         body -> body.contains("Unknown field"));
         assertThat(letters).contains("Unknown field: [hidden]").doesNotContain(MARK);
+        overview("refusing", entry -> entry.at("/refusals/0/reason").asText().contains("Unknown field: [hidden]"));
+        assertThat(send("DESCRIBE", "GET", "/v1/connectors", null).body()).doesNotContain("Unknown field");
     }
 
     @Test

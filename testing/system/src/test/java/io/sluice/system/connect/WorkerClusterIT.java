@@ -61,6 +61,11 @@ class WorkerClusterIT {
         ConnectNode victim = nodes.get(2);
         ConnectNode survivor = nodes.get(1);
         await().until(() -> workersOfRunningTasks(survivor), all -> all.size() == 3 && all.contains(address(victim)));
+        // Only the worker that has the connector gives this answer.
+        for (ConnectNode node : nodes) {
+            await().untilAsserted(() -> assertThat(send(node, "DELETE", "/connect/connectors/s1/refused", "").body())
+                    .contains("has no dead-letter topic"));
+        }
         ProcessHandle orphan = victim.worker().orElseThrow();
         long killedAt = System.nanoTime();
 

@@ -31,14 +31,11 @@ public final class RefusedRecords {
     @Context
     UriInfo uri;
 
-    @PathParam("connector")
-    String connector;
-
     /** With {@code resume}, the connector continues afterwards even if the client has gone. */
     @POST
     @Path("/redelivery")
-    public Object redeliver(@QueryParam("force") boolean force, @QueryParam("resume") boolean resume) {
-        return atOwner("POST", sinks -> {
+    public Object redeliver(@PathParam("connector") String connector, @QueryParam("force") boolean force, @QueryParam("resume") boolean resume) {
+        return atOwner(connector, "POST", sinks -> {
             if (!herder.connectorStatus(connector).tasks().isEmpty()) {
                 throw new BadRequestException("Stop the connector " + connector + ", and wait until it has no tasks");
             }
@@ -53,16 +50,16 @@ public final class RefusedRecords {
 
     @GET
     @Path("/redelivery")
-    public Object status() {
-        return atOwner("GET", sinks -> sinks.lastJob(connector).status());
+    public Object status(@PathParam("connector") String connector) {
+        return atOwner(connector, "GET", sinks -> sinks.lastJob(connector).status());
     }
 
     @DELETE
-    public Object dismiss() {
-        return atOwner("DELETE", sinks -> Map.of("dismissed", sinks.dismiss(connector)));
+    public Object dismiss(@PathParam("connector") String connector) {
+        return atOwner(connector, "DELETE", sinks -> Map.of("dismissed", sinks.dismiss(connector)));
     }
 
-    private Object atOwner(String method, Function<Sinks, Object> action) {
+    private Object atOwner(String connector, String method, Function<Sinks, Object> action) {
         Sinks sinks = Sinks.of(herder);
         String owner = herder.connectorStatus(connector).connector().workerId();
         if (sinks.worker().connectorNames().contains(connector)) {
