@@ -83,7 +83,7 @@ public final class Connection {
         return Admin.create(settings);
     }
 
-    KafkaProducer<byte[], byte[]> producer(Map<String, Object> more) {
+    public KafkaProducer<byte[], byte[]> producer(Map<String, Object> more) {
         Map<String, Object> settings = settings();
         settings.putAll(more);
         settings.put("max.block.ms", (long) timeoutMs());

@@ -8,6 +8,7 @@ import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -18,6 +19,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.concurrent.Future;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
@@ -35,6 +38,8 @@ import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.IsolationLevel;
@@ -57,7 +62,7 @@ final class Cluster implements AutoCloseable {
     private final Connection connection;
     private final boolean isSource;
     private final Admin admin;
-    private RecordReader reader;
+    private final Map<IsolationLevel, RecordReader> readers = new EnumMap<>(IsolationLevel.class);
 
     private Cluster(Connection connection, boolean isSource) {
         this.connection = connection;
@@ -96,6 +101,7 @@ final class Cluster implements AutoCloseable {
                 name,
                 Topic.of(
                         name,
+                        topic.topicId(),
                         topic.partitions().size(),
                         topic.partitions().get(0).replicas().size(),
                         configs.get(resource(name)))));
@@ -132,6 +138,7 @@ final class Cluster implements AutoCloseable {
                     name,
                     Topic.of(
                             name,
+                            get(name, result.topicId(name)),
                             topic.numPartitions(),
                             get(name, result.replicationFactor(name)),
                             get(name, result.config(name))));
@@ -161,34 +168,87 @@ final class Cluster implements AutoCloseable {
     }
 
     Map<TopicPartition, Long> starts(Collection<TopicPartition> partitions) {
-        return offsets(partitions, OffsetSpec.earliest(), IsolationLevel.READ_UNCOMMITTED);
+        return offsets(partitions, unused -> OffsetSpec.earliest(), IsolationLevel.READ_UNCOMMITTED);
     }
 
     Map<TopicPartition, Long> ends(Collection<TopicPartition> partitions) {
-        return offsets(partitions, OffsetSpec.latest(), IsolationLevel.READ_UNCOMMITTED);
+        return offsets(partitions, unused -> OffsetSpec.latest(), IsolationLevel.READ_UNCOMMITTED);
     }
 
     Map<TopicPartition, Long> stableEnds(Collection<TopicPartition> partitions) {
-        return offsets(partitions, OffsetSpec.latest(), IsolationLevel.READ_COMMITTED);
+        return offsets(partitions, unused -> OffsetSpec.latest(), IsolationLevel.READ_COMMITTED);
     }
 
     /** The timestamp of the first committed record between these offsets, for the partitions that have one. */
     Map<TopicPartition, Long> firstTimestamps(Map<TopicPartition, Long> from, Map<TopicPartition, Long> ends) {
         Map<TopicPartition, Long> timestamps = new HashMap<>();
-        read(from, ends, record -> {
-            timestamps.put(new TopicPartition(record.topic(), record.partition()), record.timestamp());
+        read(IsolationLevel.READ_COMMITTED, from, ends, record -> {
+            timestamps.put(partitionOf(record), record.timestamp());
             return false;
         });
         return timestamps;
     }
 
+    /** The first committed record between these offsets, for the partitions that have one. */
+    Map<TopicPartition, Fingerprint> firstRecords(Map<TopicPartition, Long> from, Map<TopicPartition, Long> ends) {
+        MessageDigest digest = Fingerprint.digest();
+        Map<TopicPartition, Fingerprint> records = new HashMap<>();
+        read(IsolationLevel.READ_COMMITTED, from, ends, record -> {
+            records.put(partitionOf(record), Fingerprint.of(record, digest));
+            return false;
+        });
+        return records;
+    }
+
+    /** The partitions that have no record with the content of the given one. */
+    Set<TopicPartition> lacking(Map<TopicPartition, Fingerprint> records) {
+        // A mirror's position can become visible before the records of the same transaction.
+        IsolationLevel isolation = IsolationLevel.READ_UNCOMMITTED;
+        Set<TopicPartition> lacking = new HashSet<>(records.keySet());
+        Map<TopicPartition, Long> from =
+                offsets(lacking, partition -> OffsetSpec.forTimestamp(records.get(partition).timestamp()), isolation);
+        from.values().removeIf(offset -> offset < 0);
+        MessageDigest digest = Fingerprint.digest();
+        read(isolation, from, ends(from.keySet()), record -> {
+            TopicPartition partition = partitionOf(record);
+            Fingerprint wanted = records.get(partition);
+            if (record.timestamp() == wanted.timestamp() && Fingerprint.of(record, digest).content() == wanted.content()) {
+                lacking.remove(partition);
+            }
+            return lacking.contains(partition);
+        });
+        return lacking;
+    }
+
+    void write(List<ProducerRecord<byte[], byte[]>> records) {
+        call(() -> {
+            try (var producer = connection.producer(Map.of())) {
+                for (Future<RecordMetadata> sent : records.stream().map(producer::send).toList()) {
+                    sent.get();
+                }
+            }
+            return null;
+        });
+    }
+
+    static TopicPartition partitionOf(ConsumerRecord<?, ?> record) {
+        return new TopicPartition(record.topic(), record.partition());
+    }
+
     /** The partitions, as far as they reach now. */
     Map<TopicPartition, Log> logs(Collection<TopicPartition> partitions) {
-        Map<TopicPartition, Long> starts = starts(partitions);
+        return logsBetween(starts(partitions), ends(partitions));
+    }
+
+    /** The partitions, up to their open transactions. */
+    Map<TopicPartition, Log> stableLogs(Collection<TopicPartition> partitions) {
+        return logsBetween(starts(partitions), stableEnds(partitions));
+    }
+
+    private Map<TopicPartition, Log> logsBetween(Map<TopicPartition, Long> starts, Map<TopicPartition, Long> ends) {
         Map<TopicPartition, Log> logs = new HashMap<>();
-        ends(partitions)
-                .forEach((partition, end) ->
-                        logs.put(partition, new PartitionLog(this, partition, starts.get(partition), end)));
+        ends.forEach(
+                (partition, end) -> logs.put(partition, new PartitionLog(this, partition, starts.get(partition), end)));
         return logs;
     }
 
@@ -197,7 +257,7 @@ final class Cluster implements AutoCloseable {
         public long offsetOf(long timestamp) {
             return timestamp < 0
                     ? start
-                    : cluster.call(() -> cluster.reader().offsetOf(partition, timestamp))
+                    : cluster.call(() -> cluster.reader(IsolationLevel.READ_COMMITTED).offsetOf(partition, timestamp))
                             .orElse(start);
         }
 
@@ -205,6 +265,7 @@ final class Cluster implements AutoCloseable {
         public void read(long from, Predicate<Fingerprint> more) {
             MessageDigest digest = Fingerprint.digest();
             cluster.read(
+                    IsolationLevel.READ_COMMITTED,
                     Map.of(partition, Math.max(start, from)),
                     Map.of(partition, end),
                     record -> more.test(Fingerprint.of(record, digest)));
@@ -303,9 +364,7 @@ final class Cluster implements AutoCloseable {
 
     @Override
     public void close() {
-        if (reader != null) {
-            reader.close();
-        }
+        readers.values().forEach(RecordReader::close);
         admin.close(Duration.ZERO);
     }
 
@@ -321,32 +380,30 @@ final class Cluster implements AutoCloseable {
     }
 
     private Map<TopicPartition, Long> offsets(
-            Collection<TopicPartition> partitions, OffsetSpec spec, IsolationLevel isolation) {
+            Collection<TopicPartition> partitions, Function<TopicPartition, OffsetSpec> spec, IsolationLevel isolation) {
         Map<TopicPartition, Long> offsets = new HashMap<>();
         if (!partitions.isEmpty()) {
             Map<TopicPartition, OffsetSpec> specs = new HashMap<>();
-            partitions.forEach(partition -> specs.put(partition, spec));
+            partitions.forEach(partition -> specs.put(partition, spec.apply(partition)));
             get(admin.listOffsets(specs, new ListOffsetsOptions(isolation)).all())
                     .forEach((partition, result) -> offsets.put(partition, result.offset()));
         }
         return offsets;
     }
 
-    private void read(
+    void read(
+            IsolationLevel isolation,
             Map<TopicPartition, Long> from,
             Map<TopicPartition, Long> ends,
             Predicate<ConsumerRecord<byte[], byte[]>> more) {
         call(() -> {
-            reader().read(from, ends, more);
+            reader(isolation).read(from, ends, more);
             return null;
         });
     }
 
-    private RecordReader reader() {
-        if (reader == null) {
-            reader = new RecordReader(connection);
-        }
-        return reader;
+    private RecordReader reader(IsolationLevel isolation) {
+        return readers.computeIfAbsent(isolation, level -> new RecordReader(connection, level));
     }
 
     private static ConfigResource resource(String topic) {

@@ -16,15 +16,19 @@ import org.apache.kafka.common.TopicPartition;
 
 /** Says what must still happen before applications can switch to the copy, in one line for each cause. */
 final class Conditions {
-    private static final String CREATE_AGAIN = "run sluice mirror create again";
+    static final String CREATE_AGAIN = "run sluice mirror create again";
     private static final int NAMES_MAX = 10;
 
     private Conditions() {}
 
     /** @param isIgnored users who log in without a stored password, or are no longer needed */
     static List<String> unmet(Survey survey, Predicate<String> isIgnored) {
-        List<String> lines = new ArrayList<>();
-        survey.topics().values().forEach(topic -> topic(survey, topic).ifPresent(lines::add));
+        var integrity = new Integrity(survey);
+        List<String> lines = new ArrayList<>(integrity.faults());
+        Set<String> damaged = integrity.damaged();
+        survey.topics().values().stream()
+                .filter(topic -> !damaged.contains(topic.name()))
+                .forEach(topic -> topic(survey, topic).ifPresent(lines::add));
         add(
                 lines,
                 "users without a password here",
@@ -33,21 +37,13 @@ final class Conditions {
         add(
                 lines,
                 "open transactions in the source",
-                partitions(survey, progress -> progress.stableEnd() < progress.end()),
+                partitions(survey, damaged, progress -> progress.stableEnd() < progress.end()),
                 "stop their producers, and wait until the transactions end");
         add(
                 lines,
                 "records that are not copied yet",
-                partitions(survey, progress -> progress.waitingSince().isPresent()),
+                partitions(survey, damaged, progress -> progress.waitingSince().isPresent()),
                 "stop the producers, and wait");
-        add(
-                lines,
-                "partitions that were deleted or cut after they were copied",
-                partitions(
-                        survey,
-                        progress -> progress.lastCopied() >= progress.end()
-                                || (progress.lastCopied() >= 0 && progress.copyEnd() == 0)),
-                "delete the mirror and its copies, and begin again");
         Set<String> groups = survey.groups().keySet();
         add(
                 lines,
@@ -110,8 +106,9 @@ final class Conditions {
                 + some(missing.entrySet().stream().map(Object::toString).toList()) + "; " + CREATE_AGAIN);
     }
 
-    private static Stream<String> partitions(Survey survey, Predicate<Survey.Progress> condition) {
+    private static Stream<String> partitions(Survey survey, Set<String> damaged, Predicate<Survey.Progress> condition) {
         return survey.progress().entrySet().stream()
+                .filter(partition -> !damaged.contains(partition.getKey().topic()))
                 .filter(partition -> condition.test(partition.getValue()))
                 .map(partition -> partition.getKey().toString());
     }

@@ -18,6 +18,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.TopicPartition;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -110,13 +112,14 @@ final class CreateCommand implements Callable<Integer> {
         boolean exists = exists(mirror, connectors);
         requireNoOverlap(mirror, all, connectors.client());
         TopicCopies copies = new TopicCopies(mirror, here, topics);
-        copies.requireUnused(exists ? connectors::lastCopied : Map::of);
+        copies.requireUnused(exists ? connectors::positions : Map::of);
         access.confirm(confirmation, output);
 
         if (!exists) {
             copies.resetInternalTopics();
         }
-        List<String> notes = new ArrayList<>(copies.prepare());
+        boolean hasLostCopies = exists && !copies.withDeletedCopy(connectors.positions()).isEmpty();
+        List<String> notes = new ArrayList<>(hasLostCopies ? copyAgain(mirror, here, topics, connectors) : copies.prepare());
         notes.addAll(access.apply(here));
         var settings = new ConnectorSettings(mirror, from.login(), overrides);
         Map<String, String> ofRecords = settings.ofRecords(copies.nodes(), copies.replicas(), copies.largestRecord());
@@ -138,6 +141,29 @@ final class CreateCommand implements Callable<Integer> {
             notes.forEach(output::say);
             output.say((exists ? "updated" : "created") + " the mirror " + name + ", which copies "
                     + plural(topics.size(), "topic") + " from " + mirror.from());
+        }
+    }
+
+    /** Prepares the copies, and lets those that were deleted begin again. The positions go last, so it can be repeated. */
+    private static List<String> copyAgain(
+            Mirror mirror, Cluster here, SortedMap<String, Topic> topics, MirrorConnectors connectors) {
+        connectors.stop();
+        try {
+            // Until it stopped, MirrorMaker could create copies and write to them.
+            TopicCopies copies = new TopicCopies(mirror, here, topics);
+            copies.requireUnused(connectors::positions);
+            Set<TopicPartition> deleted = copies.withDeletedCopy(connectors.positions());
+            List<String> notes = new ArrayList<>(copies.prepare());
+            if (!deleted.isEmpty()) {
+                new Checkpoints(mirror, here).reset(deleted);
+                connectors.forget(deleted);
+                notes.add("copied again from the beginning: "
+                        + Conditions.some(deleted.stream().map(TopicPartition::topic).collect(Collectors.toSet())));
+            }
+            return notes;
+        } catch (CommandFailure e) {
+            connectors.resume();
+            throw e;
         }
     }
 

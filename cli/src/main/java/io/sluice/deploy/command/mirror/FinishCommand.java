@@ -55,8 +55,9 @@ final class FinishCommand implements Callable<Integer> {
         Mirror mirror = connectors.mirror();
         try (Cluster here = Cluster.here(options.connection())) {
             if (isForced) {
+                List<String> active = new Checkpoints(mirror, here).apply(copy -> true);
                 connectors.delete(here);
-                report(List.of(), notesOfForce(mirror));
+                report(List.of(), notesOfForce(mirror, active));
                 return 0;
             }
             try (Cluster source = from.open(options.connection(), mirror)) {
@@ -72,6 +73,7 @@ final class FinishCommand implements Callable<Integer> {
         Survey checked = surveys.get();
         refuseIfAny(check.unmet(checked, surveys, source, here, output), state);
         List<GroupMove> moves = GroupMove.plan(checked, source, here);
+        List<String> aborted = AbortedRecords.notes(moves, here);
 
         // MirrorMaker must not write offsets after ours. Translating takes time, so the check is repeated.
         connectors.stop();
@@ -94,6 +96,8 @@ final class FinishCommand implements Callable<Integer> {
 
         List<String> notes = new ArrayList<>();
         moves.forEach(move -> notes.addAll(move.notes()));
+        notes.addAll(aborted);
+        notes.addAll(check.notes(survey, true));
         List<String> shareGroups = source.shareGroups();
         notes.add("Share groups are not copied" + (shareGroups.isEmpty() ? "." : ": " + Conditions.some(shareGroups)));
         notes.add(OTHER_OFFSETS);
@@ -110,9 +114,14 @@ final class FinishCommand implements Callable<Integer> {
         }
     }
 
-    private static List<String> notesOfForce(Mirror mirror) {
+    private static List<String> notesOfForce(Mirror mirror, List<String> activeGroups) {
         List<String> notes = new ArrayList<>();
         notes.add("Records that were not copied yet are missing, and consumers will read some records again.");
+        notes.add("If a group was rewound in the source, check its offsets: the mirror cannot follow every rewind.");
+        if (!activeGroups.isEmpty()) {
+            notes.add("Groups with members here keep their offsets: " + Conditions.some(activeGroups));
+        }
+        notes.add("Consumers without isolation.level=read_committed can read duplicates that the mirror has aborted.");
         notes.add("The copies keep message.timestamp.type=CreateTime.");
         if (mirror.copiesAcls()) {
             notes.add("The right to write to topics was not copied; add it with sluice security acl add.");

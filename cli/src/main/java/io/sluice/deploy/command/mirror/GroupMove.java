@@ -24,8 +24,7 @@ record GroupMove(String group, Map<TopicPartition, OffsetAndMetadata> offsets, b
         Map<TopicPartition, Log> originals = source.logs(survey.progress().keySet());
         Map<TopicPartition, Log> copies =
                 here.logs(Topic.partitionsOf(survey.copies().values()));
-        Map<String, Map<TopicPartition, OffsetAndMetadata>> cautious =
-                here.offsets(survey.groups().keySet());
+        Map<String, Map<TopicPartition, Checkpoint>> checkpoints = new Checkpoints(survey.mirror(), here).newest();
         Function<TopicPartition, OffsetTranslation> translations = partition -> new OffsetTranslation(
                 new RecordSearch(
                         originals.get(partition), copies.get(survey.mirror().copyOf(partition))),
@@ -33,14 +32,14 @@ record GroupMove(String group, Map<TopicPartition, OffsetAndMetadata> offsets, b
                 survey.progress().get(partition).lastCopied());
         Map<Position, OffsetTranslation.Result> exact = new HashMap<>();
         return survey.groups().keySet().stream()
-                .map(group -> of(survey, group, cautious.getOrDefault(group, Map.of()), translations, exact))
+                .map(group -> of(survey, group, checkpoints.getOrDefault(group, Map.of()), translations, exact))
                 .toList();
     }
 
     private static GroupMove of(
             Survey survey,
             String group,
-            Map<TopicPartition, OffsetAndMetadata> cautious,
+            Map<TopicPartition, Checkpoint> checkpoints,
             Function<TopicPartition, OffsetTranslation> translations,
             Map<Position, OffsetTranslation.Result> exact) {
         Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
@@ -51,7 +50,7 @@ record GroupMove(String group, Map<TopicPartition, OffsetAndMetadata> offsets, b
             TopicPartition copy = survey.mirror().copyOf(position.partition());
             OffsetTranslation.Result result = exact.get(position);
             if (result == null) {
-                long kept = cautious.containsKey(copy) ? cautious.get(copy).offset() : 0;
+                long kept = checkpoints.containsKey(copy) ? checkpoints.get(copy).cautious(position.offset()) : 0;
                 result = translations.apply(position.partition()).translate(position.offset(), kept);
             }
             // The leader epoch belongs to the source.

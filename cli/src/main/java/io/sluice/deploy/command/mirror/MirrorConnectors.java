@@ -3,6 +3,7 @@ package io.sluice.deploy.command.mirror;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sluice.deploy.command.CommandFailure;
 import io.sluice.deploy.command.TypingError;
 import io.sluice.deploy.command.connect.ConnectClient;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -94,18 +96,35 @@ record MirrorConnectors(ConnectClient client, String name) {
         return client.find(offsets()).isPresent();
     }
 
-    /** For each partition of the source, the offset of the last record that is copied. */
-    Map<TopicPartition, Long> lastCopied() {
-        Map<TopicPartition, Long> positions = new HashMap<>();
+    /** Whether the user has added transformations, so that the copies need not equal their sources. */
+    boolean transforms() {
+        return !client.get(records() + "/config").path("transforms").asText().isBlank();
+    }
+
+    /** Of the source's partitions from which a record is copied. */
+    Map<TopicPartition, StoredPosition> positions() {
+        Map<TopicPartition, StoredPosition> positions = new HashMap<>();
         for (JsonNode position : client.get(records() + "/offsets").path("offsets")) {
-            JsonNode partition = position.path("partition");
-            positions.put(
-                    new TopicPartition(
-                            partition.path("topic").asText(),
-                            partition.path("partition").asInt()),
-                    position.path("offset").path("offset").asLong(-1));
+            positions.put(partitionOf(position), StoredPosition.of(position.path("offset")));
         }
         return positions;
+    }
+
+    /** Lets these partitions be copied from their beginning. The mirror must be stopped. */
+    void forget(Set<TopicPartition> partitions) {
+        List<JsonNode> tombstones = new ArrayList<>();
+        for (JsonNode position : client.get(records() + "/offsets").path("offsets")) {
+            if (partitions.contains(partitionOf(position))) {
+                tombstones.add(((ObjectNode) position).putNull("offset"));
+            }
+        }
+        client.call("PATCH", records() + "/offsets", Map.of("offsets", tombstones));
+    }
+
+    private static TopicPartition partitionOf(JsonNode position) {
+        JsonNode partition = position.path("partition");
+        return new TopicPartition(
+                partition.path("topic").asText(), partition.path("partition").asInt());
     }
 
     /** Connect keeps the position of a deleted connector, and a new one of that name would skip records. */
@@ -117,7 +136,7 @@ record MirrorConnectors(ConnectClient client, String name) {
                 "POST",
                 ConnectClient.CONNECTORS,
                 Map.of("name", name + ".records", "config", ofRecords, "initial_state", "STOPPED"));
-        if (!lastCopied().isEmpty()) {
+        if (!positions().isEmpty()) {
             awaitStop(records());
             client.call("DELETE", records() + "/offsets", null);
         }

@@ -19,7 +19,7 @@ record OffsetTranslation(RecordSearch search, boolean compacts, long lastCopied)
      */
     record Result(long offset, boolean isExact, long expired, long repeated) {}
 
-    /** @param cautious the offset that MirrorMaker has written, which is never too late, or 0 */
+    /** @param cautious an offset in the copy that is not too late */
     Result translate(long offset, long cautious) {
         Log source = search.source();
         Log copy = search.copy();

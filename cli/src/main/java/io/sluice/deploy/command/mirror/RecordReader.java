@@ -13,20 +13,21 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndTimestamp;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 
-/** Reads the committed records of one cluster, without a group. */
+/** Reads the records of one cluster, without a group. */
 final class RecordReader implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(100);
 
     private final KafkaConsumer<byte[], byte[]> consumer;
     private final Duration timeout;
 
-    RecordReader(Connection connection) {
+    RecordReader(Connection connection, IsolationLevel isolation) {
         timeout = connection.timeout();
         consumer = connection.consumer(Map.of(
                 "isolation.level",
-                "read_committed",
+                isolation.toString(),
                 "enable.auto.commit",
                 false,
                 "allow.auto.create.topics",

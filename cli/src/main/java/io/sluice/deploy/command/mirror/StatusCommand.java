@@ -52,9 +52,16 @@ final class StatusCommand implements Callable<Integer> {
             Survey survey = surveys.get();
             Map<String, Object> json = ordered("name", name, "state", state.word(), "error", state.error());
             showAges(survey, json);
-            if (mirror.kind() != Mirror.Kind.MIGRATE && !check.verifies()) {
+            boolean isChecked = mirror.kind() == Mirror.Kind.MIGRATE || check.verifies();
+            List<String> notes = check.notes(survey, isChecked);
+            notes.forEach(output::say);
+            json.put("notes", notes);
+            if (!isChecked) {
+                List<String> faults = new Integrity(survey).faults();
+                json.put("missing", faults);
                 output.printedJson(json);
-                return state.isRunning() ? 0 : CommandFailure.FAILED;
+                faults.forEach(output::say);
+                return state.isRunning() && faults.isEmpty() ? 0 : CommandFailure.FAILED;
             }
             List<String> unmet = check.unmet(survey, surveys, source, here, output);
             json.putAll(ordered("safe", unmet.isEmpty(), "missing", unmet));

@@ -22,6 +22,8 @@ import org.apache.kafka.common.acl.AclBinding;
  *
  * @param allTopics of the source, also those that the mirror leaves out
  * @param copies by the name of the source's topic
+ * @param positions of the selected topics, also of partitions that they no longer have
+ * @param cut what the {@link SpotCheck} has found
  * @param groups the groups of the source that have offsets in the mirror's topics
  * @param activeHere the groups that have members in this cluster
  */
@@ -31,6 +33,8 @@ record Survey(
         SortedMap<String, Topic> topics,
         Map<String, Topic> copies,
         Map<TopicPartition, Progress> progress,
+        Map<TopicPartition, StoredPosition> positions,
+        Set<TopicPartition> cut,
         SortedMap<String, Group> groups,
         Set<String> activeHere,
         Acls acls,
@@ -43,26 +47,36 @@ record Survey(
      * @param waitingSince the timestamp of the first committed record that is not copied
      * @param copyEnd 0 if there is no copy
      */
-    record Progress(long end, long stableEnd, long lastCopied, OptionalLong waitingSince, long copyEnd) {}
+    record Progress(long start, long end, long stableEnd, long lastCopied, OptionalLong waitingSince, long copyEnd) {}
 
     /** A group of the source, with its offsets in the mirror's topics. */
     record Group(boolean hasMembers, Map<TopicPartition, OffsetAndMetadata> offsets) {}
 
     static Survey take(Mirror mirror, Cluster source, Cluster here, MirrorConnectors connectors) {
+        // The positions come first, so that no topic, partition or record in them is newer than what follows.
+        Map<TopicPartition, StoredPosition> positions = connectors.positions();
         Set<String> all = source.topicNames();
         SortedMap<String, Topic> topics = source.topics(mirror.select(all));
         Map<String, Topic> copies = here.copies(mirror, topics.keySet());
+        positions.keySet().removeIf(partition -> !topics.containsKey(partition.topic()));
         Acls acls = acls(mirror, source, here);
-        return new Survey(
+        var survey = new Survey(
                 mirror,
                 all,
                 topics,
                 copies,
-                progress(mirror, source, here, connectors, topics.values(), copies.values()),
+                progress(mirror, source, here, positions, topics.values(), copies.values()),
+                positions,
+                Set.of(),
                 groups(mirror, source, Set.copyOf(Topic.partitionsOf(topics.values()))),
                 here.activeGroups(),
                 acls,
                 acls.source().isEmpty() ? Set.of() : here.users());
+        return connectors.transforms() ? survey : survey.with(new SpotCheck(survey, source, here).cut());
+    }
+
+    private Survey with(Set<TopicPartition> found) {
+        return new Survey(mirror, allTopics, topics, copies, progress, positions, found, groups, activeHere, acls, users);
     }
 
     static Acls acls(Mirror mirror, Cluster source, Cluster here) {
@@ -91,16 +105,18 @@ record Survey(
             Mirror mirror,
             Cluster source,
             Cluster here,
-            MirrorConnectors connectors,
+            Map<TopicPartition, StoredPosition> positions,
             Collection<Topic> topics,
             Collection<Topic> copies) {
-        // In this order, growth cannot look like an open transaction or like a position beyond the end.
-        Map<TopicPartition, Long> lastCopied = connectors.lastCopied();
+        Map<TopicPartition, Long> lastCopied = new HashMap<>();
+        positions.forEach((partition, position) -> lastCopied.put(partition, position.lastCopied()));
         List<TopicPartition> partitions = Topic.partitionsOf(topics);
+        // In this order, growth cannot look like an open transaction.
         Map<TopicPartition, Long> ends = source.ends(partitions);
         Map<TopicPartition, Long> stable = source.stableEnds(partitions);
         Map<TopicPartition, Long> copyEnds = here.ends(Topic.partitionsOf(copies));
-        Map<TopicPartition, Long> next = source.starts(partitions);
+        Map<TopicPartition, Long> starts = source.starts(partitions);
+        Map<TopicPartition, Long> next = new HashMap<>(starts);
         next.replaceAll((partition, start) -> Math.max(start, lastCopied.getOrDefault(partition, -1L) + 1));
         Map<TopicPartition, Long> waiting = source.firstTimestamps(next, stable);
         Map<TopicPartition, Progress> progress = new HashMap<>();
@@ -108,6 +124,7 @@ record Survey(
             progress.put(
                     partition,
                     new Progress(
+                            starts.get(partition),
                             ends.get(partition),
                             stable.get(partition),
                             lastCopied.getOrDefault(partition, -1L),

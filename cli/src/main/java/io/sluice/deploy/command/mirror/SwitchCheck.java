@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -35,8 +36,30 @@ final class SwitchCheck {
             description = "Users in ACLs who need no stored password here: names or regular expressions.")
     private List<String> ignoredUsers;
 
+    @Option(
+            names = "--trust-names",
+            description = "Do not compare topics that were copied without their ids: none was created again.")
+    private boolean trustsNames;
+
     boolean verifies() {
         return verifies;
+    }
+
+    /**
+     * What users should know, although it prevents no switch.
+     *
+     * @param isChecked whether the command calls {@link #unmet}
+     */
+    List<String> notes(Survey survey, boolean isChecked) {
+        var integrity = new Integrity(survey);
+        List<String> notes = new ArrayList<>();
+        integrity.missed().ifPresent(notes::add);
+        Set<String> unidentified = integrity.unidentified();
+        if (!unidentified.isEmpty() && !verifies && (trustsNames || !isChecked)) {
+            notes.add("Copied without topic ids: " + Conditions.some(unidentified)
+                    + ". Only --verify can tell whether they were created again.");
+        }
+        return notes;
     }
 
     /** What is still missing. It waits and verifies only if nothing else is. */
@@ -49,7 +72,7 @@ final class SwitchCheck {
             return unmet;
         }
         long quietUntil = System.nanoTime() + Duration.ofSeconds(quietSeconds).toNanos();
-        List<String> differences = verifies ? differences(survey, source, here, output) : List.of();
+        List<String> differences = differences(survey, source, here, output);
         while (System.nanoTime() - quietUntil < 0) {
             LockSupport.parkNanos(quietUntil - System.nanoTime());
         }
@@ -69,9 +92,18 @@ final class SwitchCheck {
                 : Selection.of("--ignore-users", ignoredUsers).matcher();
     }
 
-    private static List<String> differences(Survey survey, Cluster source, Cluster here, Output output) {
+    private List<String> differences(Survey survey, Cluster source, Cluster here, Output output) {
+        var integrity = new Integrity(survey);
+        Set<String> unidentified = trustsNames ? Set.of() : integrity.unidentified();
+        if (!verifies && !unidentified.isEmpty()) {
+            output.say("comparing topics that were copied without their ids: " + Conditions.some(unidentified)
+                    + "; if none was ever created again, --trust-names saves the time");
+        }
         List<String> differences = new ArrayList<>();
         for (Topic topic : survey.topics().values()) {
+            if (!verifies && !unidentified.contains(topic.name())) {
+                continue;
+            }
             Map<TopicPartition, Log> originals = source.logs(topic.topicPartitions());
             Map<TopicPartition, Log> copies =
                     here.logs(survey.copies().get(topic.name()).topicPartitions());
@@ -87,6 +119,8 @@ final class SwitchCheck {
             }
             if (differences.size() == before) {
                 output.say("verified " + topic.name() + ": " + plural(compared, topic.compacts() ? "key" : "record"));
+            } else if (unidentified.contains(topic.name())) {
+                differences.add(topic.name() + " may have been created again; " + integrity.remedy(List.of(topic.name())));
             }
         }
         return differences;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.deploy.command.mirror;
 
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,7 @@ import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 
 /**
  * A topic of either cluster.
@@ -22,18 +24,20 @@ import org.apache.kafka.common.TopicPartition;
  */
 record Topic(
         String name,
+        Uuid id,
         int partitions,
         int replicas,
         Map<String, String> settings,
         Set<String> own,
         Set<String> defaults) {
-    static Topic of(String name, int partitions, int replicas, Config config) {
+    static Topic of(String name, Uuid id, int partitions, int replicas, Config config) {
         Map<String, String> settings = new TreeMap<>();
         config.entries().stream()
                 .filter(entry -> entry.value() != null)
                 .forEach(entry -> settings.put(entry.name(), entry.value()));
         return new Topic(
                 name,
+                id,
                 partitions,
                 replicas,
                 settings,
@@ -51,6 +55,18 @@ record Topic(
         return topics.stream()
                 .flatMap(topic -> topic.topicPartitions().stream())
                 .toList();
+    }
+
+    /** Before Kafka 2.8, topics have none. */
+    boolean hasId() {
+        return id != null && !id.equals(Uuid.ZERO_UUID);
+    }
+
+    /** Whether retention may have deleted a record of this age. */
+    boolean mayHaveExpired(Duration age) {
+        long millis = Long.parseLong(settings.getOrDefault("retention.ms", "-1"));
+        long bytes = Long.parseLong(settings.getOrDefault("retention.bytes", "-1"));
+        return expires() && (bytes >= 0 || (millis >= 0 && age.toMillis() >= millis));
     }
 
     boolean compacts() {

@@ -32,15 +32,19 @@ final class TopicCopies {
     }
 
     /** Refuses topics that are in use. This also keeps two mirrors without a prefix from forming a loop. */
-    void requireUnused(Supplier<Map<TopicPartition, Long>> lastCopied) {
+    void requireUnused(Supplier<Map<TopicPartition, StoredPosition>> stored) {
         existing.values().forEach(copy -> TopicSettings.obstacle(copy).ifPresent(obstacle -> {
             throw CommandFailure.failed(obstacle);
         }));
         List<TopicPartition> partitions = Topic.partitionsOf(existing.values());
-        Set<String> used = here.firstTimestamps(here.starts(partitions), here.stableEnds(partitions)).keySet().stream()
-                .map(TopicPartition::topic)
-                .collect(Collectors.toCollection(HashSet::new));
-        lastCopied.get().keySet().forEach(partition -> used.remove(mirror.copyOf(partition.topic())));
+        Set<TopicPartition> filled = here.firstTimestamps(here.starts(partitions), here.stableEnds(partitions)).keySet();
+        Set<String> used = filled.stream().map(TopicPartition::topic).collect(Collectors.toCollection(HashSet::new));
+        Map<TopicPartition, StoredPosition> positions = stored.get();
+        Set<TopicPartition> deleted = withDeletedCopy(positions);
+        positions.keySet().stream()
+                .filter(partition -> !deleted.contains(partition))
+                .forEach(partition -> used.remove(mirror.copyOf(partition.topic())));
+        deleted.stream().map(mirror::copyOf).filter(filled::contains).forEach(copy -> used.add(copy.topic()));
         if (!used.isEmpty()) {
             throw CommandFailure.failed("these topics hold records that are not from this mirror: "
                     + Conditions.some(used) + "; delete them here, or select others with --topics");
@@ -51,6 +55,17 @@ final class TopicCopies {
                         + " would move; delete it here, or select other topics with --topics");
             }
         });
+    }
+
+    /** The partitions of the source whose positions refer to a copy that is gone. */
+    Set<TopicPartition> withDeletedCopy(Map<TopicPartition, StoredPosition> positions) {
+        Map<TopicPartition, Long> ends = here.ends(Topic.partitionsOf(existing.values()));
+        return positions.keySet().stream()
+                .filter(partition -> topics.containsKey(partition.topic()))
+                .filter(partition -> positions
+                        .get(partition)
+                        .isOfDeletedCopy(existing.get(partition.topic()), ends.getOrDefault(mirror.copyOf(partition), 0L)))
+                .collect(Collectors.toSet());
     }
 
     /** What an earlier mirror of this name has left there would translate offsets wrongly. */

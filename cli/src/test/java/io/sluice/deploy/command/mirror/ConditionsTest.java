@@ -16,14 +16,18 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ConditionsTest {
     private static final TopicPartition PARTITION = new TopicPartition("orders", 0);
+    private static final String ID = Topics.ID.toString();
+    private static final String REMEDY = ": orders; delete orders here, and run sluice mirror create again";
 
     private Mirror.Kind kind = Mirror.Kind.MIGRATE;
     private Topic source = Topics.orders(1, 1);
     private Map<String, Topic> copies = Map.of("orders", Topics.orders(1, 1));
 
     /** Markers and aborted records follow the last committed one. */
-    private Survey.Progress progress = new Survey.Progress(352, 352, 99, OptionalLong.empty(), 101);
+    private Survey.Progress progress = new Survey.Progress(0, 352, 352, 99, OptionalLong.empty(), 101);
 
+    private Map<TopicPartition, StoredPosition> positions = position(ID, ID, false, 0);
+    private Set<TopicPartition> cut = Set.of();
     private boolean hasMembers;
     private long committed = 7;
     private Set<String> activeHere = Set.of("another");
@@ -38,6 +42,7 @@ class ConditionsTest {
     @Test
     void aTopicIsMissing() {
         copies = Map.of();
+        positions = Map.of();
 
         assertThat(unmet()).containsExactly("orders does not exist here; run sluice mirror create again");
     }
@@ -69,14 +74,14 @@ class ConditionsTest {
 
     @Test
     void aTransactionIsOpen() {
-        progress = new Survey.Progress(352, 351, 99, OptionalLong.empty(), 101);
+        progress = new Survey.Progress(0, 352, 351, 99, OptionalLong.empty(), 101);
 
         assertThat(unmet()).singleElement().asString().startsWith("open transactions in the source: orders-0;");
     }
 
     @Test
     void aRecordIsNotCopied() {
-        progress = new Survey.Progress(352, 352, 99, OptionalLong.of(1000), 101);
+        progress = new Survey.Progress(0, 352, 352, 99, OptionalLong.of(1000), 101);
 
         assertThat(unmet()).singleElement().asString().startsWith("records that are not copied yet: orders-0;");
         assertThat(survey().age(source, 4000)).hasSeconds(3);
@@ -86,9 +91,64 @@ class ConditionsTest {
     @ParameterizedTest
     @CsvSource({"99,101", "352,0"})
     void theSourceOrTheCopyWasCreatedAgain(long end, long copyEnd) {
-        progress = new Survey.Progress(end, end, 99, OptionalLong.empty(), copyEnd);
+        progress = new Survey.Progress(0, end, end, 99, OptionalLong.empty(), copyEnd);
 
-        assertThat(unmet()).singleElement().asString().startsWith("partitions that were deleted or cut");
+        assertThat(unmet()).singleElement().asString().contains("were deleted").endsWith(REMEDY);
+    }
+
+    @Test
+    void aLongerSourceHasAnotherIdSoWaitingIsNotAdvised() {
+        positions = position("earlier", ID, false, 0);
+        progress = new Survey.Progress(0, 352, 352, 99, OptionalLong.of(1000), 101);
+
+        assertThat(unmet()).containsExactly("topics that were deleted and created again in the source" + REMEDY);
+    }
+
+    @Test
+    void aSourceWithoutIdsHasLostAPartition() {
+        positions = Map.of(new TopicPartition("orders", 1), new StoredPosition(5, null, null, false, false, 0));
+
+        assertThat(unmet()).containsExactly("topics that were deleted and created again in the source" + REMEDY);
+    }
+
+    @Test
+    void aCopyWithRecordsHasAnotherId() {
+        positions = position(ID, "earlier", false, 0);
+
+        assertThat(unmet()).containsExactly("topics whose copies were deleted" + REMEDY);
+    }
+
+    @Test
+    void aSourceWasCutAndHasGrownAgain() {
+        positions = position(ID, ID, true, 0);
+
+        assertThat(unmet()).singleElement().asString().contains("cut in the source").endsWith(REMEDY);
+    }
+
+    @Test
+    void aCopyWasCut() {
+        cut = Set.of(PARTITION);
+
+        assertThat(unmet()).singleElement().asString().contains("have lost records").endsWith(REMEDY);
+    }
+
+    @Test
+    void aPositionWithoutIdsIsNeitherAFaultNorTrusted() {
+        assertThat(new Integrity(survey()).unidentified()).isEmpty();
+        positions = position(null, null, false, 0);
+
+        assertThat(unmet()).isEmpty();
+        assertThat(new Integrity(survey()).unidentified()).containsExactly("orders");
+    }
+
+    @Test
+    void recordsThatTheSourceDeletedTooEarlyAreOnlyMentioned() {
+        assertThat(new Integrity(survey()).missed()).isEmpty();
+        positions = position(ID, ID, false, 3);
+        progress = new Survey.Progress(120, 352, 352, 99, OptionalLong.empty(), 101);
+
+        assertThat(unmet()).isEmpty();
+        assertThat(new Integrity(survey()).missed().orElseThrow()).contains("orders-0 (up to 23 records)");
     }
 
     @Test
@@ -105,13 +165,18 @@ class ConditionsTest {
     @Test
     void clientsStillWriteAndCommit() {
         Survey before = survey();
-        progress = new Survey.Progress(353, 353, 352, OptionalLong.empty(), 103);
+        progress = new Survey.Progress(0, 353, 353, 352, OptionalLong.empty(), 103);
         committed++;
 
         assertThat(Conditions.changes(before, survey()))
                 .containsExactly(
                         "partitions that still grow in the source: orders-0; stop their producers",
                         "groups that still commit in the source: billing; stop their consumers");
+    }
+
+    private static Map<TopicPartition, StoredPosition> position(
+            String sourceId, String copyId, boolean isRewound, long missed) {
+        return Map.of(PARTITION, new StoredPosition(99, sourceId, copyId, sourceId != null, isRewound, missed));
     }
 
     private List<String> unmet() {
@@ -126,6 +191,8 @@ class ConditionsTest {
                 new TreeMap<>(Map.of("orders", source)),
                 copies,
                 Map.of(PARTITION, progress),
+                positions,
+                cut,
                 new TreeMap<>(Map.of("billing", billing)),
                 activeHere,
                 new Acls(List.of(AclsTest.acl("ann", "ALLOW READ TOPIC LITERAL orders")), Set.of()),

@@ -5,9 +5,12 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.apache.kafka.common.Uuid;
 
 /** Topics as the two clusters describe them. */
 final class Topics {
+    static final Uuid ID = new Uuid(7, 7);
+
     private static final Map<String, String> DEFAULTS = Map.of(
             "retention.ms", "604800000",
             "min.insync.replicas", "1",
@@ -34,6 +37,6 @@ final class Topics {
                 own.add(parts[0]);
             }
         }
-        return new Topic("orders", partitions, replicas, values, own, defaults);
+        return new Topic("orders", ID, partitions, replicas, values, own, defaults);
     }
 }

@@ -110,6 +110,16 @@ class KafkaMigrationIT {
         }
     }
 
+    @Test
+    void aDamagedCopyIsNamedAndCanBeMadeAgain() throws Exception {
+        String source = startKafka(Map.of());
+        try (var node = ConnectNode.start(folder.resolve("sluice"));
+                var old = new MirrorPeer(source, Map.of());
+                var copy = new MirrorPeer(node.bootstrap(), Map.of())) {
+            new DamagedMirror(source, old, node, copy).run();
+        }
+    }
+
     private static void assertRefused(Migration migration, String source, String login, String reason) {
         Command.Result result = migration
                 .type(ConnectNode.command("mirror", "create", "again", "--migrate", "--from", source))

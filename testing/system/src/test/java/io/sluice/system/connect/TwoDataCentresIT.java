@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.function.DoublePredicate;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterAll;
@@ -64,6 +65,7 @@ class TwoDataCentresIT {
             write(peer, "orders", 500, System.currentTimeMillis());
         }
         east.commit("billing", "orders", 300);
+        east.commit("audit", "orders", 500);
 
         guide.command("mirror create east").with(LOOK_OFTEN).run("");
         guide.command("mirror create west").run("");
@@ -129,9 +131,24 @@ class TwoDataCentresIT {
 
     @Test
     @Order(4)
-    void forceKeepsTheLastOffsetsOfALostCluster() throws Exception {
+    void aDamagedCopyIsNamedAndCanBeMadeAgain() throws Exception {
+        new DamagedMirror(eastNode.bootstrap(), east, westNode, west).run();
+    }
+
+    @Test
+    @Order(5)
+    void forceFollowsAGroupThatWasRewoundInALostCluster() throws Exception {
         await().until(() -> west.offsets("billing").containsKey(new TopicPartition("east.orders", 0)));
+        await().ignoreExceptions().until(() -> west.unread("east.orders", "audit").size() < 450);
+        east.admin()
+                .alterConsumerGroupOffsets(
+                        "audit", Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(50, "rewound")))
+                .all()
+                .get();
+        await().until(() -> west.read("east.checkpoints.internal").stream()
+                .anyMatch(checkpoint -> checkpoint.value().endsWith("rewound")));
         List<MirrorPeer.Stored> unread = east.unread("orders", "billing").subList(0, 200);
+        List<MirrorPeer.Stored> rewound = east.unread("orders", "audit").subList(0, 450);
         eastNode.close();
         assertThat(guide.command("mirror status").tryRun("").errors())
                 .hasLineCount(1)
@@ -141,6 +158,7 @@ class TwoDataCentresIT {
         guide.command("mirror finish east").run("");
 
         assertThat(west.unread("east.orders", "billing")).containsAll(unread);
+        assertThat(west.unread("east.orders", "audit")).containsAll(rewound);
         await().untilAsserted(
                         () -> assertThat(westNode.get("/v1/connectors").ok().path("connectors"))
                                 .isEmpty());

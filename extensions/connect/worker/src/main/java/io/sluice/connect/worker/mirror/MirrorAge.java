@@ -18,7 +18,6 @@ import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.connect.mirror.MirrorSourceConfig;
@@ -63,7 +62,7 @@ public final class MirrorAge {
                     .filter(topic ->
                             !names.isInternalTopic(topic.getKey()) && filter.shouldReplicateTopic(topic.getKey()))
                     .flatMap(topic -> topic.getValue().stream())
-                    .map(partition -> offsetKey(alias, partition))
+                    .map(partition -> Position.key(alias, partition.topic(), partition.partition()))
                     .toList();
             Map<TopicPartition, Long> next = new HashMap<>();
             // The read waits for open transactions. Closing the reader cancels it.
@@ -75,15 +74,6 @@ public final class MirrorAge {
                             copied == null ? 0 : ((Number) copied.get("offset")).longValue() + 1));
             return UncopiedRecords.ageMs(source, next, InstantSource.system(), TIMEOUT);
         }
-    }
-
-    /** Connect compares keys as bytes, so the members must have the order of MirrorMaker's own HashMap. */
-    private static Map<String, Object> offsetKey(String alias, PartitionInfo partition) {
-        Map<String, Object> key = new HashMap<>();
-        key.put("topic", partition.topic());
-        key.put("partition", partition.partition());
-        key.put("cluster", alias);
-        return key;
     }
 
     private static Consumer<byte[], byte[]> consumer(MirrorSourceConfig config) {
