@@ -35,10 +35,13 @@ record Checkpoint(String group, TopicPartition copy, long sourceOffset, OffsetAn
         return new ProducerRecord<>(mirror.checkpointsTopic(), 0, key(copy.partition(), group, copy.topic()), zeros);
     }
 
-    /** The same for the pairs of offsets from which checkpoints are made. Their value is only the two offsets. */
+    /**
+     * The record that discards the pairs of offsets from which checkpoints are made. Its value is -1 for both clusters,
+     * because MirrorMaker places a group one record after the last pair that the group has passed.
+     */
     static ProducerRecord<byte[], byte[]> resetSyncs(Mirror mirror, TopicPartition source) {
-        byte[] zeros = new byte[2 * Long.BYTES];
-        return new ProducerRecord<>(mirror.offsetSyncsTopic(), 0, key(source.partition(), source.topic()), zeros);
+        byte[] pair = ByteBuffer.allocate(2 * Long.BYTES).putLong(-1).putLong(-1).array();
+        return new ProducerRecord<>(mirror.offsetSyncsTopic(), 0, key(source.partition(), source.topic()), pair);
     }
 
     /** An offset in the copy that is not too late for a group at this offset of the source. */

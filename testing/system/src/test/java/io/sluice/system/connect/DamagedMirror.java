@@ -19,16 +19,13 @@ record DamagedMirror(String from, MirrorPeer source, ConnectNode node, MirrorPee
     private static final List<String> DAMAGED = List.of("d-longer", "d-shorter", "d-replaced", "d-cut");
     private static final List<String> TOPICS = Stream.concat(DAMAGED.stream(), Stream.of("d-expired", "d-old")).toList();
 
-    void run() throws Exception {
+    void assertEachAccidentIsNamed() throws Exception {
         // Given topics with ten records, of which the mirror has found one by itself
-        Command create = mirror("create", "--migrate", "--from", from, "--topics", "d-.*")
-                .with("refresh.topics.interval.seconds=1", "consumer.poll.timeout.ms=100")
-                .with("emit.checkpoints.interval.seconds=1");
         for (String topic : TOPICS.subList(1, TOPICS.size())) {
             fill(topic, 10);
         }
         source.commit("reader", "d-cut", 10);
-        create.run("");
+        create();
         fill(TOPICS.get(0), 10);
         await().until(() -> target.topics().containsAll(TOPICS));
         awaitCopies(TOPICS);
@@ -47,9 +44,25 @@ record DamagedMirror(String from, MirrorPeer source, ConnectNode node, MirrorPee
         assertThat(target.read("d-longer")).hasSize(10);
         assertThat(target.read("d-shorter")).hasSize(10);
         assertThat(target.read("d-replaced")).isEmpty();
-        assertTheRemedyWorks(create);
+    }
+
+    void repairAndFinish() throws Exception {
+        assertTheRemedyWorks();
         assertThat(refusal("finish")).contains("d-old may have been created again; delete d-old here");
         assertFinishNamesAbortedRecords();
+    }
+
+    void abandon() {
+        for (String connector : List.of(CONNECTOR.replace(".records", ".offsets"), CONNECTOR)) {
+            await().until(() -> node.send("DELETE", connector, null).status() < 300);
+        }
+    }
+
+    private List<String> create() {
+        return mirror("create", "--migrate", "--from", from, "--topics", "d-.*")
+                .with("refresh.topics.interval.seconds=1", "consumer.poll.timeout.ms=100")
+                .with("emit.checkpoints.interval.seconds=1")
+                .run("");
     }
 
     private void damage() throws Exception {
@@ -68,10 +81,10 @@ record DamagedMirror(String from, MirrorPeer source, ConnectNode node, MirrorPee
         await().until(() -> node.send("PUT", CONNECTOR + "/resume", null).status() < 300);
     }
 
-    private void assertTheRemedyWorks(Command create) throws Exception {
+    private void assertTheRemedyWorks() throws Exception {
         delete(target, DAMAGED);
 
-        assertThat(create.run("")).contains("copied again from the beginning: d-cut, d-longer, d-replaced, d-shorter");
+        assertThat(create()).contains("copied again from the beginning: d-cut, d-longer, d-replaced, d-shorter");
 
         awaitCopies(DAMAGED);
         assertThat(target.read("d-expired")).hasSize(12);

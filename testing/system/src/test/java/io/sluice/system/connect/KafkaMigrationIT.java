@@ -116,7 +116,9 @@ class KafkaMigrationIT {
         try (var node = ConnectNode.start(folder.resolve("sluice"));
                 var old = new MirrorPeer(source, Map.of());
                 var copy = new MirrorPeer(node.bootstrap(), Map.of())) {
-            new DamagedMirror(source, old, node, copy).run();
+            var mirror = new DamagedMirror(source, old, node, copy);
+            mirror.assertEachAccidentIsNamed();
+            mirror.repairAndFinish();
         }
     }
 

@@ -131,8 +131,12 @@ class TwoDataCentresIT {
 
     @Test
     @Order(4)
-    void aDamagedCopyIsNamedAndCanBeMadeAgain() throws Exception {
-        new DamagedMirror(eastNode.bootstrap(), east, westNode, west).run();
+    void aDamagedCopyIsNamed() throws Exception {
+        var mirror = new DamagedMirror(eastNode.bootstrap(), east, westNode, west);
+
+        mirror.assertEachAccidentIsNamed();
+
+        mirror.abandon();
     }
 
     @Test
