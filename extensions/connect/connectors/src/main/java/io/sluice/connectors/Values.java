@@ -70,7 +70,10 @@ public final class Values {
 
     /** A timestamp, or the text of an infinite one. */
     public static Object timestamp(long sinceEpoch, ChronoUnit unit) {
-        if (sinceEpoch >= INFINITE_TIMESTAMP || sinceEpoch <= -INFINITE_TIMESTAMP) {
+        if (unit == ChronoUnit.MICROS && sinceEpoch > Long.MIN_VALUE && sinceEpoch < Long.MIN_VALUE + 1_000_000) {
+            // Debezium has added a fraction of a second to the largest long. No target takes this text for a time.
+            return "after the year 294246";
+        } else if (sinceEpoch >= INFINITE_TIMESTAMP || sinceEpoch <= -INFINITE_TIMESTAMP) {
             return sinceEpoch > 0 ? "infinity" : "-infinity";
         }
         return Instant.EPOCH.plus(sinceEpoch, unit);

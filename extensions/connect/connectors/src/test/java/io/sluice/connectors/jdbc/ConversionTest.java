@@ -22,6 +22,7 @@ class ConversionTest {
             millis | timestamp without time zone    | 253402300799000    | 9999-12-31 23:59:59
             micros | timestamp(0) without time zone | 1000000            | 1970-01-01 00:00:01
             micros | timestamp without time zone    | 253402300800000000 | 10000-01-01 00:00
+            micros | timestamp without time zone    | -9223372036854775000 | after the year 294246
             nanos  | time(3) without time zone      | 1000000            | 00:00:00.001
             bytes  | pg_lsn                         | 'MC8x'             | 0/1
             bytes  | text                           | 'MC8x'             | MC8x

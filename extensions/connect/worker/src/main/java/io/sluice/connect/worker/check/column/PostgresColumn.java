@@ -14,22 +14,24 @@ import java.util.Optional;
 /**
  * A column of PostgreSQL.
  *
+ * @param anyShape whether it is an array that no constraint keeps flat. PostgreSQL ignores the declared dimensions
  * @param fullIdentity the statements that give its table and the partitions a full replica identity; null if they have it
  */
-record PostgresColumn(PostgresType type, boolean generated, boolean deferrableKey, boolean toastable, String fullIdentity) {
+record PostgresColumn(PostgresType type, boolean anyShape, boolean generated, boolean deferrableKey, boolean toastable, String fullIdentity) {
     static final String QUERY = """
             WITH RECURSIVE domains AS (
-                SELECT oid, typbasetype AS base, typtypmod AS modifier, typndims AS dimensions
+                SELECT oid, typbasetype AS base, typtypmod AS modifier
                 FROM pg_type WHERE typtype = 'd'
                 UNION ALL
-                SELECT d.oid, t.typbasetype, t.typtypmod, t.typndims
+                SELECT d.oid, t.typbasetype, t.typtypmod
                 FROM domains d JOIN pg_type t ON t.oid = d.base AND t.typtype = 'd'),
             tables AS (
                 SELECT c.oid, n.nspname || '.' || c.relname AS relation,
                     (SELECT string_agg(format('ALTER TABLE %s.%I REPLICA IDENTITY FULL',
                                               p.relnamespace::regnamespace, p.relname), '; ' ORDER BY p.oid)
                      FROM pg_class p
-                     WHERE p.oid = ANY (c.oid || ARRAY(SELECT relid::oid FROM pg_partition_tree(c.oid) WHERE isleaf))
+                     WHERE p.oid = ANY (c.oid || ARRAY(
+                             SELECT relid::oid FROM pg_partition_tree(c.oid) WHERE c.relkind = 'p' AND isleaf))
                          AND p.relreplident <> 'f') AS full_identity
                 FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace
                 WHERE c.relkind IN ('r', 'p') AND n.nspname !~ '^pg_' OFFSET 0)
@@ -37,7 +39,10 @@ record PostgresColumn(PostgresType type, boolean generated, boolean deferrableKe
                 format_type(a.atttypid, a.atttypmod) AS declared,
                 COALESCE(e.typname, t.typname) AS base, COALESCE(e.typtype, t.typtype) AS kind,
                 COALESCE(d.modifier, a.atttypmod) AS modifier, d.oid IS NOT NULL AS is_domain,
-                CASE WHEN e.oid IS NULL THEN 0 ELSE GREATEST(1, a.attndims, d.dimensions) END AS dimensions,
+                e.oid IS NOT NULL AS is_array,
+                e.oid IS NOT NULL AND NOT EXISTS (
+                    SELECT FROM pg_constraint s WHERE s.conrelid = c.oid AND s.conkey = ARRAY[a.attnum]
+                        AND s.convalidated AND pg_get_constraintdef(s.oid) ~ 'array_ndims[^=<>]*= 1') AS any_shape,
                 a.attgenerated <> '' AS is_generated, a.atthasdef AND NOT a.attnotnull AS optional_default,
                 a.attnum = ANY (k.conkey) AS deferrable_key, t.typstorage <> 'p' AS toastable
             FROM tables c
@@ -60,14 +65,18 @@ record PostgresColumn(PostgresType type, boolean generated, boolean deferrableKe
                     default -> row.getString("base");
                 };
         var type = new PostgresType(
-                row.getString("declared"), base, row.getInt("modifier"), row.getInt("dimensions"), row.getBoolean("is_domain"));
+                row.getString("declared"), base, row.getInt("modifier"), row.getBoolean("is_array"), row.getBoolean("is_domain"));
         return new PostgresColumn(
-                type, row.getBoolean("is_generated"), row.getBoolean("deferrable_key"), row.getBoolean("toastable"), row.getString("full_identity"));
+                type, row.getBoolean("any_shape"), row.getBoolean("is_generated"), row.getBoolean("deferrable_key"), row.getBoolean("toastable"), row.getString("full_identity"));
     }
 
     List<Finding> findings(SourceSettings settings) {
         var findings = new ArrayList<Finding>();
         type.loss(settings).map(Finding::warning).ifPresent(findings::add);
+        if (anyShape) {
+            findings.add(Finding.warning("an array loses its elements if it has several dimensions, and begins at 1 in a copy;"
+                    + " use jsonb, or add CHECK (array_ndims(COLUMN) = 1 AND array_lower(COLUMN, 1) = 1)"));
+        }
         if (settings.readsChanges()) {
             lossInChanges(settings).map(Finding::warning).ifPresent(findings::add);
             if (fullIdentity != null && !generated && type.lacksPlaceholder(settings)) {

@@ -12,9 +12,8 @@ import java.util.Set;
  * @param declared as PostgreSQL prints it
  * @param base the name in {@code pg_type} of the type below any domains, or of its elements
  * @param modifier the length or the precision, or -1
- * @param dimensions as declared; 0 unless it is an array
  */
-record PostgresType(String declared, String base, int modifier, int dimensions, boolean domain) {
+record PostgresType(String declared, String base, int modifier, boolean array, boolean domain) {
     static final String ENUM = "an enum";
     static final String COMPOUND = "a composite, a multirange or a user's range";
 
@@ -46,11 +45,12 @@ record PostgresType(String declared, String base, int modifier, int dimensions, 
 
     /** What may differ, and the remedy. */
     Optional<String> loss(SourceSettings settings) {
-        if (dimensions > 1) {
-            return Optional.of("an array of several dimensions loses its elements; store it as jsonb");
+        if (base.equals("json") && settings.hasSchemas()) {
+            return Optional.of("a table that a sink creates has jsonb, which drops spaces, order and repeated keys;"
+                    + " create the target yourself to keep them");
         } else if (PLAIN.contains(base)) {
             return Optional.empty();
-        } else if (dimensions == 0 || ELEMENTS.contains(base)) {
+        } else if (!array || ELEMENTS.contains(base)) {
             return lossOfOne(settings);
         }
         return switch (base) {
@@ -63,7 +63,7 @@ record PostgresType(String declared, String base, int modifier, int dimensions, 
 
     /** Whether a value can be large, and Debezium has no way to say that an update has left it alone. */
     boolean lacksPlaceholder(SourceSettings settings) {
-        if (dimensions > 0) {
+        if (array) {
             boolean days = base.equals("date") && settings.timeMode().startsWith("adaptive");
             return !ARRAYS_LEFT_OUT.contains(base) && (domain || !(days || ARRAYS_WITH_PLACEHOLDER.contains(base)));
         }

@@ -83,7 +83,7 @@ class ColumnRulesTest {
     }
 
     private static PostgresColumn postgres(String type, int dimensions, String fullIdentity) {
-        return new PostgresColumn(new PostgresType(type, type, 6, dimensions, false), false, false, true, fullIdentity);
+        return new PostgresColumn(new PostgresType(type, type, 6, dimensions > 0, false), dimensions > 1, false, false, true, fullIdentity);
     }
 
     private static SourceSettings presetWith(String changes) {
