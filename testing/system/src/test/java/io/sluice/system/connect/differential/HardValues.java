@@ -96,7 +96,7 @@ public record HardValues(String setup, List<HardType> types, List<String> omitte
         return Stream.of(line.split(" ; ", -1));
     }
 
-    private static String resource(String name) {
+    static String resource(String name) {
         try (InputStream in = HardValues.class.getResourceAsStream("/connect/differential/" + name)) {
             return new String(in.readAllBytes(), UTF_8);
         } catch (IOException e) {
