@@ -28,6 +28,10 @@ public abstract class BatchSinkTask extends SinkTask {
     /** After a {@link RetriableException}, Connect delivers the same records again. */
     protected abstract void write(Collection<SinkRecord> records);
 
+    protected long retryTimeoutMs(Settings settings) {
+        return settings.getLong(Settings.RETRY_TIMEOUT);
+    }
+
     @Override
     public final String version() {
         return Settings.version();
@@ -36,7 +40,7 @@ public abstract class BatchSinkTask extends SinkTask {
     @Override
     public final void start(Map<String, String> values) {
         var settings = new Settings(definition(), values);
-        retries = new Retries(settings.getLong(Settings.RETRY_TIMEOUT), InstantSource.system());
+        retries = new Retries(retryTimeoutMs(settings), InstantSource.system());
         publishNotices();
         start(settings);
     }

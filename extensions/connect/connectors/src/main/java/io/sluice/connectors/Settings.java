@@ -52,7 +52,7 @@ public final class Settings extends AbstractConfig {
             try {
                 check.accept(new Settings(definition, values));
             } catch (WrongSetting e) {
-                results.get(e.setting()).addErrorMessage(e.getMessage());
+                results.computeIfAbsent(e.setting(), ConfigValue::new).addErrorMessage(e.getMessage());
             }
         }
         return new Config(results.values().stream().toList());

@@ -39,7 +39,7 @@ abstract class JdbcSinkCases {
         }
         String changes = "shop." + schema() + ".types";
         sluice.createTopics(changes, "stock", "events", "retried");
-        sluice.create("copy", "--to", url("copy"), "--topics", changes + ",stock,events,retried");
+        sluice.create("copy", "--to", url("copy"), "--topics", changes + ",stock,events,retried", "table.mismatch=refuse");
     }
 
     @Test

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("connect")
 @Tag("soak")
-class MySqlSinkIT extends JdbcSinkCases {
+class MySqlSinkIT extends TableChangeCases {
     private MySql mysql;
 
     @BeforeAll

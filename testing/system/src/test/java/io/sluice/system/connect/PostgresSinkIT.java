@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("connect")
-class PostgresSinkIT extends JdbcSinkCases {
+class PostgresSinkIT extends TableChangeCases {
     private Postgres postgres;
 
     /** A second cluster. Sinks that must fail run here, because a failed task ends every wait of the first. */
@@ -71,7 +71,7 @@ class PostgresSinkIT extends JdbcSinkCases {
         sluice.send("odd", new String[] {
             "1", "{'n':7,'words':'a'}",
             "2", "{'n':8,'words':'a:'}",
-            "3", "{'unknown':'" + "x".repeat(2_000_000) + "'}",
+            "3", "{'n':'" + "x".repeat(2_000_000) + "'}",
             "1", "{'n':7,'words':'b'}"
         });
 

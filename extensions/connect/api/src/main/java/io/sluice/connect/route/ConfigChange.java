@@ -92,6 +92,7 @@ record ConfigChange(Security security, WorkerCalls worker, String connector) {
                     prepared.put(ConnectorUser.SETTING, name);
                     prepared.putAll(LoginSettings.of(cipher, connector, jaas, all));
                     prepared.putAll(LoginSettings.clusterId(all, stored));
+                    prepared.putAll(LoginSettings.strict(all, stored));
                     return prepared;
                 });
     }

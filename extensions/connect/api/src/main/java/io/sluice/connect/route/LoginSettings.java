@@ -23,6 +23,7 @@ final class LoginSettings {
     private static final String JAAS = "sasl.jaas.config";
     private static final String SERVERS = "bootstrap.servers";
     private static final String CLUSTER_ID = "sluice.cluster.id";
+    private static final String STRICT = "sluice.jdbc.strict";
     private static final String HISTORY = "schema.history.internal.";
 
     /** Connect gives these clients the worker's connection, so only the login differs. */
@@ -126,6 +127,19 @@ final class LoginSettings {
     static Map<String, String> clusterId(Map<String, String> settings, Map<String, String> stored) {
         return isJdbcSink(settings.get("connector.class")) && (stored.isEmpty() || stored.containsKey(CLUSTER_ID))
                 ? Map.of(CLUSTER_ID, ofNode(CLUSTER_ID))
+                : Map.of();
+    }
+
+    /**
+     * Marks a new JDBC sink. One without the mark keeps its tables, and ignores the settings of other sinks as it always
+     * did. The value does not matter, but a reference hides it from users.
+     */
+    static Map<String, String> strict(Map<String, String> settings, Map<String, String> stored) {
+        boolean isNew = !Objects.requireNonNullElse(stored.get("connector.class"), "")
+                .strip()
+                .matches("(io\\.sluice\\..*)?JdbcSink(Connector)?");
+        return isJdbcSink(settings.get("connector.class")) && (isNew || stored.containsKey(STRICT))
+                ? Map.of(STRICT, ofNode(CLUSTER_ID))
                 : Map.of();
     }
 

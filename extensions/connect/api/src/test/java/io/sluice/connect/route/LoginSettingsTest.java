@@ -66,6 +66,16 @@ class LoginSettingsTest {
     }
 
     @Test
+    void aStoredJdbcSinkDoesNotBecomeStrict() {
+        Map<String, String> sink = Map.of("connector.class", "io.sluice.connectors.jdbc.JdbcSinkConnector");
+        Map<String, String> marked = Map.of("connector.class", "JdbcSink", "sluice.jdbc.strict", "");
+
+        assertThat(LoginSettings.strict(sink, Map.of())).containsOnlyKeys("sluice.jdbc.strict");
+        assertThat(LoginSettings.strict(sink, marked)).isNotEmpty();
+        assertThat(LoginSettings.strict(sink, sink)).isEmpty();
+    }
+
+    @Test
     void aJdbcSinkKeepsTheNameOfItsStoredOffsets() {
         Map<String, String> sink = Map.of("connector.class", "io.sluice.connectors.jdbc.JdbcSinkConnector");
 

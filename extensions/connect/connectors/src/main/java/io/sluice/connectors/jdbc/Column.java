@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
  */
 record Column(
         String name,
+        String type,
         Kind kind,
         int precision,
         boolean array,
@@ -51,6 +52,7 @@ record Column(
                 parts.group(2) == null || type.startsWith("bit varying") ? implied : Integer.parseInt(parts.group(2));
         return new Column(
                 name,
+                type,
                 kind,
                 precision,
                 type.endsWith("[]"),

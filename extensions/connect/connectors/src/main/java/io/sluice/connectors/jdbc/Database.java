@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.connectors.jdbc;
 
+import io.sluice.connectors.Messages;
 import io.sluice.connectors.Settings;
+import io.sluice.connectors.TableProblem;
 import io.sluice.connectors.WrongSetting;
 import java.sql.Connection;
 import java.sql.Driver;
@@ -11,8 +13,11 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.ServiceLoader;
+import java.util.stream.Collectors;
+import org.apache.kafka.connect.errors.ConnectException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,10 +25,14 @@ import org.slf4j.LoggerFactory;
 record Database(Connection connection, Dialect dialect) implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Database.class);
 
+    /** The comment of a table that sinks may alter. Unlike a row elsewhere, it ends with its table. */
+    private static final String CREATED = "Created by Sluice";
+
     static Database connect(Settings settings) throws SQLException {
         Dialect dialect = Dialect.of(settings.url());
         var properties = new Properties();
         properties.putAll(dialect.driverProperties());
+        properties.putAll(new ForeignSettings(settings).driverProperties());
         if (!settings.user().isEmpty()) {
             properties.put("user", settings.user());
         }
@@ -73,8 +82,71 @@ record Database(Connection connection, Dialect dialect) implements AutoCloseable
         }
     }
 
+    List<List<String>> query(String sql, Object... values) throws SQLException {
+        var result = new ArrayList<List<String>>();
+        try (PreparedStatement query = connection.prepareStatement(sql);
+                ResultSet rows = bind(query, values).executeQuery()) {
+            while (rows.next()) {
+                var row = new ArrayList<String>();
+                for (int i = 1; i <= rows.getMetaData().getColumnCount(); i++) {
+                    row.add(rows.getString(i));
+                }
+                result.add(row);
+            }
+        }
+        return result;
+    }
+
+    void update(String sql, Object... values) throws SQLException {
+        try (PreparedStatement update = connection.prepareStatement(sql)) {
+            bind(update, values).executeUpdate();
+        }
+    }
+
+    private static PreparedStatement bind(PreparedStatement statement, Object... values) throws SQLException {
+        for (int i = 0; i < values.length; i++) {
+            statement.setObject(i + 1, values[i]);
+        }
+        return statement;
+    }
+
+    /** PostgreSQL's prepared statements keep the types that their columns had at first. */
+    void forgetStatements() throws SQLException {
+        if (dialect instanceof PostgresDialect) {
+            execute("DEALLOCATE ALL");
+        }
+    }
+
+    /** Keeps other tasks from claiming or altering this table. After a failure, closing the connection unlocks it. */
+    void lock(TableName table) throws SQLException {
+        begin();
+        dialect.lock(this, table.toString().hashCode());
+    }
+
+    void commitAndUnlock() throws SQLException {
+        connection.commit();
+        dialect.unlock(this);
+    }
+
+    /** The full name of a table as the catalog has it, or null if there is no such table. */
+    TableName resolve(TableName name) throws SQLException {
+        List<List<String>> rows = query(dialect.tableQuery(), name.schema(), name.table());
+        return rows.isEmpty() ? null : new TableName(rows.get(0).get(0), rows.get(0).get(1));
+    }
+
+    boolean wasCreatedBySink(TableName name) throws SQLException {
+        return query(dialect.tableQuery(), name.schema(), name.table()).stream()
+                .anyMatch(row -> String.valueOf(row.get(2)).startsWith(CREATED));
+    }
+
     /** Returns null if there is no such table. Call it between transactions. */
     Table describe(TableName name) throws SQLException {
+        List<Column> columns = columns(name);
+        connection.commit();
+        return columns.isEmpty() ? null : new Table(name, columns, dialect);
+    }
+
+    private List<Column> columns(TableName name) throws SQLException {
         var columns = new ArrayList<Column>();
         try (PreparedStatement query = connection.prepareStatement(dialect.columnsQuery())) {
             query.setString(1, name.schema());
@@ -86,22 +158,88 @@ record Database(Connection connection, Dialect dialect) implements AutoCloseable
                 }
             }
         }
-        connection.commit();
-        return columns.isEmpty() ? null : new Table(name, List.copyOf(columns), dialect);
+        return columns;
+    }
+
+    String creation(TableName name, String definition) {
+        return "CREATE TABLE " + name.quoted(dialect) + " (" + definition + ")";
     }
 
     /** Creates a table, unless another task is faster. Call it between transactions. */
-    Table create(TableName name, String definition) throws SQLException {
+    void create(TableName name, String definition) throws SQLException {
+        String comment = dialect.type("; COMMENT ON TABLE " + name.quoted(dialect) + " IS", " COMMENT");
         try {
-            execute("CREATE TABLE " + name.quoted(dialect) + " (" + definition + ")");
+            execute(creation(name, definition) + comment + " '" + CREATED + "'");
             connection.commit();
         } catch (SQLException e) {
             connection.rollback();
             if (describe(name) == null) {
-                throw e;
+                throw SqlErrors.failure(e, "The table " + name + " cannot be created", creation(name, definition));
             }
         }
-        return describe(name);
+    }
+
+    /** Provides a table for the sink's own use. Returns false if it is optional, and the user lacks the rights. */
+    boolean provide(String table, String definition, boolean optional) throws SQLException {
+        var name = new TableName(null, table);
+        try {
+            if (resolve(name) == null) {
+                create(name, definition);
+            }
+            requireRights(name);
+            return true;
+        } catch (TableProblem e) {
+            if (!optional) {
+                throw e;
+            }
+            connection.rollback();
+            return false;
+        }
+    }
+
+    private void requireRights(TableName name) throws SQLException {
+        try {
+            execute("DELETE FROM " + name.quoted(dialect) + " WHERE connector IS NULL");
+            connection.commit();
+        } catch (SQLException e) {
+            throw failure(e, name);
+        }
+    }
+
+    /** For a statement that has failed on this table. It ends the transaction. */
+    ConnectException failure(SQLException e, TableName name) throws SQLException {
+        if (!SqlErrors.isDenied(e)) {
+            return SqlErrors.failure(e);
+        }
+        connection.rollback();
+        return new TableProblem(
+                "The sink may not write the table " + name + ": " + SqlErrors.reason(e),
+                "GRANT SELECT, INSERT, UPDATE, DELETE ON " + name.quoted(dialect) + " TO " + query(dialect.userQuery()).get(0).get(0));
+    }
+
+    /** Does nothing if the table has changed since it was read: the statement could undo another task's widening. */
+    void alter(Table table, String statement, String reason) throws SQLException {
+        lock(table.name());
+        if (types(columns(table.name())).equals(types(table.columns()))) {
+            LOG.info("{}", Messages.oneLine(statement));
+            int timeoutMs = connection.getNetworkTimeout();
+            // The rewrite of a large table would otherwise time out, and begin again for ever.
+            connection.setNetworkTimeout(Runnable::run, 0);
+            try {
+                execute(statement);
+            } catch (SQLException e) {
+                throw SqlErrors.failure(e, reason, statement);
+            }
+            connection.setNetworkTimeout(Runnable::run, timeoutMs);
+            if (types(columns(table.name())).equals(types(table.columns()))) {
+                throw new TableProblem(reason + ", and altering it has no effect");
+            }
+        }
+        commitAndUnlock();
+    }
+
+    private static Map<String, String> types(List<Column> columns) {
+        return columns.stream().collect(Collectors.toMap(Column::name, Column::type));
     }
 
     @Override

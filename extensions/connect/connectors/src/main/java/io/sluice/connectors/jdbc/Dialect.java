@@ -18,6 +18,9 @@ sealed interface Dialect permits PostgresDialect, MySqlDialect {
     /** The database ends the session of a frozen task after this time, so that its successor gets the locks. */
     int IDLE_SECONDS = 30;
 
+    /** While an ALTER TABLE waits for its lock, all readers of the table wait behind it. */
+    int LOCK_SECONDS = 10;
+
     static Dialect of(String url) {
         if (url.matches("[^?]*//[^/?]*@.*")) {
             throw new WrongSetting(
@@ -45,6 +48,26 @@ sealed interface Dialect permits PostgresDialect, MySqlDialect {
 
     /** Takes a schema (or null) and a table. Returns each column's name, type, "is key" and "is generated". */
     String columnsQuery();
+
+    /** Takes a schema (or null) and a table. Returns both as the catalog has them, and the table's comment. */
+    String tableQuery();
+
+    /** Takes a schema and a table. Returns the NOT NULL columns outside the primary key. */
+    String notNullQuery();
+
+    /** Returns the session's user as GRANT names it. */
+    String userQuery();
+
+    /** The clause of ALTER TABLE that changes a column's type, and nothing else. */
+    String retype(Database database, TableName table, Column column, String type) throws SQLException;
+
+    String allowNull(Database database, TableName table, String column) throws SQLException;
+
+    /** Takes a lock of this number, and limits the wait for further locks. */
+    void lock(Database database, int number) throws SQLException;
+
+    /** Follows the commit. */
+    void unlock(Database database) throws SQLException;
 
     /** What stands between the columns of an INSERT and its VALUES. */
     String insertOption();

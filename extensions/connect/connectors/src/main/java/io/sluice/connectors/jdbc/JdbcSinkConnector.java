@@ -12,16 +12,21 @@ import org.apache.kafka.connect.connector.Task;
 
 /** Writes records to tables of PostgreSQL or MySQL, exactly once. */
 public final class JdbcSinkConnector extends BatchSinkConnector {
-    static final String TABLE = "table";
-
     static ConfigDef definition() {
         return Settings.define("jdbc:postgresql://127.0.0.1/shop or jdbc:mysql://127.0.0.1/shop")
                 .define(
-                        TABLE,
+                        Options.TABLE,
                         ConfigDef.Type.STRING,
                         "",
                         ConfigDef.Importance.HIGH,
-                        "TABLE or SCHEMA.TABLE. The default is the part of the topic's name after its last dot.");
+                        "TABLE or SCHEMA.TABLE, for all topics. The default is the name of the source's table.")
+                .define(
+                        Options.MISMATCH,
+                        ConfigDef.Type.STRING,
+                        "",
+                        ConfigDef.ValidString.in("", "wait", "refuse"),
+                        ConfigDef.Importance.LOW,
+                        "If a table does not fit the records: wait (the default) until it does, or refuse them.");
     }
 
     @Override
@@ -36,6 +41,7 @@ public final class JdbcSinkConnector extends BatchSinkConnector {
 
     @Override
     protected void check(Settings settings) {
+        var unused = new Options(settings);
         try (Database database = Database.connect(settings)) {
             if (database.connection().getCatalog() == null
                     || database.connection().getCatalog().isEmpty()) {
@@ -51,7 +57,14 @@ public final class JdbcSinkConnector extends BatchSinkConnector {
     public boolean alterOffsets(Map<String, String> values, Map<TopicPartition, Long> offsets) {
         var settings = new Settings(definition(), values);
         try (Database database = Database.connect(settings)) {
-            new Offsets(settings).alter(database, offsets);
+            var stored = new Offsets(settings);
+            if (stored.alter(database, offsets)) {
+                var warnings = new Warnings(stored.connector(), (subject, line) -> {});
+                warnings.open(database, true);
+                new Routes(database, stored.connector(), true).clear();
+                warnings.clear();
+                database.connection().commit();
+            }
             return true;
         } catch (SQLException e) {
             throw SqlErrors.failure(e);

@@ -4,16 +4,27 @@ package io.sluice.connectors.jdbc;
 import io.sluice.connectors.Batch;
 import io.sluice.connectors.BatchSinkTask;
 import io.sluice.connectors.Settings;
+import io.sluice.connectors.TableProblem;
 import java.sql.SQLException;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Writes each poll in one database transaction, together with its {@link Offsets}. */
 public final class JdbcSinkTask extends BatchSinkTask {
+    private static final Logger LOG = LoggerFactory.getLogger(JdbcSinkTask.class);
+
     private Settings settings;
+    private Options options;
+    private Warnings warnings;
+    private Evolution evolution;
     private Offsets offsets;
     private Database database;
     private Tables tables;
@@ -27,12 +38,38 @@ public final class JdbcSinkTask extends BatchSinkTask {
     protected void start(Settings settings) {
         this.settings = settings;
         offsets = new Offsets(settings);
+        options = new Options(settings);
+        warnings = new Warnings(offsets.connector(), this::notice);
+        if (!options.ignored.isEmpty()) {
+            notice("ignored", "The sink ignores " + String.join(", ", options.ignored) + ", as when it was created."
+                    + " Remove these settings, or create the sink again");
+        }
+    }
+
+    @Override
+    protected long retryTimeoutMs(Settings settings) {
+        return new Options(settings).retryTimeoutMs;
+    }
+
+    /** Connect also calls this while no records arrive, so a warning that a user has deleted goes away. */
+    @Override
+    public void flush(Map<TopicPartition, OffsetAndMetadata> positions) {
+        try {
+            if (database != null && !warnings.isEmpty()) {
+                connect();
+                warnings.reload();
+            }
+        } catch (SQLException | ConnectException e) {
+            LOG.debug("The warnings cannot be read; the next write reports why", e);
+            stop();
+        }
     }
 
     @Override
     public void open(Collection<TopicPartition> partitions) {
         try {
             connect();
+            tables.forget();
             context.offset(offsets.open(database, partitions));
         } catch (SQLException e) {
             throw SqlErrors.failure(e);
@@ -47,6 +84,7 @@ public final class JdbcSinkTask extends BatchSinkTask {
             while (!tryToWrite(offsets.unwritten(records))) {
                 database.connection().rollback();
                 offsets.reload(database, records);
+                tables.forget();
             }
             written = true;
         } catch (SQLException e) {
@@ -73,12 +111,12 @@ public final class JdbcSinkTask extends BatchSinkTask {
         }
         Batch batch = batch(records);
         // This may create a table, which ends a transaction in MySQL.
-        List<Write> writes = tables.plan(batch);
+        List<Write> writes = plan(batch, records);
         database.begin();
         if (!offsets.advance(database, records)) {
             return false;
         }
-        if (!new Writer(database, batch).write(writes)) {
+        if (!new Writer(database, batch, evolution).write(writes)) {
             tables.forget();
         }
         // Before the commit: after it, nobody would read a refused record again.
@@ -88,11 +126,30 @@ public final class JdbcSinkTask extends BatchSinkTask {
         return true;
     }
 
+    /** The records before a problem are written first. They might not fit after its cure, such as a rename. */
+    private List<Write> plan(Batch batch, List<SinkRecord> records) {
+        try {
+            return tables.plan(batch);
+        } catch (TableProblem e) {
+            int planned = tables.unplanned() == null ? 0 : records.indexOf(tables.unplanned());
+            if (planned > 0) {
+                stop();
+                write(records.subList(0, planned));
+            }
+            throw e;
+        }
+    }
+
     private void connect() throws SQLException {
         if (database == null || !database.isAlive()) {
             stop();
             database = Database.connect(settings);
-            tables = new Tables(database, settings);
+            warnings.open(database, options.legacy);
+            var routes = new Routes(database, offsets.connector(), options.legacy);
+            notice("routes", routes.isAvailable() ? null : "The sink may not create or write the table sluice_tables,"
+                    + " so it notices neither merged tables nor dropped columns. Grant it this right, and restart it");
+            evolution = new Evolution(database, options, routes, warnings);
+            tables = new Tables(evolution, new TopicIds(settings));
         }
     }
 }

@@ -3,7 +3,7 @@ package io.sluice.connectors.jdbc;
 
 import static java.util.stream.Collectors.joining;
 
-import io.sluice.connectors.Refusal;
+import io.sluice.connectors.TableProblem;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.sql.PreparedStatement;
@@ -11,6 +11,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.apache.kafka.connect.errors.RetriableException;
 
 /** MySQL 8. */
 final class MySqlDialect implements Dialect {
@@ -51,7 +52,7 @@ final class MySqlDialect implements Dialect {
     @Override
     public String quote(String name) {
         if (name.contains("\\")) {
-            throw new Refusal("MySQL's driver cannot use the name \"" + name + "\", because it has a backslash");
+            throw new TableProblem("MySQL's driver cannot use the name \"" + name + "\", because it has a backslash");
         }
         return '`' + name.replace("`", "``") + '`';
     }
@@ -63,6 +64,68 @@ final class MySqlDialect implements Dialect {
                 FROM information_schema.columns
                 WHERE table_schema = COALESCE(?, DATABASE()) AND table_name = ?
                 ORDER BY ordinal_position""";
+    }
+
+    @Override
+    public String tableQuery() {
+        return """
+                SELECT table_schema, table_name, table_comment FROM information_schema.tables
+                WHERE table_schema = COALESCE(?, DATABASE()) AND table_name = ?""";
+    }
+
+    @Override
+    public String notNullQuery() {
+        return """
+                SELECT column_name FROM information_schema.columns
+                WHERE table_schema = ? AND table_name = ?
+                  AND is_nullable = 'NO' AND column_key <> 'PRI' AND generation_expression = ''
+                """;
+    }
+
+    @Override
+    public String userQuery() {
+        return "SELECT CONCAT(QUOTE(REGEXP_REPLACE(CURRENT_USER(), '@[^@]*$', '')), '@',"
+                + " QUOTE(SUBSTRING_INDEX(CURRENT_USER(), '@', -1)))";
+    }
+
+    /** The default of a long type must be an expression, and CURRENT_TIMESTAMP must have the column's digits. */
+    @Override
+    public String retype(Database database, TableName table, Column column, String type) throws SQLException {
+        String rest = definition(database, table, column.name())
+                .replaceFirst("^\\S+( unsigned)?( zerofill)?", "")
+                .replaceAll("(DEFAULT|ON UPDATE) CURRENT_TIMESTAMP(\\(\\d\\))?", "$1 CURRENT_TIMESTAMP(6)");
+        return "MODIFY " + quote(column.name()) + " " + type
+                + (type.startsWith("long") ? rest.replaceFirst("DEFAULT ((?:'[^']*+')++|0x\\w+)", "DEFAULT ($1)") : rest);
+    }
+
+    @Override
+    public String allowNull(Database database, TableName table, String column) throws SQLException {
+        String definition = definition(database, table, column);
+        return "MODIFY " + quote(column) + " " + definition.replaceFirst("^((?:[^' ]++|'[^']*+'| )*?) NOT NULL", "$1 NULL");
+    }
+
+    /** MODIFY drops every attribute that it does not repeat. */
+    private String definition(Database database, TableName table, String column) throws SQLException {
+        String start = "  " + quote(column) + " ";
+        return database.query("SHOW CREATE TABLE " + table.quoted(this)).get(0).get(1).lines()
+                .filter(line -> line.startsWith(start))
+                .map(line -> line.substring(start.length()).replaceFirst(",$", ""))
+                .findFirst()
+                .orElseThrow(() -> new TableProblem("Give the column " + table + "." + column + " the definition that it has in the source"));
+    }
+
+    @Override
+    public void lock(Database database, int number) throws SQLException {
+        database.execute("SET lock_wait_timeout = " + LOCK_SECONDS);
+        if (!"1".equals(database.query("SELECT GET_LOCK(?, ?)", "sluice" + number, LOCK_SECONDS).get(0).get(0))) {
+            throw new RetriableException("Another task is altering the table");
+        }
+    }
+
+    @Override
+    public void unlock(Database database) throws SQLException {
+        database.execute("DO RELEASE_ALL_LOCKS()");
+        database.execute("SET lock_wait_timeout = DEFAULT");
     }
 
     @Override

@@ -56,6 +56,11 @@ final class Offsets {
         this.ids = new TopicIds(settings);
     }
 
+    /** The name of the connector in the database. */
+    String connector() {
+        return connector;
+    }
+
     /** Returns the offsets from which to read. A partition of which nothing was written begins where its group is. */
     Map<TopicPartition, Long> open(Database database, Collection<TopicPartition> partitions) throws SQLException {
         createTable(database);
@@ -116,8 +121,12 @@ final class Offsets {
         }
     }
 
-    /** Null removes an offset. Connect passes no partition at all for the reset of a group that has committed none. */
-    void alter(Database database, Map<TopicPartition, Long> offsets) throws SQLException {
+    /**
+     * Null removes an offset. Connect passes no partition at all for the reset of a group that has committed none.
+     *
+     * @return whether the connector has no offset left
+     */
+    boolean alter(Database database, Map<TopicPartition, Long> offsets) throws SQLException {
         createTable(database);
         Set<TopicPartition> stored = read(database).keySet();
         Set<TopicPartition> partitions = new TreeSet<>(ORDER);
@@ -140,7 +149,9 @@ final class Offsets {
                 delete.executeUpdate();
             }
         }
+        boolean noneLeft = read(database).values().stream().allMatch(offset -> offset == 0);
         database.connection().commit();
+        return noneLeft;
     }
 
     private void storeIds(Database database, Set<TopicPartition> stored, Map<String, Integer> hashes)

@@ -53,18 +53,64 @@ final class PostgresDialect implements Dialect {
     public String columnsQuery() {
         return """
                 SELECT a.attname,
-                       CASE t.typtype WHEN 'd' THEN format_type(t.typbasetype, t.typtypmod)
-                                      ELSE format_type(a.atttypid, a.atttypmod) END
+                       (WITH RECURSIVE base (id, modifier, depth) AS (
+                            SELECT a.atttypid, a.atttypmod, 0
+                            UNION ALL
+                            SELECT t.typbasetype, t.typtypmod, depth + 1
+                            FROM base JOIN pg_type t ON t.oid = base.id AND t.typtype = 'd')
+                        SELECT format_type(id, modifier) FROM base ORDER BY depth DESC LIMIT 1)
                            || CASE a.attidentity WHEN 'a' THEN ' always as identity' ELSE '' END,
                        coalesce(a.attnum = ANY (k.conkey), false),
                        a.attgenerated <> ''
                 FROM pg_attribute a
-                JOIN pg_type t ON t.oid = a.atttypid
                 LEFT JOIN pg_constraint k ON k.conrelid = a.attrelid AND k.contype = 'p'
                 WHERE a.attrelid = to_regclass(concat_ws('.', quote_ident(?), quote_ident(?)))
                   AND a.attnum > 0 AND NOT a.attisdropped
                 ORDER BY a.attnum""";
     }
+
+    @Override
+    public String tableQuery() {
+        return """
+                SELECT n.nspname, c.relname, obj_description(c.oid, 'pg_class')
+                FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace
+                WHERE c.oid = to_regclass(concat_ws('.', quote_ident(?), quote_ident(?)))""";
+    }
+
+    @Override
+    public String notNullQuery() {
+        return """
+                SELECT a.attname
+                FROM pg_attribute a LEFT JOIN pg_constraint k ON k.conrelid = a.attrelid AND k.contype = 'p'
+                WHERE a.attrelid = to_regclass(concat_ws('.', quote_ident(?), quote_ident(?)))
+                  AND a.attnum > 0 AND a.attnotnull AND a.attgenerated = ''
+                  AND (a.attnum = ANY (k.conkey)) IS NOT TRUE""";
+    }
+
+    @Override
+    public String userQuery() {
+        return "SELECT quote_ident(current_user)";
+    }
+
+    @Override
+    public String retype(Database database, TableName table, Column column, String type) {
+        return "ALTER COLUMN " + quote(column.name()) + " TYPE " + type;
+    }
+
+    @Override
+    public String allowNull(Database database, TableName table, String column) {
+        return "ALTER COLUMN " + quote(column) + " DROP NOT NULL";
+    }
+
+    @Override
+    public void lock(Database database, int number) throws SQLException {
+        database.execute("SET LOCAL lock_timeout = '" + LOCK_SECONDS + "s'");
+        database.query("SELECT pg_advisory_xact_lock(?, ?)", "sluice".hashCode(), number);
+    }
+
+    /** The commit has released the lock. */
+    @Override
+    public void unlock(Database database) {}
 
     /** The copy of an identity column keeps the numbers of the source. */
     @Override

@@ -3,12 +3,14 @@ package io.sluice.connectors.jdbc;
 
 import io.sluice.connectors.Messages;
 import io.sluice.connectors.Settings;
+import io.sluice.connectors.TableProblem;
 import io.sluice.connectors.WrongSetting;
 import java.sql.BatchUpdateException;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.RetriableException;
 
@@ -29,7 +31,31 @@ final class SqlErrors {
     /** MySQL: a read-only server, and an idle session that it has closed. */
     private static final Set<Integer> RETRIABLE_CODES = Set.of(1290, 4031);
 
+    /** Rights, a missing column or table in either database, and no unique index for the key. */
+    private static final List<String> TABLE_STATES = List.of("42501", "42703", "42S22", "42P01", "42S02", "42P10");
+
+    /** MySQL: no right for a table, or for a column. */
+    private static final Set<Integer> DENIED_CODES = Set.of(1142, 1143);
+
+    /** MySQL: NULL is not allowed, and there is no default. */
+    private static final Set<Integer> NULL_CODES = Set.of(1048, 1364);
+
     private SqlErrors() {}
+
+    /** PostgreSQL has the same state for policies and sequences, which no right on the table cures. */
+    static boolean isDenied(SQLException e) {
+        return DENIED_CODES.contains(unwrap(e).getErrorCode()) || reason(e).startsWith("permission denied for table");
+    }
+
+    static boolean isNullViolation(SQLException e) {
+        return hasState(unwrap(e), List.of("23502")) || NULL_CODES.contains(unwrap(e).getErrorCode());
+    }
+
+    /** Whether the column is the first name in an error's reason. Each language has its own quotation marks. */
+    static boolean isAbout(String reason, String column) {
+        String quotes = "\"'\\p{Pi}\\p{Pf}";
+        return reason.matches("[^%1$s]*[%1$s] ?%2$s ?[%1$s].*".formatted(quotes, Pattern.quote(Messages.oneLine(column))));
+    }
 
     static boolean isRefusal(SQLException e) {
         SQLException error = unwrap(e);
@@ -57,9 +83,17 @@ final class SqlErrors {
     static ConnectException failure(SQLException e) {
         SQLException error = unwrap(e);
         String message = "The database failed: " + reason(error);
-        return hasState(error, RETRIABLE_STATES) || RETRIABLE_CODES.contains(error.getErrorCode())
-                ? new RetriableException(message)
-                : new ConnectException(message);
+        if (hasState(error, RETRIABLE_STATES) || RETRIABLE_CODES.contains(error.getErrorCode())) {
+            return new RetriableException(message);
+        }
+        return hasState(error, TABLE_STATES) || isDenied(error) ? new TableProblem(message) : new ConnectException(message);
+    }
+
+    /** For a statement that creates or alters a table. A user with more rights may be able to run it. */
+    static ConnectException failure(SQLException e, String problem, String statement) {
+        return failure(e) instanceof RetriableException retriable
+                ? retriable
+                : new TableProblem(problem + " (" + reason(e) + ")", statement);
     }
 
     /** For a failure to connect. 08004 means that PostgreSQL wants a password, and there is none. */

@@ -7,6 +7,7 @@ import io.sluice.connectors.Change;
 import io.sluice.connectors.Refusal;
 import io.sluice.connectors.jdbc.Write.Action;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -21,6 +22,7 @@ final class Table {
     private final TableName name;
     private final Dialect dialect;
     private final List<Column> columns;
+    private final List<Capacity> capacities;
     private final Map<String, Integer> positions = new HashMap<>();
     private final int firstKey;
 
@@ -29,6 +31,7 @@ final class Table {
         this.dialect = dialect;
         this.columns =
                 columns.stream().sorted(Comparator.comparing(Column::key)).toList();
+        capacities = this.columns.stream().map(column -> new Capacity(column, dialect)).toList();
         firstKey = (int) columns.stream().filter(column -> !column.key()).count();
         for (int i = 0; i < columns.size(); i++) {
             String column = this.columns.get(i).name();
@@ -45,15 +48,60 @@ final class Table {
         return columns.size() - firstKey;
     }
 
-    /** Returns null if there is nothing to write. Throws a {@link Refusal} if the change does not fit. */
-    Write plan(Change change) {
+    List<Column> columns() {
+        return columns;
+    }
+
+    boolean has(String field) {
+        return position(field) != null;
+    }
+
+    boolean isKey(String field) {
+        return position(field) >= firstKey;
+    }
+
+    String quotedColumn(String field) {
+        return quoted(columns.get(position(field)));
+    }
+
+    /** The columns that none of these fields fills. */
+    List<String> columnsWithout(Collection<String> fields) {
+        List<Column> filled = columnsOf(fields);
+        return columns.subList(0, firstKey).stream()
+                .filter(column -> !column.generated() && !filled.contains(column))
+                .map(Column::name)
+                .toList();
+    }
+
+    /** If a field has no column, the result has no key: a part of one would match too many rows. */
+    Table withKey(List<String> fields) {
+        List<Column> key = fields.stream().allMatch(this::has) ? columnsOf(fields) : List.of();
+        List<Column> keyed = columns.stream()
+                .map(column -> Column.of(column.name(), column.type(), key.contains(column), column.generated()))
+                .toList();
+        return new Table(name, keyed, dialect);
+    }
+
+    /**
+     * Returns null if there is nothing to write. Throws a {@link Refusal} if the change does not fit.
+     *
+     * @param mode what to do with a row that has a key
+     * @param misfits gets what the table lacks, also before a refusal
+     */
+    Write plan(Change change, Action mode, List<Misfit> misfits) {
         var fields = new ArrayList<Object>(Collections.nCopies(columns.size(), ABSENT));
         if (!change.isDelete()) {
-            change.row().forEach((field, value) -> place(fields, field.toString(), value));
+            change.row().forEach((field, value) -> {
+                int position = require(field.toString(), misfits);
+                if (!ABSENT.equals(fields.set(position, value))) {
+                    throw ambiguous(change, columns.get(position).name(), misfits);
+                }
+            });
+            change.unavailable().forEach(field -> require(field, misfits));
         }
         placeKey(fields, change.key());
         List<Object> key = fields.subList(firstKey, fields.size());
-        Action action = action(change, change.key() != null && !key.isEmpty() && !key.contains(ABSENT));
+        Action action = action(change, mode, change.key() != null && !key.isEmpty() && !key.contains(ABSENT), misfits);
         var conversion = Conversion.of(change, dialect.origin());
         var used = new ArrayList<Column>(columns.size());
         var values = new ArrayList<Object>(columns.size());
@@ -62,7 +110,7 @@ final class Table {
             boolean isFixed = column.generated() || (column.identity() && action == Action.UPDATE);
             if (!ABSENT.equals(fields.get(i)) && (!isFixed || column.key())) {
                 used.add(column);
-                values.add(conversion.convert(column, fields.get(i)));
+                values.add(convert(conversion, i, fields.get(i), misfits));
             }
         }
         if (action == Action.UPDATE && used.size() == keySize()) {
@@ -90,32 +138,61 @@ final class Table {
             case UPSERT -> insert + dialect.onConflict(keys, others);
             case UPDATE -> "UPDATE " + table + " SET " + assignments(others, ", ") + where;
             case DELETE -> "DELETE FROM " + table + where;
+            // MySQL's TRUNCATE would commit, and the offsets belong into the same transaction.
+            case TRUNCATE -> "DELETE FROM " + table;
         };
     }
 
-    private Action action(Change change, boolean hasKey) {
-        if (!hasKey && (change.isDelete() || change.update())) {
+    private Object convert(Conversion conversion, int position, Object field, List<Misfit> misfits) {
+        Object value = null;
+        try {
+            value = conversion.convert(columns.get(position), field);
+            return value;
+        } finally {
+            Misfit narrow = capacities.get(position).check(field, value);
+            if (narrow != null) {
+                misfits.add(narrow);
+            }
+        }
+    }
+
+    private Action action(Change change, Action mode, boolean hasKey, List<Misfit> misfits) {
+        boolean updates = mode == Action.UPDATE || (mode == Action.UPSERT && change.update());
+        if (!hasKey && (change.isDelete() || updates)) {
+            misfits.add(new Misfit.MissingKey());
             throw new Refusal(
                     keySize() == 0
                             ? "the table " + name + " needs a primary key for updates and deletes"
                             : "its key lacks a column of the primary key of the table " + name);
         } else if (change.isDelete()) {
             return Action.DELETE;
-        } else if (change.update() && !change.unavailable().isEmpty()) {
+        } else if (updates && !change.unavailable().isEmpty()) {
             return Action.UPDATE;
         }
         change.requireWholeRow();
-        return hasKey ? Action.UPSERT : Action.INSERT;
+        return hasKey ? mode : Action.INSERT;
     }
 
-    private void place(List<Object> fields, String field, Object value) {
+    private int require(String field, List<Misfit> misfits) {
         Integer position = position(field);
         if (position == null) {
+            misfits.add(new Misfit.MissingColumn(field));
             throw new Refusal("the table " + name + " has no column \"" + field + "\"; add it, or remove the field");
-        } else if (!ABSENT.equals(fields.set(position, value))) {
-            throw new Refusal(
-                    "two fields belong to the column \"" + columns.get(position).name() + "\"");
         }
+        return position;
+    }
+
+    /** A table of PostgreSQL can have both "a" and "A". */
+    private static Refusal ambiguous(Change change, String column, List<Misfit> misfits) {
+        change.row().keySet().stream()
+                .map(Object::toString)
+                .filter(field -> SourceTable.isRelational(change) && field.equalsIgnoreCase(column) && !field.equals(column))
+                .forEach(field -> misfits.add(new Misfit.MissingColumn(field)));
+        return new Refusal("two fields belong to the column \"" + column + "\"");
+    }
+
+    private List<Column> columnsOf(Collection<String> fields) {
+        return fields.stream().filter(this::has).map(this::position).map(columns::get).toList();
     }
 
     /** The key fills the columns of the primary key that the value lacks. */

@@ -1,13 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.connectors.jdbc;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
 import io.sluice.connectors.Change;
-import io.sluice.connectors.Refusal;
-import java.util.ArrayList;
+import io.sluice.connectors.TableProblem;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
 
 /** The columns of a new table, from the schemas of a record. The types are wide: a schema knows no lengths. */
@@ -15,39 +19,58 @@ record TableDefinition(Dialect dialect) {
     /** The column for a key without fields. */
     private static final String RECORD_KEY = "record_key";
 
+    private static final int POSTGRES_NAME_BYTES = 63;
+
     /** MySQL limits the length of a key, and by default takes "a" and "A" for the same one. */
     static String keyText(Dialect dialect) {
         return dialect.type("text", "varchar(255) CHARACTER SET utf8mb4 COLLATE utf8mb4_0900_bin");
     }
 
-    String of(Change change) {
-        Schema value = change.record().valueSchema();
-        Schema row = change.origin().isEmpty() ? value : value.field("after").schema();
-        if (row.type() != Schema.Type.STRUCT) {
-            throw new Refusal("its schema has no fields from which a table can be created");
-        }
-        var keys = new LinkedHashMap<String, Schema>();
-        Schema key = change.key() == null ? null : change.record().keySchema();
-        if (key != null && key.type() == Schema.Type.STRUCT) {
-            key.fields().forEach(field -> keys.put(field.name(), field.schema()));
-        } else if (change.key() instanceof Map<?, ?> fields) {
-            // Only the value has a schema.
-            fields.keySet().stream().map(Object::toString).sorted().forEach(name -> keys.put(name, null));
-        } else if (change.key() != null) {
-            keys.put(RECORD_KEY, key);
-        }
-        var columns = new LinkedHashMap<String, Schema>();
-        row.fields().forEach(field -> columns.put(field.name(), field.schema()));
-        keys.forEach(columns::putIfAbsent);
-        var parts = new ArrayList<String>();
-        columns.forEach((name, schema) -> parts.add(dialect.quote(name) + " " + type(schema, keys.containsKey(name))));
-        if (!keys.isEmpty()) {
-            parts.add(keys.keySet().stream().map(dialect::quote).collect(joining(", ", "PRIMARY KEY (", ")")));
-        }
-        return String.join(", ", parts);
+    static String text(Dialect dialect) {
+        return dialect.type("text", "longtext CHARACTER SET utf8mb4");
     }
 
-    private String type(Schema schema, boolean key) {
+    /** The names of the key's columns. Without a schema, fields have no order of their own. */
+    static List<String> keys(Change change) {
+        if (change.key() instanceof Map<?, ?> fields) {
+            Stream<String> names = fields.keySet().stream().map(Object::toString);
+            return (fields instanceof LinkedHashMap ? names : names.sorted()).toList();
+        }
+        return change.key() == null ? List.of() : List.of(RECORD_KEY);
+    }
+
+    String of(Change change, Options options) {
+        List<String> keys = keys(change);
+        Set<String> fields = Evolution.fields(change);
+        Stream<String> ofRow = Projection.rowSchema(change).fields().stream().map(Field::name).filter(fields::contains);
+        String columns = Stream.concat(ofRow, keys.stream())
+                .distinct()
+                .map(field -> name(options.names.fold(field)) + " " + type(options.projection.schema(change, field), keys.contains(field)))
+                .collect(joining(", "));
+        return keys.isEmpty()
+                ? columns
+                : columns + keys.stream().map(options.names::fold).map(this::name).collect(joining(", ", ", PRIMARY KEY (", ")"));
+    }
+
+    /** Quotes the name of a new column. PostgreSQL would shorten a long one without an error. */
+    String name(String field) {
+        if (field.isEmpty() || (dialect instanceof PostgresDialect && field.getBytes(UTF_8).length > POSTGRES_NAME_BYTES)) {
+            throw new TableProblem("No column can have the name \"" + field + "\". Rename the field, or remove it");
+        }
+        return dialect.quote(field);
+    }
+
+    /** A type that holds this value of JSON. */
+    String guess(Object value) {
+        if (value instanceof Boolean) {
+            return "boolean";
+        } else if (value instanceof Number) {
+            return value instanceof Double ? "double precision" : "bigint";
+        }
+        return value instanceof Map || value instanceof List ? dialect.type("jsonb", "json") : text(dialect);
+    }
+
+    String type(Schema schema, boolean key) {
         if (schema == null) {
             return keyText(dialect);
         }
@@ -77,7 +100,7 @@ record TableDefinition(Dialect dialect) {
             case INT64 -> "bigint";
             case FLOAT32 -> dialect.type("real", "float");
             case FLOAT64 -> "double precision";
-            case STRING -> key ? keyText(dialect) : dialect.type("text", "longtext CHARACTER SET utf8mb4");
+            case STRING -> key ? keyText(dialect) : text(dialect);
             case BYTES -> dialect.type("bytea", key ? "varbinary(255)" : "longblob");
             case ARRAY -> dialect.type(type(schema.valueSchema(), false) + "[]", "json");
             case MAP, STRUCT -> dialect.type("jsonb", "json");
@@ -98,7 +121,7 @@ record TableDefinition(Dialect dialect) {
             return Integer.parseInt(
                     schema.parameters() == null ? "" : schema.parameters().get(name));
         } catch (NumberFormatException e) {
-            throw new Refusal("the parameter \"" + name + "\" of the schema " + schema.name() + " is not a number");
+            throw new TableProblem("The parameter \"" + name + "\" of the schema " + schema.name() + " is not a number");
         }
     }
 }

@@ -4,68 +4,172 @@ package io.sluice.connectors.jdbc;
 import io.sluice.connectors.Batch;
 import io.sluice.connectors.Change;
 import io.sluice.connectors.Refusal;
-import io.sluice.connectors.Settings;
+import io.sluice.connectors.TableProblem;
+import io.sluice.connectors.jdbc.Write.Action;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.sink.SinkRecord;
 
-/** Finds or creates the table of each topic, and remembers its columns. */
+/** Plans the writes of a batch, and remembers the table of each source. It works between transactions. */
 final class Tables {
+    private static final class Target {
+        private final Table table;
+
+        /** False if a delete has found it, which neither creates a table nor claims it. */
+        private final boolean takesRows;
+
+        /** Only a write of another shape can have other fields. */
+        private Write.Shape shape;
+
+        private Set<String> fields;
+
+        Target(Table table, boolean takesRows) {
+            this.table = table;
+            this.takesRows = takesRows;
+        }
+    }
+
     private final Database database;
-    private final Settings settings;
-    private final Map<String, Table> byTopic = new HashMap<>();
+    private final Options options;
+    private final TopicIds topics;
+    private final Routes routes;
+    private final Warnings warnings;
+    private final Evolution evolution;
+    private final Map<SourceTable, Target> targets = new HashMap<>();
 
-    /** The topics whose tables were read for the current batch. */
-    private final Set<String> fresh = new HashSet<>();
+    /** The sources whose tables were read for the current batch. */
+    private final Set<SourceTable> fresh = new HashSet<>();
 
-    Tables(Database database, Settings settings) {
-        this.database = database;
-        this.settings = settings;
+    /** The misfits that the current batch has to live with. */
+    private final Set<List<Object>> accepted = new HashSet<>();
+
+    private final List<Misfit> misfits = new ArrayList<>();
+    private SinkRecord planning;
+
+    Tables(Evolution evolution, TopicIds topics) {
+        this.evolution = evolution;
+        this.topics = topics;
+        database = evolution.database();
+        options = evolution.options();
+        routes = evolution.routes();
+        warnings = evolution.warnings();
     }
 
     List<Write> plan(Batch batch) {
         fresh.clear();
-        return batch.convert(change -> plan(change.withoutExtendedJson()));
+        accepted.clear();
+        warnings.beginBatch();
+        List<Write> writes = batch.convert(change -> {
+            planning = change.record();
+            Change projected = options.projection.apply(change.withoutExtendedJson());
+            try {
+                return projected == null ? null : plan(SourceTable.of(projected), projected);
+            } catch (SQLException e) {
+                throw SqlErrors.failure(e);
+            }
+        });
+        planning = null;
+        return writes;
     }
 
-    /** After the database has refused a record: the type of a column may have changed. */
+    /** The record at which {@link #plan(Batch)} has thrown, or null. */
+    SinkRecord unplanned() {
+        return planning;
+    }
+
+    /** For when a user or another task may have changed tables or routes. */
     void forget() {
-        byTopic.clear();
+        targets.clear();
     }
 
-    private Write plan(Change change) {
-        String topic = change.record().topic();
-        Table table = byTopic.computeIfAbsent(topic, unknown -> load(change));
-        try {
-            return table == null ? null : table.plan(change);
-        } catch (Refusal e) {
-            if (fresh.contains(topic)) {
-                throw e;
+    private Write plan(SourceTable source, Change change) throws SQLException {
+        Target target = targets.get(source);
+        if (target == null || (change.row() != null ? !target.takesRows : target.table == null && !fresh.contains(source))) {
+            target = load(source, change);
+        }
+        if (target.table == null) {
+            return null;
+        } else if (change.isTruncate()) {
+            targets.remove(source); // It has no key, from which pk.mode could have taken that of the table.
+            return truncate(source, target.table, change);
+        }
+        while (true) {
+            misfits.clear();
+            try {
+                Write write = target.table.plan(change, options.mode, misfits);
+                if ((misfits.isEmpty() || !mayHaveChanged(source, target, change)) && hasKnownFields(source, target, write)) {
+                    return write;
+                }
+            } catch (Refusal e) {
+                if (!mayHaveChanged(source, target, change)) {
+                    throw e;
+                }
             }
-            byTopic.remove(topic); // somebody may have added the column meanwhile
-            return plan(change);
+            target = load(source, change);
+            if (target.table == null) {
+                return null;
+            }
         }
     }
 
-    private Table load(Change change) {
-        String topic = change.record().topic();
-        TableName name = TableName.parse(settings.nameOrEndOfTopic(JdbcSinkConnector.TABLE, topic));
-        fresh.add(topic);
-        try {
-            Table table = database.describe(name);
-            if (table != null || change.isDelete()) {
-                return table;
-            } else if (change.record().valueSchema() == null) {
-                throw new ConnectException("The table " + name + " does not exist, and the records of " + topic
-                        + " have no schema. Create it, or name another one in the setting \"table\"");
-            }
-            return database.create(name, new TableDefinition(database.dialect()).of(change));
-        } catch (SQLException e) {
-            throw SqlErrors.failure(e);
+    /** Nothing is decided on a remembered table, which somebody may have altered meanwhile. */
+    private boolean mayHaveChanged(SourceTable source, Target target, Change change) throws SQLException {
+        return !fresh.contains(source)
+                || (accepted.add(List.of(target, List.copyOf(misfits))) && evolution.resolve(target.table, change, misfits));
+    }
+
+    /** Returns false if the source's fields have changed, and the table must be read first. */
+    private boolean hasKnownFields(SourceTable source, Target target, Write write) throws SQLException {
+        if (write == null || write.change().isDelete() || write.shape().equals(target.shape)) {
+            return true;
         }
+        Set<String> fields = SourceTable.isRelational(write.change()) ? Evolution.fields(write.change()) : null;
+        if (fields != null && !fields.equals(target.fields)) {
+            if (!fresh.contains(source)) {
+                return false;
+            }
+            evolution.compareFields(source, target.table, write.change());
+            target.fields = fields;
+        }
+        target.shape = write.shape();
+        return true;
+    }
+
+    private Write truncate(SourceTable source, Table table, Change change) throws SQLException {
+        String obstacle;
+        if (!options.truncates) {
+            obstacle = "truncate.enabled is false";
+        } else if (!routes.others(source, table.name()).isEmpty()) {
+            obstacle = "it also has rows of another source";
+        } else if (!topics.hasOnePartition(source.topic())) {
+            obstacle = "partitions have no common order";
+        } else {
+            return new Write(change, new Write.Shape(table, Action.TRUNCATE, List.of()), List.of());
+        }
+        warnings.add("The table " + table.name() + " keeps the rows that a TRUNCATE has removed from " + source
+                + ", because " + obstacle + ". Delete them");
+        return null;
+    }
+
+    private Target load(SourceTable source, Change change) throws SQLException {
+        TableName name = new Router(database, options, routes, warnings).find(source, change);
+        database.forgetStatements();
+        Table table = name == null ? null : database.describe(name);
+        if (name != null && table == null) {
+            throw new TableProblem("The table " + name + " has no columns that the sink may use");
+        } else if (table != null && options.projection.namesKey() && change.key() != null) {
+            table = table.withKey(TableDefinition.keys(change));
+        }
+        // Tombstones follow the envelopes of their topic.
+        targets.remove(new SourceTable(source.topic(), source.routed(), "", ""));
+        var target = new Target(table, change.row() != null);
+        targets.put(source, target);
+        fresh.add(source);
+        return target;
     }
 }

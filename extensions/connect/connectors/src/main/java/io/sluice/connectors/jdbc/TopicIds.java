@@ -2,12 +2,14 @@
 package io.sluice.connectors.jdbc;
 
 import io.sluice.connectors.Settings;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.common.Uuid;
+import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -16,20 +18,26 @@ import org.apache.kafka.connect.errors.ConnectException;
 record TopicIds(Settings settings) {
     /** Leaves out topics that are gone or hidden. Empty if the node has added no connection to the settings. */
     Map<String, Integer> hashes(Collection<String> topics) {
-        Map<String, Object> connection = settings.originalsWithPrefix("sluice.admin.");
         var hashes = new TreeMap<String, Integer>();
+        describe(topics).forEach(topic -> hashes.put(topic.name(), (int) topic.topicId().getLeastSignificantBits()));
+        return hashes;
+    }
+
+    /** False if it is not known. */
+    boolean hasOnePartition(String topic) {
+        return describe(List.of(topic)).stream().anyMatch(found -> found.partitions().size() == 1);
+    }
+
+    private List<TopicDescription> describe(Collection<String> topics) {
+        Map<String, Object> connection = settings.originalsWithPrefix("sluice.admin.");
+        var found = new ArrayList<TopicDescription>();
         if (connection.isEmpty() || topics.isEmpty()) {
-            return hashes;
+            return found;
         }
         try (Admin admin = Admin.create(connection)) {
             admin.describeTopics(topics).topicNameValues().forEach((topic, description) -> {
                 try {
-                    Uuid id = description
-                            .toCompletionStage()
-                            .toCompletableFuture()
-                            .join()
-                            .topicId();
-                    hashes.put(topic, (int) id.getLeastSignificantBits());
+                    found.add(description.toCompletionStage().toCompletableFuture().join());
                 } catch (CompletionException e) {
                     if (!(e.getCause() instanceof UnknownTopicOrPartitionException
                             || e.getCause() instanceof TopicAuthorizationException)) {
@@ -38,6 +46,6 @@ record TopicIds(Settings settings) {
                 }
             });
         }
-        return hashes;
+        return found;
     }
 }

@@ -15,7 +15,8 @@ record Write(Change change, Shape shape, List<Object> values) {
         UPSERT,
         /** For a row with an unavailable value: an upsert without it would violate NOT NULL. */
         UPDATE,
-        DELETE
+        DELETE,
+        TRUNCATE
     }
 
     /** Writes of the same shape share a statement. The columns of the key are the last ones. */
@@ -23,7 +24,7 @@ record Write(Change change, Shape shape, List<Object> values) {
 
     /** Empty unless the statement names a key. */
     List<Object> key() {
-        int keys = shape.action() == Action.INSERT ? 0 : shape.table().keySize();
+        int keys = shape.action() == Action.INSERT || values.isEmpty() ? 0 : shape.table().keySize();
         return values.subList(values.size() - keys, values.size());
     }
 }

@@ -11,7 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 
 /** Executes writes in their order, inside the current transaction, and finds those that the database refuses. */
-record Writer(Database database, Batch batch) {
+record Writer(Database database, Batch batch, Evolution evolution) {
     /** SQL's "data exception", which makes an UPDATE that finds no row a refusal like any other. */
     private static final String NO_ROW = "22000";
 
@@ -19,9 +19,11 @@ record Writer(Database database, Batch batch) {
     boolean write(List<Write> writes) throws SQLException {
         Connection connection = database.connection();
         Savepoint before = connection.setSavepoint();
+        int start = 0;
         try {
-            for (int start = 0; start < writes.size(); ) {
-                int end = endOfRun(writes, start);
+            while (start < writes.size()) {
+                int limit = start + Math.min(evolution.options().batchSize, writes.size() - start);
+                int end = endOfRun(writes.subList(0, limit), start);
                 execute(writes.subList(start, end));
                 start = end;
             }
@@ -29,11 +31,14 @@ record Writer(Database database, Batch batch) {
             return true;
         } catch (SQLException e) {
             if (!SqlErrors.isRefusal(e)) {
-                throw e;
+                throw start < writes.size() ? database.failure(e, writes.get(start).shape().table().name()) : SqlErrors.failure(e);
             }
             connection.rollback(before);
             connection.releaseSavepoint(before);
             if (writes.size() == 1) {
+                if (SqlErrors.isNullViolation(e)) {
+                    evolution.explainNull(writes.get(0), SqlErrors.reason(e));
+                }
                 String table = writes.get(0).shape().table().name().toString();
                 batch.refuse(writes.get(0).change().record(), "table " + table + ": " + SqlErrors.reason(e));
             } else {
@@ -71,7 +76,7 @@ record Writer(Database database, Batch batch) {
             }
             int[] counts = statement.executeBatch();
             for (int i = 0; shape.action() == Write.Action.UPDATE && i < counts.length; i++) {
-                if (counts[i] == 0) {
+                if (counts[i] == 0 && !run.get(i).change().unavailable().isEmpty()) {
                     String field = run.get(i).change().unavailable().get(0);
                     throw new SQLException("the row is missing, and " + Unavailable.reason(field), NO_ROW);
                 }

@@ -7,6 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.connectors.Change;
+import io.sluice.connectors.Refusal;
+import io.sluice.connectors.TableProblem;
+import io.sluice.connectors.jdbc.Write.Action;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -17,6 +21,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Test;
 
 class TableTest {
+    private final List<Misfit> misfits = new ArrayList<>();
     private final Table table = new Table(
             TableName.parse("s.t"),
             List.of(
@@ -28,7 +33,7 @@ class TableTest {
 
     @Test
     void aRecordWithAKeyIsUpsertedWithoutItsGeneratedColumns() {
-        Write write = table.plan(change("'k'", "{'A':'x','sum':'y'}"));
+        Write write = plan(change("'k'", "{'A':'x','sum':'y'}"));
 
         assertThat(sql(write))
                 .isEqualTo("INSERT INTO s.t (a, id) OVERRIDING SYSTEM VALUE VALUES (?, ?)"
@@ -38,26 +43,26 @@ class TableTest {
 
     @Test
     void aRecordWithoutAKeyIsInserted() {
-        assertThat(sql(table.plan(change(null, "{'id':'k'}")))).endsWith("VALUES (?)");
+        assertThat(sql(plan(change(null, "{'id':'k'}")))).endsWith("VALUES (?)");
     }
 
     @Test
     void aTombstoneUsesOnlyThePrimaryKey() {
-        assertThat(sql(table.plan(change("{'id':'k','a':'x'}", null)))).isEqualTo("DELETE FROM s.t WHERE id = ?");
+        assertThat(sql(plan(change("{'id':'k','a':'x'}", null)))).isEqualTo("DELETE FROM s.t WHERE id = ?");
     }
 
     @Test
     void anUnavailableValueStaysAsItIs() {
         Change update = envelope("postgresql", "u", "{'id':'k'}", "{'a':'x','b':'__debezium_unavailable_value'}");
 
-        assertThat(sql(table.plan(update))).isEqualTo("UPDATE s.t SET a = ? WHERE id = ?");
+        assertThat(sql(plan(update))).isEqualTo("UPDATE s.t SET a = ? WHERE id = ?");
     }
 
     @Test
     void anUpdateWithOnlyUnavailableValuesWritesNothing() {
         Change update = envelope("postgresql", "u", "{'id':'k'}", "{'b':'__debezium_unavailable_value'}");
 
-        assertThat(table.plan(update)).isNull();
+        assertThat(plan(update)).isNull();
     }
 
     @Test
@@ -66,20 +71,20 @@ class TableTest {
                 new Table(TableName.parse("s.t"), List.of(Column.of("a", "text", false, false)), new PostgresDialect());
         Change update = envelope("postgresql", "u", "{'id':'k'}", "{'a':'x'}");
 
-        assertThatThrownBy(() -> keyless.plan(update)).hasMessageContaining("needs a primary key");
+        assertThatThrownBy(() -> keyless.plan(update, Action.UPSERT, misfits)).hasMessageContaining("needs a primary key");
     }
 
     @Test
     void whatDoesNotFitTheTableIsRefused() {
-        assertThatThrownBy(() -> table.plan(change("'k'", "{'c':1}"))).hasMessageContaining("no column \"c\"");
-        assertThatThrownBy(() -> table.plan(change("'k'", "{'a':1,'A':2}"))).hasMessageContaining("two fields");
-        assertThatThrownBy(() -> table.plan(change("{'a':1}", null))).hasMessageContaining("primary key");
+        assertThatThrownBy(() -> plan(change("'k'", "{'c':1}"))).hasMessageContaining("no column \"c\"");
+        assertThatThrownBy(() -> plan(change("'k'", "{'a':1,'A':2}"))).hasMessageContaining("two fields");
+        assertThatThrownBy(() -> plan(change("{'a':1}", null))).hasMessageContaining("primary key");
     }
 
     @Test
     void aRunEndsAtARepeatedKeyAndAtAnotherStatement() {
         List<Write> writes = Stream.of(change("1", "{}"), change("2", "{}"), change("1", "{}"), change("3", null))
-                .map(table::plan)
+                .map(this::plan)
                 .toList();
 
         assertThat(Writer.endOfRun(writes, 0)).isEqualTo(2);
@@ -91,9 +96,9 @@ class TableTest {
         Schema schema = SchemaBuilder.struct().field("a\"`); --", Schema.OPTIONAL_INT32_SCHEMA);
         Change change = Change.of(new SinkRecord("t", 0, Schema.INT64_SCHEMA, 1L, schema, new Struct(schema), 0));
 
-        assertThat(new TableDefinition(new PostgresDialect()).of(change))
+        assertThat(new TableDefinition(new PostgresDialect()).of(change, OptionsTest.options("")))
                 .isEqualTo("\"a\"\"`); --\" integer, \"record_key\" bigint, PRIMARY KEY (\"record_key\")");
-        assertThat(new TableDefinition(new MySqlDialect()).of(change)).startsWith("`a\"``); --` integer,");
+        assertThat(new TableDefinition(new MySqlDialect()).of(change, OptionsTest.options(""))).startsWith("`a\"``); --` integer,");
     }
 
     @Test
@@ -112,6 +117,35 @@ class TableTest {
                 .asString()
                 .contains("connection.user")
                 .doesNotContain("hunter2");
+    }
+
+    @Test
+    void aRenamedColumnIsMissingAlsoIfItsValueIsUnavailable() {
+        Change update = envelope("postgresql", "u", "{'id':'k'}", "{'a':'x','c':'__debezium_unavailable_value'}");
+
+        assertThatThrownBy(() -> plan(update)).isInstanceOf(Refusal.class);
+        assertThat(misfits).containsExactly(new Misfit.MissingColumn("c"));
+    }
+
+    @Test
+    void theModeAndTheNamedKeyChooseTheStatement() {
+        Table byA = table.withKey(List.of("a"));
+        Change row = change("{'a':'k'}", "{'b':'x'}");
+
+        assertThat(sql(byA.plan(row, Action.INSERT, misfits))).endsWith("VALUES (?, ?)");
+        assertThat(sql(byA.plan(row, Action.UPDATE, misfits))).isEqualTo("UPDATE s.t SET b = ? WHERE a = ?");
+        assertThat(table.withKey(List.of("a", "unknown")).keySize()).isZero();
+    }
+
+    @Test
+    void aLineShowsOnlyAWholeStatement() {
+        assertThat(new TableProblem("x run: y", "z")).hasMessage("x run y. To continue, run: z");
+        assertThat(new TableProblem("x", "a\nb")).hasMessage("x");
+        assertThat(new TableProblem("x", "a".repeat(1_000))).hasMessage("x");
+    }
+
+    private Write plan(Change change) {
+        return table.plan(change, Action.UPSERT, misfits);
     }
 
     private String sql(Write write) {

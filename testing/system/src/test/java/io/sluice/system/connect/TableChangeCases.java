@@ -1,0 +1,214 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.system.connect;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.net.URI;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** What the jdbc sink does when tables change, collide or lack something. Most cases write the envelopes themselves. */
+abstract class TableChangeCases extends JdbcSinkCases {
+    private static final String JSON = "org.apache.kafka.connect.json.JsonConverter";
+
+    private String sink;
+    private long clock;
+
+    @AfterEach
+    void deleteSink() {
+        if (sink != null) {
+            await().until(() -> sluice.node.send("DELETE", "/connect/connectors/" + sink, null).status() == 204);
+            await().until(() -> !sluice.node.get("/connect/connectors?expand=status").body().contains("\"FAILED\""));
+            sink = null;
+        }
+    }
+
+    @Test
+    void aTableOfTheSinkFollowsItsSource() {
+        String topic = "grows." + schema() + ".grows";
+        sql("shop", "CREATE TABLE grows (id int PRIMARY KEY, n int, old int); INSERT INTO grows VALUES (1, 1, 1)");
+        sluice.createTopics(topic);
+        sluice.create("grows", "--from", url("shop"), "--tables=grows", "--format=avro", "skipped.operations=none");
+        String avro = "io.sluice.connect.worker.converter.SchemaConverter";
+        createSink("follows", topic, "key.converter", avro, "value.converter", avro);
+        expect("SELECT * FROM grows", "1|1|1");
+
+        sql("shop", "ALTER TABLE grows ADD added int DEFAULT 7, DROP old, " + (isMySql() ? "MODIFY n" : "ALTER n TYPE")
+                + " bigint; INSERT INTO grows VALUES (2, 5000000000, 8)");
+        expect("SELECT id, n, coalesce(added, -1) FROM grows ORDER BY id", "1|1|-1", "2|5000000000|8");
+        restart();
+        expectWarnings("grows.added was added", "grows.old keeps old values");
+
+        sql("shop", "TRUNCATE TABLE grows; INSERT INTO grows (id) VALUES (3)");
+        expect("SELECT id FROM grows", "3");
+    }
+
+    @Test
+    void anotherTableWaitsForEachStatement() {
+        sql("copy", "CREATE TABLE waits (id int, gone int NOT NULL, price decimal(4, 2), word varchar(2) DEFAULT 'a')");
+        sluice.createTopics("waits");
+        send("waits", "s.waits", "c", 1, ",'gone':1,'price':'1.50','word':'ab'");
+        send("waits", "s.waits", "u", 1, ",'price':'1.505','word':'abc','note':'new'");
+
+        createSink("waits", "waits");
+
+        assertThat(runStatement("waits.note is missing")).contains("a new name for gone");
+        expect("SELECT id, word FROM waits", "1|ab");
+        runStatement("waits needs a primary key");
+        runStatement("waits.price is too narrow");
+        runStatement("waits.word is too narrow");
+        runStatement("waits.gone is NOT NULL");
+        expect("SELECT * FROM waits", "1|1|1.505|abc|new");
+        assertThat(sql("copy", "INSERT INTO waits (id) VALUES (2); SELECT word FROM waits WHERE id = 2")).containsExactly("a");
+    }
+
+    @Test
+    void differentTablesDoNotMerge() {
+        for (String table : List.of("users", "客户", "订单")) {
+            sql("copy", "CREATE TABLE " + table + " (id int PRIMARY KEY)");
+        }
+        sluice.createTopics("m.a.users", "m.b.users", "m.a.__");
+        send("m.a.users", "a.users", "c", 1, "");
+        send("m.a.__", "a.客户", "c", 1, "");
+        send("m.a.__", "a.订单", "c", 1, "");
+        send("m.a.__", "a.订单", "d", 1, "");
+        sluice.send("m.a.__", "{'id':1}", null);
+        send("m.a.__", "a.订单", "c", 2, "");
+        createSink("apart", "m.a.users,m.b.users,m.a.__");
+        expect("SELECT * FROM users, 客户, 订单", "1|1|2");
+        restart();
+
+        sluice.send("m.b.users", "{'id':1}", null);
+        send("m.b.users", "b.users", "c", 2, "");
+
+        assertThat(awaitProblem("overwrite each other")).contains("a.users", "b.users");
+        if (!isMySql()) {
+            sql("copy", "CREATE SCHEMA a CREATE TABLE users (id int); CREATE SCHEMA b CREATE TABLE users (id int PRIMARY KEY)");
+            restart();
+            send("m.a.users", "a.users", "c", 3, "");
+            expect("SELECT * FROM b.users, users a WHERE a.id = 3", "2|3");
+        }
+        expect("SELECT id FROM users WHERE id < 3", "1");
+    }
+
+    @Test
+    void whatTheSinkCannotCopyBecomesAWarning() {
+        sql("copy", "CREATE TABLE warns (id int PRIMARY KEY, price decimal(4, 2))");
+        sluice.node.send("POST", "/v1/topics", Map.of("name", "warns", "partitions", 2)).ok();
+        sluice.send("warns", "1", "{'price':'1.004'}");
+        createSink("warns", "warns");
+        expect("SELECT * FROM warns", "1|1.00");
+
+        sluice.send("warns", null, "{'op':'t','source':{'connector':'postgresql'}}");
+
+        expectWarnings("warns.price is too narrow", "warns keeps the rows that a TRUNCATE");
+        expect("SELECT id FROM warns", "1");
+    }
+
+    @Test
+    void aFileForConfluentsSinkRuns() {
+        String row = "{'schema':{'type':'struct','fields':[{'field':'%1$s','type':'int32'},"
+                + "{'field':'secret','type':'int32'}]},'payload':{'%1$s':%2$d,'secret':0}}";
+        sluice.createTopics("filed");
+        sluice.send("filed", "1", row.formatted("a", 1), "2", row.formatted("a", 2), "2", null, "1", row.formatted("b", 3));
+
+        createSink("filed", "filed", new String[] {
+            "connector.class", "io.confluent.connect.jdbc.JdbcSinkConnector",
+            "value.converter", JSON,
+            "insert.mode", "upsert",
+            "pk.mode", "record_key",
+            "pk.fields", "id",
+            "auto.create", "true",
+            "auto.evolve", "true",
+            "delete.enabled", "true",
+            "table.name.format", "kafka_${topic}",
+            "fields.whitelist", "a,b"
+        });
+
+        expect("SELECT * FROM kafka_filed", "1|1|3");
+        var refused = sluice.node.send("PATCH", "/connect/connectors/filed/config", Map.of("db.timezone", "CET"));
+        assertThat(refused.body()).contains("Remove db.timezone");
+    }
+
+    @Test
+    void aMissingRightIsNamed() {
+        sql("copy", "CREATE TABLE locked (n int); CREATE USER weak " + (isMySql() ? "IDENTIFIED BY '" : "PASSWORD '")
+                + OwnConnectors.PASSWORD + "'; GRANT SELECT ON locked TO weak");
+        for (String table : List.of("sluice_offsets", "sluice_tables", "sluice_warnings")) {
+            expect("GRANT ALL ON " + table + " TO weak");
+        }
+        sluice.createTopics("locked");
+        sluice.send("locked", null, "{'n':1}");
+
+        createSink("locked", "locked", "connection.user", "weak");
+
+        runStatement("may not write the table");
+        expect("SELECT n FROM locked", "1");
+    }
+
+    private boolean isMySql() {
+        return url("copy").startsWith("mysql");
+    }
+
+    /** The sink tolerates refusals, so a record that it refused would be missing. */
+    private void createSink(String name, String topics, String... namesAndValues) {
+        URI url = URI.create(url("copy"));
+        var settings = new HashMap<>(Map.of(
+                "connector.class", "io.sluice.connectors.jdbc.JdbcSinkConnector",
+                "connection.url", (isMySql() ? "jdbc:mysql" : "jdbc:postgresql") + "://127.0.0.1:" + url.getPort() + "/copy",
+                "connection.user", url.getUserInfo(),
+                "connection.password", OwnConnectors.PASSWORD,
+                "topics", topics,
+                "consumer.override.fetch.max.wait.ms", "50",
+                "errors.tolerance", "all",
+                "errors.log.enable", "true"));
+        for (int i = 0; i < namesAndValues.length; i += 2) {
+            settings.put(namesAndValues[i], namesAndValues[i + 1]);
+        }
+        sluice.node.create(name, settings);
+        sink = name;
+    }
+
+    private void send(String topic, String table, String operation, int id, String fields) {
+        String source = "{'connector':'postgresql','schema':'" + table.replace(".", "','table':'") + "'}";
+        String value = "{'op':'%s','ts_us':%d,'source':%s,'after':{'id':%d%s}}".formatted(operation, ++clock, source, id, fields);
+        sluice.send(topic, "{'id':" + id + "}", value);
+    }
+
+    private String trace() {
+        return sluice.node.get("/connect/connectors/" + sink + "/status").json().at("/tasks/0/trace").asText();
+    }
+
+    private String awaitProblem(String words) {
+        return await().until(this::trace, trace -> trace.contains(words))
+                .lines()
+                .filter(line -> line.contains("TableProblem: "))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private String runStatement(String words) {
+        String line = awaitProblem(words);
+        sql("copy", line.substring(line.indexOf("run: ") + "run: ".length()));
+        restart();
+        return line;
+    }
+
+    /** The node would do this after ten seconds. */
+    private void restart() {
+        await().until(() -> sluice.node.send("POST", "/connect/connectors/" + sink + "/tasks/0/restart", null).status() == 204);
+    }
+
+    /** The table may not exist yet. */
+    private void expect(String query, String... rows) {
+        await().ignoreExceptions().untilAsserted(() -> assertThat(sql("copy", query)).as(this::trace).containsExactly(rows));
+    }
+
+    private void expectWarnings(String... words) {
+        await().untilAsserted(() -> assertThat(sluice.node.get("/v1/connectors").json().findValues("warnings").toString()).contains(words));
+    }
+}
