@@ -8,6 +8,10 @@ import java.net.URI;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -28,7 +32,7 @@ abstract class TableChangeCases extends JdbcSinkCases {
     }
 
     @Test
-    void aTableOfTheSinkFollowsItsSource() {
+    void aTableOfTheSinkFollowsItsSource() throws Exception {
         String topic = "grows." + schema() + ".grows";
         sql("shop", "CREATE TABLE grows (id int PRIMARY KEY, n int, old int); INSERT INTO grows VALUES (1, 1, 1)");
         sluice.createTopics(topic);
@@ -40,11 +44,18 @@ abstract class TableChangeCases extends JdbcSinkCases {
         sql("shop", "ALTER TABLE grows ADD added int DEFAULT 7, DROP old, " + (isMySql() ? "MODIFY n" : "ALTER n TYPE")
                 + " bigint; INSERT INTO grows VALUES (2, 5000000000, 8)");
         expect("SELECT id, n, coalesce(added, -1) FROM grows ORDER BY id", "1|1|-1", "2|5000000000|8");
-        restart();
+        restart(sink);
         expectWarnings("grows.added was added", "grows.old keeps old values");
 
         sql("shop", "TRUNCATE TABLE grows; INSERT INTO grows (id) VALUES (3)");
         expect("SELECT id FROM grows", "3");
+
+        compact(topic);
+        sql("shop", "TRUNCATE TABLE grows; INSERT INTO grows (id) VALUES (4)");
+        sluice.node.awaitTasks("grows", "FAILED");
+        restart("grows");
+        expect("SELECT id FROM grows ORDER BY id", "3", "4");
+        expectWarnings("leaves out every TRUNCATE");
     }
 
     @Test
@@ -80,7 +91,7 @@ abstract class TableChangeCases extends JdbcSinkCases {
         send("m.a.__", "a.订单", "c", 2, "");
         createSink("apart", "m.a.users,m.b.users,m.a.__");
         expect("SELECT * FROM users, 客户, 订单", "1|1|2");
-        restart();
+        restart(sink);
 
         sluice.send("m.b.users", "{'id':1}", null);
         send("m.b.users", "b.users", "c", 2, "");
@@ -88,7 +99,7 @@ abstract class TableChangeCases extends JdbcSinkCases {
         assertThat(awaitProblem("overwrite each other")).contains("a.users", "b.users");
         if (!isMySql()) {
             sql("copy", "CREATE SCHEMA a CREATE TABLE users (id int); CREATE SCHEMA b CREATE TABLE users (id int PRIMARY KEY)");
-            restart();
+            restart(sink);
             send("m.a.users", "a.users", "c", 3, "");
             expect("SELECT * FROM b.users, users a WHERE a.id = 3", "2|3");
         }
@@ -150,6 +161,14 @@ abstract class TableChangeCases extends JdbcSinkCases {
         expect("SELECT n FROM locked", "1");
     }
 
+    private void compact(String topic) throws Exception {
+        var change = new AlterConfigOp(new ConfigEntry("cleanup.policy", "compact"), AlterConfigOp.OpType.SET);
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", sluice.node.bootstrap()))) {
+            var resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
+            admin.incrementalAlterConfigs(Map.of(resource, List.of(change))).all().get();
+        }
+    }
+
     private boolean isMySql() {
         return url("copy").startsWith("mysql");
     }
@@ -194,13 +213,13 @@ abstract class TableChangeCases extends JdbcSinkCases {
     private String runStatement(String words) {
         String line = awaitProblem(words);
         sql("copy", line.substring(line.indexOf("run: ") + "run: ".length()));
-        restart();
+        restart(sink);
         return line;
     }
 
     /** The node would do this after ten seconds. */
-    private void restart() {
-        await().until(() -> sluice.node.send("POST", "/connect/connectors/" + sink + "/tasks/0/restart", null).status() == 204);
+    private void restart(String connector) {
+        await().until(() -> sluice.node.send("POST", "/connect/connectors/" + connector + "/tasks/0/restart", null).status() == 204);
     }
 
     /** The table may not exist yet. */

@@ -4,6 +4,7 @@ package io.sluice.connect.worker.secret;
 import io.sluice.connect.worker.check.DatabaseCheck;
 import io.sluice.connect.worker.mirror.LocalConnectors;
 import io.sluice.connect.worker.refusal.Sinks;
+import io.sluice.connect.worker.truncate.CompactedTopics;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -123,7 +124,20 @@ final class RedactingHerder extends DistributedHerder implements Sinks.Owner, Lo
 
     @Override
     public void onFailure(ConnectorTaskId task, Throwable cause) {
-        super.onFailure(task, redacted(cause));
+        Throwable printed = redacted(cause);
+        Map<String, String> settings = configBackingStore.snapshot().rawConnectorConfig(task.connector());
+        compactedTopics().failed(task.connector(), settings, printed.getMessage());
+        super.onFailure(task, printed);
+    }
+
+    @Override
+    public void onDeletion(String connector) {
+        compactedTopics().forget(connector);
+        super.onDeletion(connector);
+    }
+
+    private CompactedTopics compactedTopics() {
+        return new CompactedTopics(worker.metrics().metrics());
     }
 
     private Throwable redacted(Throwable cause) {

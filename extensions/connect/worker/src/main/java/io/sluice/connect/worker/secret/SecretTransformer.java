@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.connect.worker.secret;
 
+import io.sluice.connect.worker.truncate.CompactedTopics;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Objects;
@@ -15,6 +16,7 @@ final class SecretTransformer extends WorkerConfigTransformer {
     private final WorkerConfigTransformer providers;
     private final References references;
     private final KnownSecrets known;
+    private final CompactedTopics compacted;
     private final Map<String, KnownSecrets> byConnector = new ConcurrentHashMap<>();
 
     SecretTransformer(Worker worker, References references, KnownSecrets known) {
@@ -22,6 +24,7 @@ final class SecretTransformer extends WorkerConfigTransformer {
         this.providers = worker.configTransformer();
         this.references = references;
         this.known = known;
+        this.compacted = new CompactedTopics(worker.metrics().metrics());
     }
 
     /** For a connector or a task that is about to run. */
@@ -31,7 +34,7 @@ final class SecretTransformer extends WorkerConfigTransformer {
             known.add(secret);
             givenTo(connector).add(secret);
         };
-        return settings == null ? null : resolve(connector, settings, remember, SecretTransformer::fail);
+        return settings == null ? null : compacted.adjust(connector, resolve(connector, settings, remember, SecretTransformer::fail));
     }
 
     /**
