@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 /**
  * A column of the target.
  *
- * @param precision the first number in its type: the digits of a second, or the length of a bit string; else -1
+ * @param precision the first number in its type: the digits of a second, or the length of a string; else -1
  * @param identity whether only an insert may set it
  */
 record Column(
@@ -21,7 +21,7 @@ record Column(
         boolean key,
         boolean generated,
         boolean identity) {
-    private static final Pattern TYPE = Pattern.compile("(?:\\w+\\.)?(\\w*)(?:\\((\\d{1,9}))?");
+    private static final Pattern TYPE = Pattern.compile("(?:\\w+\\.)?(\\w*)(?: varying)?(?:\\((\\d{1,9}))?");
 
     /** The types that need a conversion of their own. All others are given text. */
     enum Kind {
