@@ -131,15 +131,15 @@ final class Projection {
         return switch (keyMode) {
             case "none" -> null;
             case "kafka" -> named(List.of(record.topic(), record.kafkaPartition(), record.kafkaOffset()));
-            case "record_value" -> select(change.row(), "value");
-            case "record_key" -> recordKey(change.key());
+            case "record_value" -> select(change.row(), record.valueSchema(), "value");
+            case "record_key" -> recordKey(change.key(), record.keySchema());
             default -> change.key();
         };
     }
 
-    private Map<?, ?> recordKey(Object key) {
+    private Map<?, ?> recordKey(Object key, Schema schema) {
         if (key instanceof Map<?, ?> fields && !fields.isEmpty()) {
-            return select(fields, "key");
+            return select(fields, schema, "key");
         } else if (key == null || key instanceof Map) {
             throw new Refusal("it has no key, which pk.mode=record_key needs");
         } else if (keyFields.size() != 1) {
@@ -148,9 +148,11 @@ final class Projection {
         return named(List.of(key));
     }
 
-    private Map<?, ?> select(Map<?, ?> fields, String part) {
+    private Map<?, ?> select(Map<?, ?> fields, Schema schema, String part) {
         for (String name : keyFields) {
-            if (fields.get(name) == null) {
+            if (schema != null && !fields.containsKey(name)) {
+                throw new TableProblem("The schema of the " + part + "s has no field \"" + name + "\". Correct pk.fields");
+            } else if (fields.get(name) == null) {
                 throw new Refusal("its " + part + " lacks the field \"" + name + "\" of pk.fields");
             }
         }
