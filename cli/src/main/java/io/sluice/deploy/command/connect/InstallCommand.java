@@ -28,7 +28,7 @@ public final class InstallCommand implements Callable<Integer> {
             paramLabel = "PLUGIN",
             arity = "1..*",
             description =
-                    "postgres, mysql, iceberg, jdbc, elasticsearch or mongodb; GROUP:ARTIFACT:VERSION in a Maven repository; or a zip, tar.gz, jar or folder.")
+                    "postgres, mysql, iceberg, file, jdbc, elasticsearch or mongodb; GROUP:ARTIFACT:VERSION in a Maven repository; or a zip, tar.gz, jar or folder.")
     private List<String> plugins;
 
     @Option(

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The plugins and drivers that have a short name, in the versions that Sluice is tested with. */
 final class Catalog {
@@ -36,6 +37,13 @@ final class Catalog {
                         List.of(),
                         List.of(new Provider(Provider.SOURCE, "io.debezium.connector.mysql.MySqlConnector"))),
                 iceberg(),
+                new Recipe(
+                        "file",
+                        List.of("org.apache.kafka:connect-file:4.3.1"),
+                        List.of(),
+                        List.of(
+                                new Provider(Provider.SOURCE, "org.apache.kafka.connect.file.FileStreamSourceConnector"),
+                                new Provider(Provider.SINK, "org.apache.kafka.connect.file.FileStreamSinkConnector"))),
                 new Recipe("jdbc", List.of(POSTGRES_DRIVER), own, List.of(own(Provider.SINK, "jdbc.JdbcSink"))),
                 new Recipe(
                         "elasticsearch",
@@ -76,6 +84,13 @@ final class Catalog {
 
     List<String> plugins() {
         return recipes.stream().map(Recipe::name).toList();
+    }
+
+    /** The coordinates that each plugin and each driver downloads. {@link Checksums} has all their jars. */
+    List<List<String>> downloads() {
+        return Stream.concat(recipes.stream().map(Recipe::artifacts), DRIVERS.values().stream().map(List::of))
+                .filter(artifacts -> !artifacts.isEmpty())
+                .toList();
     }
 
     /** The coordinates of a JDBC driver. */

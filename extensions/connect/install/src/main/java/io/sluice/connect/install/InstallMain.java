@@ -43,9 +43,13 @@ public final class InstallMain {
      * @return the exit code: 0 done, 1 failed, 2 wrongly called
      */
     public static int run(List<String> words, Path libraries, PrintWriter out, PrintWriter err) {
+        return run(words, libraries, Checksums.bundled(), out, err);
+    }
+
+    static int run(List<String> words, Path libraries, Checksums checksums, PrintWriter out, PrintWriter err) {
         InstallFailure failure;
         try {
-            execute(words, libraries, out, err);
+            execute(words, libraries, checksums, out, err);
             return 0;
         } catch (InstallFailure refused) {
             failure = refused;
@@ -61,13 +65,13 @@ public final class InstallMain {
         return failure.exitCode();
     }
 
-    private static void execute(List<String> words, Path libraries, PrintWriter out, PrintWriter err)
+    private static void execute(List<String> words, Path libraries, Checksums checksums, PrintWriter out, PrintWriter err)
             throws IOException {
         if (words.size() < 3 || words.size() % 2 == 0 || !words.get(0).matches("(un)?install")) {
             throw InstallFailure.usage("call this with sluice connect install, or sluice connect uninstall");
         }
         Installer installer =
-                new Installer(Path.of(words.get(1)).toAbsolutePath().normalize(), libraries, out, err);
+                new Installer(Path.of(words.get(1)).toAbsolutePath().normalize(), libraries, checksums, out, err);
         if (words.get(0).equals("uninstall")) {
             installer.uninstall(words.get(2));
             return;

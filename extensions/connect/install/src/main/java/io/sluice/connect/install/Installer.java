@@ -17,7 +17,7 @@ import java.util.TreeSet;
  * @param plugins the node's folder for them
  * @param libraries {@code lib/connect} of the distribution
  */
-record Installer(Path plugins, Path libraries, PrintWriter out, PrintWriter err) {
+record Installer(Path plugins, Path libraries, Checksums checksums, PrintWriter out, PrintWriter err) {
     private static final long MEGABYTE = 1_000_000;
 
     void install(Recipe recipe, Optional<Path> mavenSettings, long maxBytes) throws IOException {
@@ -30,7 +30,7 @@ record Installer(Path plugins, Path libraries, PrintWriter out, PrintWriter err)
                 MavenSettings settings = new MavenSettings(mavenSettings);
                 Path repository = settings.localRepository().orElse(folder.temporary("repository"));
                 new MavenDownload(settings, repository, notice -> err.println("sluice: " + notice))
-                        .add(recipe.artifacts(), draft);
+                        .add(recipe, checksums, folder.temporary("comparison"), draft);
             }
             SortedSet<Provider> providers = declare(recipe, draft);
             Path plugin = folder.plugin(recipe.name());

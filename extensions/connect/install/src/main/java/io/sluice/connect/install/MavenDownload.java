@@ -2,19 +2,11 @@
 package io.sluice.connect.install;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.DigestInputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -53,6 +45,7 @@ final class MavenDownload {
     private final MavenSettings settings;
     private final Path localRepository;
     private final Consumer<String> notices;
+    private final Progress progress = new Progress();
 
     MavenDownload(MavenSettings settings, Path localRepository, Consumer<String> notices) {
         this.settings = settings;
@@ -60,18 +53,42 @@ final class MavenDownload {
         this.notices = notices;
     }
 
-    /** @param coordinates of two versions of an artifact, the later in the list wins */
-    void add(List<String> coordinates, Draft draft) throws IOException {
+    /** @param scratch an empty folder, for jars that the local repository has without a checksum */
+    void add(Recipe recipe, Checksums checksums, Path scratch, Draft draft) throws IOException {
         Set<String> names = new HashSet<>();
-        for (Artifact artifact : resolve(coordinates)) {
+        for (Artifact artifact : resolve(recipe.artifacts())) {
+            checksums.requireExpected(recipe, artifact);
             Path jar = artifact.getPath();
-            verify(jar);
             String name = jar.getFileName().toString();
+            if (checksums.canVerify(artifact)) {
+                checksums.verify(artifact);
+            } else if (Files.mismatch(jar, fetchAgain(artifact, scratch)) >= 0) {
+                throw unchecked(jar, "differs from the repository's jar");
+            }
             draft.copy(jar, names.add(name) ? name : artifact.getGroupId() + "." + name);
         }
     }
 
-    private List<Artifact> resolve(List<String> coordinates) {
+    /** The resolver checks the new copy. The cached one stays, because it may be the user's own build. */
+    private Path fetchAgain(Artifact cached, Path scratch) {
+        try (RepositorySystem system = new RepositorySystemSupplier().get();
+                CloseableSession session = session(system, scratch)) {
+            List<RemoteRepository> repositories = system.newResolutionRepositories(session, settings.repositories());
+            return system.resolveArtifact(session, new ArtifactRequest(cached.setPath(null), repositories, null))
+                    .getArtifact()
+                    .getPath();
+        } catch (ArtifactResolutionException failure) {
+            throw unchecked(cached.getPath(), "can't be downloaded again for a comparison");
+        }
+    }
+
+    private static InstallFailure unchecked(Path jar, String problem) {
+        return InstallFailure.failed(jar + " has no checksum, and " + problem + "; delete its folder, or if you trust"
+                + " it, save its SHA-1 value beside it as " + jar.getFileName() + ".sha1");
+    }
+
+    /** @param coordinates of two versions of an artifact, the later in the list wins */
+    List<Artifact> resolve(List<String> coordinates) {
         Map<String, Dependency> wanted = new LinkedHashMap<>();
         for (String artifact : coordinates) {
             wanted.put(
@@ -79,7 +96,7 @@ final class MavenDownload {
                     new Dependency(new DefaultArtifact(artifact), JavaScopes.RUNTIME, false, WorkerJars.exclusions()));
         }
         try (RepositorySystem system = new RepositorySystemSupplier().get();
-                CloseableSession session = session(system)) {
+                CloseableSession session = session(system, localRepository)) {
             List<RemoteRepository> repositories = system.newResolutionRepositories(session, settings.repositories());
             try {
                 CollectRequest request = new CollectRequest(List.copyOf(wanted.values()), null, repositories);
@@ -103,10 +120,10 @@ final class MavenDownload {
         }
     }
 
-    private CloseableSession session(RepositorySystem system) {
+    private CloseableSession session(RepositorySystem system, Path folder) {
         SessionBuilder session = new SessionBuilderSupplier(system)
                 .get()
-                .withLocalRepositoryBaseDirectories(localRepository)
+                .withLocalRepositoryBaseDirectories(folder)
                 .setCache(new DefaultRepositoryCache())
                 .setChecksumPolicy(RepositoryPolicy.CHECKSUM_POLICY_FAIL)
                 // Without its POM, an artifact would be installed without its dependencies.
@@ -116,7 +133,7 @@ final class MavenDownload {
                 .setConfigProperty(ConfigurationProperties.REQUEST_TIMEOUT, SILENCE_MS)
                 // The list of all groups in a repository is of no use for a few artifacts.
                 .setConfigProperty("aether.remoteRepositoryFilter.prefixes", false)
-                .setTransferListener(new Progress());
+                .setTransferListener(progress);
         settings.configure(session);
         return session.build();
     }
@@ -159,26 +176,6 @@ final class MavenDownload {
     /** Null if there is none. */
     private static <T extends Throwable> T cause(Throwable failure, Class<T> type) {
         return failure == null || type.isInstance(failure) ? type.cast(failure) : cause(failure.getCause(), type);
-    }
-
-    /** The resolver checks only what it downloads, and {@code mvn} keeps a file even if its checksum is wrong. */
-    private static void verify(Path jar) throws IOException {
-        Path checksum = jar.resolveSibling(jar.getFileName() + ".sha1");
-        if (!Files.exists(checksum)) {
-            return;
-        }
-        try (InputStream file = Files.newInputStream(jar);
-                DigestInputStream in = new DigestInputStream(file, MessageDigest.getInstance("SHA-1"))) {
-            in.transferTo(OutputStream.nullOutputStream());
-            String actual = HexFormat.of().formatHex(in.getMessageDigest().digest());
-            if (!Files.readString(checksum, StandardCharsets.ISO_8859_1)
-                    .toLowerCase(Locale.ROOT)
-                    .contains(actual)) {
-                throw InstallFailure.failed(jar + " has a wrong checksum; delete its folder, and install again");
-            }
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException(impossible);
-        }
     }
 
     /** Names each repository once, so that a long download is no silent wait. */

@@ -34,6 +34,10 @@ record Recipe(String name, List<String> artifacts, List<Path> files, List<Provid
         return new Recipe(name, concat(artifacts, more.artifacts), concat(files, more.files), connectors);
     }
 
+    boolean hasShortName() {
+        return !connectors.isEmpty();
+    }
+
     Recipe named(String other) {
         if (!NAME.matcher(other).matches()) {
             throw InstallFailure.usage("\"" + other + "\" can't be the name of a plugin; choose one with --name,"

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class InstallFromMavenTest {
     private static final String SHOP = "org.example:shop:1.0";
+    private static final String DRIVER = Catalog.driver("postgres").orElseThrow();
 
     private Machine machine;
     private FileRepository repository;
@@ -92,6 +93,59 @@ class InstallFromMavenTest {
         Path cached = machine.write("local/org/example/shop/1.0/shop-1.0.jar", jar(Samples.OtherSink.class));
 
         install(SHOP).refused(cached + " has a wrong checksum");
+    }
+
+    @Test
+    void aCachedJarWithoutAChecksumMustEqualThatOfTheRepository() throws Exception {
+        repository.publish(SHOP, jar(Sink.class));
+        install(SHOP).succeeded();
+        Path cached = machine.path("local/org/example/shop/1.0/shop-1.0.jar");
+
+        Files.delete(Path.of(cached + ".sha1"));
+
+        install(SHOP).succeeded();
+        Files.write(cached, jar(Samples.OtherSink.class));
+        install(SHOP).refused(cached + " has no checksum, and differs");
+        Files.move(machine.path("repository"), machine.path("gone"));
+        install(SHOP).refused(cached + " has no checksum, and can't be downloaded");
+    }
+
+    @Test
+    void aPinnedJarNeedsNeitherAChecksumFileNorARepository() throws Exception {
+        Path jar = publishPinnedDriver();
+        install("jdbc").succeeded();
+
+        Files.delete(machine.path("local/" + machine.path("repository").relativize(jar) + ".sha1"));
+        Files.move(machine.path("repository"), machine.path("gone"));
+
+        install("jdbc").succeeded();
+    }
+
+    @Test
+    void aRepositoryCannotReplaceAJarOfAShortName() throws Exception {
+        publishPinnedDriver();
+
+        repository.publish(DRIVER, jar(Sink.class));
+
+        install("jdbc").refused("postgresql-", "does not have the SHA-256 value");
+        assertThat(machine.files()).isEmpty();
+    }
+
+    @Test
+    void onlyTheUserCanAddAJarToAShortName() throws Exception {
+        repository.publish(SHOP, library());
+
+        publishPinnedDriver(SHOP);
+
+        install("jdbc").refused("the repository adds " + SHOP + " to jdbc");
+        machine.install("jdbc", "--with", SHOP, "--maven-settings", settings()).succeeded();
+    }
+
+    @Test
+    void everyDownloadOfTheCatalogIsPinned() {
+        assertThat(new Catalog(machine.path("lib")).downloads().stream().flatMap(List::stream))
+                .as("extensions/connect/README.md says how to renew the checksums")
+                .isSubsetOf(Checksums.bundled().pinned().keySet());
     }
 
     @Test
@@ -198,6 +252,12 @@ class InstallFromMavenTest {
         } finally {
             proxy.stop(0);
         }
+    }
+
+    private Path publishPinnedDriver(String... dependencies) throws Exception {
+        Path jar = repository.publish(DRIVER, library(), dependencies);
+        machine.pinned.put(DRIVER, Checksums.digest("SHA-256", jar));
+        return jar;
     }
 
     private void serve(HttpExchange exchange) throws IOException {

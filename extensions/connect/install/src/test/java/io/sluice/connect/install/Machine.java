@@ -10,12 +10,17 @@ import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.sink.SinkConnector;
 
 /** A distribution, a node's folder and a user's downloads, all in one folder. */
 final class Machine {
+    /** The SHA-256 values of this distribution. */
+    final Map<String, String> pinned = new HashMap<>();
+
     private final Path root;
 
     record Said(int exitCode, String out, String err) {
@@ -82,7 +87,7 @@ final class Machine {
     private Said run(List<String> words) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
-        int exitCode = InstallMain.run(words, path("lib"), new PrintWriter(out, true), new PrintWriter(err, true));
+        int exitCode = InstallMain.run(words, path("lib"), new Checksums(pinned), new PrintWriter(out, true), new PrintWriter(err, true));
         return new Said(exitCode, out.toString(), err.toString());
     }
 }
