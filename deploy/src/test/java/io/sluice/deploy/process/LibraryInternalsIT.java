@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class LibraryInternalsIT {
     private static final String KNOWN = """
+            ClassAliases setAccessible
             ClusterPort ArteryTransport
             ClusterPort RemoteActorRefProvider
             CommitCache AbstractStoreBuilder

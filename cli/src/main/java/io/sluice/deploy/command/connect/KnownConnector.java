@@ -2,6 +2,7 @@
 package io.sluice.deploy.command.connect;
 
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Optional;
 
 /** The connectors that an address can select, and the name under which {@code install} knows their plugin. */
@@ -16,6 +17,11 @@ enum KnownConnector {
     /** The setting that names the class. */
     static final String CLASS = "connector.class";
 
+    /** The worker gives these names to Sluice's sinks, unless a plugin provides them. */
+    private static final Map<String, KnownConnector> ALIASES = Map.of(
+            "io.confluent.connect.jdbc.JdbcSinkConnector", JDBC,
+            "io.confluent.connect.elasticsearch.ElasticsearchSinkConnector", ELASTICSEARCH);
+
     final String plugin;
     final String className;
 
@@ -26,7 +32,7 @@ enum KnownConnector {
 
     static Optional<KnownConnector> of(String type) {
         return Arrays.stream(values())
-                .filter(known -> isNameOf(type, known.className))
+                .filter(known -> isNameOf(type, known.className) || known == ALIASES.get(type))
                 .findFirst();
     }
 

@@ -63,13 +63,14 @@ record Plugins(JsonNode answer) {
                 });
     }
 
-    /** Fails unless the class is among those of a worker. */
+    /** Fails if a worker lacks a known connector. For any other class, the validation names the remedy. */
     void requireLoaded(String type, JsonNode classes, Consumer<String> warnings) {
         Optional<String> plugin = plugin(type);
         boolean isInstalled = plugin.filter(names()::contains).isPresent();
+        String own = KnownConnector.of(type).map(known -> known.className).orElse(type);
         if (classes.valueStream()
-                .anyMatch(loaded ->
-                        KnownConnector.isNameOf(type, loaded.path("class").asText()))) {
+                .map(loaded -> loaded.path("class").asText())
+                .anyMatch(loaded -> loaded.equals(own) || KnownConnector.isNameOf(type, loaded))) {
             names().stream()
                     .filter(name -> !isInstalled && !nodes(name, false).isEmpty())
                     .forEach(name -> warnings.accept("the plugin " + name + " is missing on " + lacking(name)
@@ -77,10 +78,8 @@ record Plugins(JsonNode answer) {
         } else if (isInstalled) {
             throw CommandFailure.failed("the plugin " + plugin.get() + " is damaged, and the node's log says how;"
                     + " repair it with: sluice connect install " + plugin.get());
-        } else {
-            throw plugin.map(this::missing)
-                    .orElseGet(() -> CommandFailure.failed("no plugin has the connector " + type
-                            + "; sluice connect install adds one, and sluice connect plugins --classes lists them"));
+        } else if (plugin.isPresent()) {
+            throw missing(plugin.get());
         }
     }
 

@@ -42,6 +42,18 @@ class PluginsTest {
                 .hasMessageStartingWith("the plugin postgres is damaged");
     }
 
+    @Test
+    void confluentsNameNeedsEitherItsOwnPluginOrThatOfSluice() {
+        String alias = "io.confluent.connect.jdbc.JdbcSinkConnector";
+
+        for (String loaded : List.of(alias, KnownConnector.JDBC.className)) {
+            nodes("any").requireLoaded(alias, JSON.valueToTree(List.of(Map.of("class", loaded))), warnings::add);
+        }
+
+        assertThatThrownBy(() -> nodes("postgres").requireLoaded(alias, LOADED, warnings::add))
+                .hasMessageEndingWith("sluice connect install jdbc");
+    }
+
     /** The one plugin of each node, or the empty string. */
     private static Plugins nodes(String... plugins) {
         var nodes = IntStream.range(0, plugins.length)

@@ -3,6 +3,9 @@ package io.sluice.connect.worker;
 
 import io.sluice.connect.worker.converter.NodeRegistry;
 import io.sluice.connect.worker.converter.TypeHeaders;
+import io.sluice.connect.worker.plugin.ClassAliases;
+import io.sluice.connect.worker.plugin.MissingClass;
+import io.sluice.connect.worker.plugin.PluginLoader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,7 +20,6 @@ import java.util.zip.ZipFile;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.connect.connector.Connector;
 import org.apache.kafka.connect.errors.ConnectException;
-import org.apache.kafka.connect.runtime.isolation.ClassLoaderFactory;
 import org.apache.kafka.connect.runtime.isolation.PluginDiscoveryMode;
 import org.apache.kafka.connect.runtime.isolation.PluginScanResult;
 import org.apache.kafka.connect.runtime.isolation.PluginSource;
@@ -57,9 +59,9 @@ final class PluginScan {
                 }
                 throw new ConnectException("No plugin of this node has the connector " + name + ". "
                         + (damaged().isEmpty()
-                                ? "Add its plugin"
-                                : "These plugins are damaged: " + String.join(", ", damaged()) + ". Repair them")
-                        + " with 'sluice connect install'.");
+                                ? MissingClass.remedy(name)
+                                : "These plugins are damaged: " + String.join(", ", damaged())
+                                        + ". Repair them with 'sluice connect install'."));
             }
         }
     }
@@ -76,8 +78,11 @@ final class PluginScan {
             @Override
             public Converter newConverter(AbstractConfig config, String setting, String versionSetting) {
                 Converter converter = super.newConverter(config, setting, versionSetting);
+                if (converter == null) {
+                    converter = registry.defaultConverter(setting, delegatingLoader());
+                }
                 Map<String, Object> given = config.originals();
-                return TypeHeaders.around(registry.logIn(converter, setting, given), setting, given);
+                return TypeHeaders.around(registry.logIn(converter, given), setting, given);
             }
 
             /** The constructor calls this, with only the class path. */
@@ -86,6 +91,7 @@ final class PluginScan {
                 Set<PluginSource> sources = open(installed, delegatingLoader(), damaged);
                 sources.addAll(classPath);
                 PluginScanResult found = super.initLoaders(sources, mode);
+                ClassAliases.install(delegatingLoader(), found);
                 warnOfEmpty(sources, found);
                 return found;
             }
@@ -99,7 +105,7 @@ final class PluginScan {
                 for (Path file : PluginUtils.pluginUrls(plugin)) {
                     checkArchive(file);
                 }
-                PluginSource source = PluginUtils.isolatedPluginSource(plugin, parent, new ClassLoaderFactory());
+                PluginSource source = PluginUtils.isolatedPluginSource(plugin, parent, PluginLoader::new);
                 checkClasses(source.loader());
                 sources.add(source);
             } catch (IOException e) {

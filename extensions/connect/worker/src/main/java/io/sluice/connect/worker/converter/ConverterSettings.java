@@ -1,37 +1,34 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.connect.worker.converter;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.apache.kafka.common.config.ConfigDef.Importance.HIGH;
 import static org.apache.kafka.common.config.ConfigDef.Importance.LOW;
 
-import io.sluice.schemas.client.RegistryClient;
-import java.net.URI;
-import java.net.http.HttpClient;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.Map;
-import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
-import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.connect.errors.DataException;
 
 /** The settings below {@code key.converter.} or {@code value.converter.}. All are optional. */
 final class ConverterSettings {
     static final String RETRY_TIMEOUT = "retry.timeout.ms";
+    static final String FORMAT = "format";
 
-    private static final String FORMAT = "format";
     private static final String STRATEGY = "subject.name.strategy";
     private static final String CACHE_SIZE = "schemas.cache.size";
-    private static final String URL = "schema.registry.url";
-    private static final String LOGIN = "basic.auth.user.info";
+    private static final String METADATA = "connect.meta.data";
+    private static final Map<String, String> STRATEGY_CLASSES = Map.of(
+            "io.confluent.kafka.serializers.subject.TopicNameStrategy", "topic",
+            "io.confluent.kafka.serializers.subject.RecordNameStrategy", "record",
+            "io.confluent.kafka.serializers.subject.TopicRecordNameStrategy", "topic-record");
 
     private final AbstractConfig config;
     private final boolean key;
 
     ConverterSettings(Map<String, ?> given, boolean key) {
-        this.config = new AbstractConfig(definition(), given, false);
+        this.config = new AbstractConfig(withConfluents(), given, false);
         this.key = key;
     }
 
@@ -39,7 +36,7 @@ final class ConverterSettings {
         var text = ConfigDef.Type.STRING;
         var formats = ConfigDef.ValidString.in("avro", "json-schema");
         var strategies = ConfigDef.ValidString.in("topic", "record", "topic-record");
-        return new ConfigDef()
+        ConfigDef definition = new ConfigDef()
                 .define(FORMAT, text, "avro", formats, HIGH, "What a source writes. A sink reads all types.")
                 .define(STRATEGY, text, "topic", strategies, LOW, "What a source names its subjects after.")
                 .define(
@@ -55,16 +52,18 @@ final class ConverterSettings {
                         1000,
                         ConfigDef.Range.atLeast(1),
                         LOW,
-                        "How many schemas a source task remembers.")
-                .define(URL, text, "", ConverterSettings::requireUrl, LOW, "A registry other than this cluster's.")
-                .define(LOGIN, ConfigDef.Type.PASSWORD, null, LOW, "USER:PASSWORD for that other registry.");
+                        "How many schemas a source task remembers.");
+        return OtherRegistry.define(definition);
     }
 
-    private static void requireUrl(String name, Object value) {
-        if (!String.valueOf(value)
-                .matches("|https?://([a-zA-Z\\d.-]+|\\[[\\p{XDigit}:.]+])(:\\d{1,5})?(/[\\w./~-]*)?")) {
-            throw new ConfigException(name + " must be one address such as https://HOST:PORT, without a login");
-        }
+    /** With the settings that apply only under the class names of Confluent's converters. */
+    static ConfigDef withConfluents() {
+        var classes = ConfigDef.ValidString.in(
+                Stream.concat(Stream.of(""), STRATEGY_CLASSES.keySet().stream().sorted()).toArray(String[]::new));
+        return SchemaChoice.define(OtherRegistry.defineConfluents(definition()))
+                .define("key." + STRATEGY, ConfigDef.Type.STRING, "", classes, LOW, "Names the subjects of keys.")
+                .define("value." + STRATEGY, ConfigDef.Type.STRING, "", classes, LOW, "Names the subjects of values.")
+                .define(METADATA, ConfigDef.Type.BOOLEAN, true, LOW, "Whether Avro schemas get connect.* attributes.");
     }
 
     boolean isKey() {
@@ -79,6 +78,10 @@ final class ConverterSettings {
         return config.getString(FORMAT).equals("avro");
     }
 
+    boolean writesMetadata() {
+        return config.getBoolean(METADATA);
+    }
+
     int cacheSize() {
         return config.getInt(CACHE_SIZE);
     }
@@ -89,7 +92,8 @@ final class ConverterSettings {
 
     /** @param record null if the schema has no name */
     String subject(String topic, String record) {
-        String strategy = config.getString(STRATEGY);
+        String strategy =
+                STRATEGY_CLASSES.getOrDefault(config.getString(part() + "." + STRATEGY), config.getString(STRATEGY));
         if (strategy.equals("topic")) {
             return topic + "-" + part();
         } else if (record == null) {
@@ -98,17 +102,11 @@ final class ConverterSettings {
         return strategy.equals("record") ? record : topic + "-" + record;
     }
 
-    Optional<RegistryClient> otherRegistry() {
-        Optional<String> login = Optional.ofNullable(config.getPassword(LOGIN))
-                .map(given -> "Basic "
-                        + Base64.getEncoder().encodeToString(given.value().getBytes(UTF_8)));
-        return Optional.of(config.getString(URL))
-                .filter(url -> !url.isEmpty())
-                .map(url -> new RegistryClient(
-                        HttpClient.newBuilder()
-                                .version(HttpClient.Version.HTTP_1_1)
-                                .build(),
-                        URI.create(url),
-                        login));
+    OtherRegistry otherRegistry() {
+        return new OtherRegistry(config);
+    }
+
+    SchemaChoice schemaChoice(RegistryCalls registry) {
+        return new SchemaChoice(config, part() + ".converter.", registry);
     }
 }

@@ -9,7 +9,6 @@ import java.security.GeneralSecurityException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import javax.net.ssl.SSLContext;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
@@ -18,8 +17,6 @@ import org.apache.kafka.connect.storage.Converter;
 
 /** Connects converters to the registry of this worker's node, each with the login of its connector. */
 public final class NodeRegistry {
-    private static final Set<String> CONVERTER = Set.of(SchemaConverter.class.getName(), "SchemaConverter", "Schema");
-
     private final Map<String, String> worker;
     private final NodeClient node;
 
@@ -31,15 +28,25 @@ public final class NodeRegistry {
     /**
      * Connect would create the worker's default converter without naming the connector, so that is done here too.
      *
-     * @param own null if the connector does not have the setting
      * @param setting {@code key.converter} or {@code value.converter}
+     * @return null if that converter needs no login
      */
-    public Converter logIn(Converter own, String setting, Map<String, ?> connector) {
-        Converter converter = own;
-        if (own == null && CONVERTER.contains(worker.getOrDefault(setting, "").strip())) {
-            converter = new SchemaConverter();
+    public Converter defaultConverter(String setting, ClassLoader plugins) {
+        try {
+            Class<?> type = plugins.loadClass(worker.get(setting).strip());
+            if (!SchemaConverter.class.isAssignableFrom(type)) {
+                return null;
+            }
+            Converter converter = Utils.newInstance(type.asSubclass(Converter.class));
             converter.configure(Utils.entriesWithPrefix(worker, setting + "."), setting.startsWith("key"));
+            return converter;
+        } catch (ClassNotFoundException e) {
+            throw new IllegalStateException("The worker has started without its " + setting, e);
         }
+    }
+
+    /** Returns the converter, which may be of any class, or null. */
+    public Converter logIn(Converter converter, Map<String, ?> connector) {
         if (converter instanceof SchemaConverter schemas
                 && connector.get("producer.override.sasl.jaas.config") instanceof String jaas) {
             schemas.useCluster(() -> client(jaas));

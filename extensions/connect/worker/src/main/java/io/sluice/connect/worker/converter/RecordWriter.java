@@ -2,12 +2,14 @@
 package io.sluice.connect.worker.converter;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sluice.schemas.lookup.RegisteredSchema;
 import io.sluice.schemas.lookup.SchemaSource;
 import io.sluice.schemas.lookup.SchemaType;
 import io.sluice.schemas.lookup.WireFormat;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apache.kafka.common.cache.LRUCache;
 import org.apache.kafka.connect.data.ConnectSchema;
 import org.apache.kafka.connect.data.Schema;
@@ -17,12 +19,12 @@ import org.apache.kafka.connect.errors.DataException;
 final class RecordWriter {
     private record Use(String topic, Schema schema) {}
 
-    private final RegistryCalls registry;
+    private final SchemaChoice choice;
     private final ConverterSettings settings;
     private final LRUCache<Use, Function<Object, byte[]>> encoders;
 
     RecordWriter(RegistryCalls registry, ConverterSettings settings) {
-        this.registry = registry;
+        this.choice = settings.schemaChoice(registry);
         this.settings = settings;
         this.encoders = new LRUCache<>(settings.cacheSize());
     }
@@ -40,11 +42,25 @@ final class RecordWriter {
     private Function<Object, byte[]> register(String topic, Schema schema) {
         boolean avro = settings.writesAvro();
         JsonNode json = avro ? ToAvroSchema.of(schema) : ToJsonSchema.of(schema);
-        RegisteredSchema registered = registry.register(
+        if (avro && !settings.writesMetadata()) {
+            removeMetadata(json);
+        }
+        RegisteredSchema registered = choice.choose(
                 settings.subject(topic, json.path(avro ? "name" : "title").textValue()),
                 new SchemaSource(avro ? SchemaType.AVRO : SchemaType.JSON, json.toString(), List.of()));
         ToJson values = new ToJson(avro ? ToJson.Target.AVRO : ToJson.Target.JSON_SCHEMA);
         return value -> WireFormat.encode(registered, values.of(schema, value));
+    }
+
+    private static void removeMetadata(JsonNode avro) {
+        if (avro instanceof ObjectNode type) {
+            // A map would become an array without the internal type.
+            type.properties().removeIf(attribute -> attribute.getKey().startsWith("connect.")
+                    && !attribute.getKey().equals(Attributes.INTERNAL_TYPE));
+            Stream.of("type", "fields", "items", "values").map(type::path).forEach(RecordWriter::removeMetadata);
+        } else {
+            avro.forEach(RecordWriter::removeMetadata);
+        }
     }
 
     private Schema primitive(Object value) {

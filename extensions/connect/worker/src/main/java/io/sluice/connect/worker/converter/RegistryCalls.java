@@ -8,6 +8,7 @@ import io.sluice.schemas.lookup.SchemaId;
 import io.sluice.schemas.lookup.SchemaSource;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -24,11 +25,13 @@ final class RegistryCalls {
     /** Incompatible, invalid, under an invalid subject, or too large. */
     private static final Set<Integer> REFUSED_SCHEMA = Set.of(409, 40901, 42201, 42208, 42209);
 
-    private final Supplier<RegistryClient> connection;
+    private final Supplier<List<RegistryClient>> connection;
     private final Duration timeout;
-    private RegistryClient client;
+    private List<RegistryClient> clients;
+    private int current;
 
-    RegistryCalls(Supplier<RegistryClient> connection, Duration timeout) {
+    /** @param connection gives a client for each address of the registry */
+    RegistryCalls(Supplier<List<RegistryClient>> connection, Duration timeout) {
         this.connection = connection;
         this.timeout = timeout;
     }
@@ -42,14 +45,19 @@ final class RegistryCalls {
         return call(registry -> registry.register(subject, source), REFUSED_SCHEMA);
     }
 
+    /** For a request whose failure is never that of a record. */
+    <T> T call(Function<RegistryClient, T> request) {
+        return call(request, Set.of());
+    }
+
     private <T> T call(Function<RegistryClient, T> request, Set<Integer> faultsOfRecord) {
         long start = System.nanoTime();
         for (long pauseMs = 50; ; pauseMs = Math.min(2 * pauseMs, PAUSE_MAX_MS)) {
             try {
-                if (client == null) {
-                    client = connection.get();
+                if (clients == null) {
+                    clients = connection.get();
                 }
-                return request.apply(client);
+                return request.apply(clients.get(current));
             } catch (RegistryClientException e) {
                 if (faultsOfRecord.contains(e.code())) {
                     throw e;
@@ -59,6 +67,7 @@ final class RegistryCalls {
                     throw new TaskFailure("The schema registry was unavailable for " + timeout.toMillis() + " ms ("
                             + ConverterSettings.RETRY_TIMEOUT + "): " + e.getMessage());
                 }
+                current = (current + 1) % clients.size();
                 Utils.sleep(pauseMs);
             } catch (IllegalArgumentException | UncheckedIOException e) {
                 throw new TaskFailure("The schema registry can't be used: " + e.getMessage());

@@ -4,6 +4,8 @@ package io.sluice.connect.worker.converter;
 import io.sluice.schemas.client.RegistryClient;
 import io.sluice.schemas.lookup.WireFormat;
 import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.apache.kafka.common.config.ConfigDef;
@@ -19,7 +21,7 @@ import org.apache.kafka.connect.storage.Converter;
  * Connect's converter for the schema registry. It writes Avro or JSON Schema, and reads these and Protobuf. Stored
  * settings have the name of this class. Every worker creates one at its start, so that must load no schema library.
  */
-public final class SchemaConverter implements Converter {
+public sealed class SchemaConverter implements Converter permits ConfluentConverter {
     private ConverterSettings settings;
     private RecordWriter writer;
     private RecordReader reader;
@@ -39,11 +41,18 @@ public final class SchemaConverter implements Converter {
 
     @Override
     public void configure(Map<String, ?> given, boolean isKey) {
-        settings = new ConverterSettings(given, isKey);
-        RegistryCalls registry =
-                new RegistryCalls(() -> settings.otherRegistry().orElseGet(ofCluster), settings.retryTimeout());
+        // A stored connector may have other settings, which must stay without effect.
+        Map<String, ?> declared = new HashMap<>(given);
+        declared.keySet().retainAll(config().names());
+        settings = new ConverterSettings(declared, isKey);
+        RegistryCalls registry = new RegistryCalls(this::registries, settings.retryTimeout());
         writer = new RecordWriter(registry, settings);
         reader = new RecordReader(registry);
+    }
+
+    private List<RegistryClient> registries() {
+        List<RegistryClient> others = settings.otherRegistry().clients();
+        return others.isEmpty() ? List.of(ofCluster.get()) : others;
     }
 
     /** The login comes with its address and in no setting, so no setting can send it elsewhere. */

@@ -3,6 +3,8 @@ package io.sluice.connect.worker.secret;
 
 import io.sluice.connect.worker.check.DatabaseCheck;
 import io.sluice.connect.worker.mirror.LocalConnectors;
+import io.sluice.connect.worker.plugin.MissingClass;
+import io.sluice.connect.worker.plugin.PluginCheck;
 import io.sluice.connect.worker.refusal.Sinks;
 import io.sluice.connect.worker.truncate.CompactedTopics;
 import java.io.PrintStream;
@@ -15,11 +17,14 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigValue;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.connect.connector.policy.ConnectorClientConfigOverridePolicy;
+import org.apache.kafka.connect.errors.NotFoundException;
 import org.apache.kafka.connect.runtime.Worker;
 import org.apache.kafka.connect.runtime.distributed.DistributedConfig;
 import org.apache.kafka.connect.runtime.distributed.DistributedHerder;
 import org.apache.kafka.connect.runtime.rest.RestClient;
 import org.apache.kafka.connect.runtime.rest.entities.ConfigInfos;
+import org.apache.kafka.connect.runtime.rest.entities.ConfigKeyInfo;
+import org.apache.kafka.connect.sink.SinkConnector;
 import org.apache.kafka.connect.source.SourceConnector;
 import org.apache.kafka.connect.storage.CloseableOffsetStorageReader;
 import org.apache.kafka.connect.storage.ConfigBackingStore;
@@ -29,6 +34,7 @@ import org.apache.kafka.connect.storage.OffsetStorageReaderImpl;
 import org.apache.kafka.connect.storage.StatusBackingStore;
 import org.apache.kafka.connect.util.Callback;
 import org.apache.kafka.connect.util.ConnectorTaskId;
+import org.apache.maven.artifact.versioning.VersionRange;
 
 /** Resolves secrets before a validation, and removes them from a trace before it is written to the status topic. */
 final class RedactingHerder extends DistributedHerder implements Sinks.Owner, LocalConnectors {
@@ -88,15 +94,33 @@ final class RedactingHerder extends DistributedHerder implements Sinks.Owner, Lo
     /** A secret that can't be read is thrown. Through the callback, the route for validation would answer 500. */
     @Override
     public void validateConnectorConfig(Map<String, String> settings, Callback<ConfigInfos> callback, boolean logs) {
-        super.validateConnectorConfig(transformer.forValidation(settings), callback, logs);
+        Map<String, String> resolved = transformer.forValidation(settings);
+        PluginCheck.requireConnector(plugins(), resolved);
+        super.validateConnectorConfig(resolved, callback, logs);
+    }
+
+    @Override
+    public List<ConfigKeyInfo> connectorPluginConfig(String plugin, VersionRange range) {
+        try {
+            return super.connectorPluginConfig(plugin, range);
+        } catch (NotFoundException e) {
+            throw new NotFoundException(e.getMessage() + " " + MissingClass.remedy(plugin), e);
+        }
+    }
+
+    @Override
+    protected Map<String, ConfigValue> validateSinkConnectorConfig(
+            SinkConnector connector, ConfigDef definition, Map<String, String> settings) {
+        return PluginCheck.addTo(super.validateSinkConnectorConfig(connector, definition, settings), settings, false);
     }
 
     /** Only here are both the plugin and the resolved password at hand. */
     @Override
     protected Map<String, ConfigValue> validateSourceConnectorConfig(
             SourceConnector connector, ConfigDef definition, Map<String, String> settings) {
-        return DatabaseCheck.addTo(
+        Map<String, ConfigValue> results = DatabaseCheck.addTo(
                 super.validateSourceConnectorConfig(connector, definition, settings), connector, settings);
+        return PluginCheck.addTo(results, settings, true);
     }
 
     @Override
