@@ -3,6 +3,7 @@ package io.sluice.connect.worker;
 
 import io.sluice.connect.worker.converter.NodeRegistry;
 import io.sluice.connect.worker.converter.TypeHeaders;
+import io.sluice.connect.worker.mirror.MirrorTask;
 import io.sluice.connect.worker.plugin.ClassAliases;
 import io.sluice.connect.worker.plugin.MissingClass;
 import io.sluice.connect.worker.plugin.PluginLoader;
@@ -19,7 +20,9 @@ import java.util.Set;
 import java.util.zip.ZipFile;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.connect.connector.Connector;
+import org.apache.kafka.connect.connector.Task;
 import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.mirror.MirrorSourceTask;
 import org.apache.kafka.connect.runtime.isolation.PluginDiscoveryMode;
 import org.apache.kafka.connect.runtime.isolation.PluginScanResult;
 import org.apache.kafka.connect.runtime.isolation.PluginSource;
@@ -47,6 +50,11 @@ final class PluginScan {
         }
 
         abstract List<String> damaged();
+
+        @Override
+        public Task newTask(Class<? extends Task> type) {
+            return super.newTask(type == MirrorSourceTask.class ? MirrorTask.class : type);
+        }
 
         /** Connect's own message lists every connector with its class loader, and names no remedy. */
         @Override
