@@ -1,0 +1,238 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.connectors.redelivery;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.Set;
+import java.util.function.Function;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * Decides what becomes of dead letters, from the records that have followed them. It does no I/O.
+ *
+ * <p>Each row has a chain: its refused changes and all later ones, without those that a later one covers. A letter that
+ * has left its chain is superseded. Any other is written together with the rest of its chain, so the row ends as if
+ * nothing had been refused. This holds for any order of the letters, and for any number of repetitions.
+ */
+final class History {
+    sealed interface Decision {}
+
+    /** @param changes the letter, and the later partial updates of its row */
+    record Deliver(List<Letter> changes) implements Decision {}
+
+    record Keep(String reason) implements Decision {}
+
+    enum Drop implements Decision {
+        SUPERSEDED,
+        /** The sink has not got past the record, so it reads it again by itself. */
+        PENDING
+    }
+
+    private record Link(Letter letter, Row row) {}
+
+    private record Seen(long offset, long timestamp) {}
+
+    private static final long NO_LETTER = -1;
+
+    private final Function<ConsumerRecord<byte[], byte[]>, Effect> effectOf;
+    private final Map<TopicPartition, Long> positions;
+    private final Map<Letter, Effect> effects = new HashMap<>();
+    private final Map<TopicPartition, Queue<Letter>> ahead = new HashMap<>();
+    private final Set<Letter> found = new HashSet<>();
+    private final Map<Row, List<Link>> chains = new HashMap<>();
+    private final Set<Row> overflown = new HashSet<>();
+
+    /** The last change of a row, truncation of a table, or unreadable record of a key, if a letter has the same. */
+    private final Map<Object, Map<TopicPartition, Seen>> last = new HashMap<>();
+
+    private long spareBytes;
+
+    /**
+     * @param positions where the sink continues
+     * @param spareBytes the memory for later partial updates
+     */
+    History(
+            Collection<Letter> letters,
+            Function<ConsumerRecord<byte[], byte[]>, Effect> effectOf,
+            Map<TopicPartition, Long> positions,
+            long spareBytes) {
+        this.effectOf = effectOf;
+        this.positions = positions;
+        this.spareBytes = spareBytes;
+        Comparator<Letter> order = Comparator.comparingLong(letter -> letter.original().offset());
+        for (Letter letter : letters) {
+            Effect effect = effectOf.apply(letter.original());
+            effects.put(letter, effect);
+            ahead.computeIfAbsent(letter.id().partition(), added -> new PriorityQueue<>(order)).add(letter);
+            if (effect instanceof Effect.Writes writes) {
+                last.put(writes.row().table(), Map.of());
+                if (writes.row().key() != null) {
+                    last.put(writes.row().whole(), Map.of());
+                    last.put(letter.id().key(), Map.of());
+                }
+            }
+        }
+    }
+
+    /** Takes the records of each partition in their order, from its first letter up to the sink's position. */
+    void add(ConsumerRecord<byte[], byte[]> record) {
+        Letter.Id id = Letter.Id.of(record);
+        Letter same = null;
+        Queue<Letter> letters = ahead.get(id.partition());
+        while (letters != null && !letters.isEmpty() && letters.peek().original().offset() <= record.offset()) {
+            Letter letter = letters.remove();
+            if (letter.id().equals(id)) {
+                same = letter;
+                found.add(letter);
+            } else {
+                link(letter, effects.get(letter));
+            }
+        }
+        if (isPending(id)) {
+            return;
+        }
+        Effect effect = same == null ? effectOf.apply(record) : effects.get(same);
+        link(same == null ? new Letter(NO_LETTER, record, Letter.BY_TASK) : same, effect);
+        if (effect instanceof Effect.Writes writes) {
+            see(writes.row().whole(), id, record.timestamp());
+        } else if (effect instanceof Effect.Truncates truncates) {
+            see(truncates.table(), id, record.timestamp());
+        } else if (effect instanceof Effect.Unreadable && same == null) {
+            see(id.key(), id, record.timestamp());
+        }
+    }
+
+    /** After the last record. */
+    void end() {
+        for (Queue<Letter> letters : ahead.values()) {
+            while (!letters.isEmpty()) {
+                Letter letter = letters.remove();
+                link(letter, effects.get(letter));
+            }
+        }
+    }
+
+    /** @param force whether to deliver a letter in spite of a doubt */
+    Decision decide(Letter letter, boolean force) {
+        Effect effect = effects.get(letter);
+        if (found.contains(letter) && isPending(letter.id())) {
+            return Drop.PENDING;
+        } else if (effect instanceof Effect.Unreadable unreadable) {
+            return new Keep(unreadable.reason());
+        } else if (effect instanceof Effect.Truncates truncates) {
+            return new Keep("a late TRUNCATE would delete newer rows of " + truncates.table()
+                    + "; remove the older rows yourself, and dismiss it");
+        }
+        return effect instanceof Effect.Writes writes ? decide(letter, writes.row(), force) : Drop.SUPERSEDED;
+    }
+
+    private Decision decide(Letter letter, Row row, boolean force) {
+        List<Letter> changes = row.key() == null
+                ? List.of(letter)
+                : chains.getOrDefault(row.whole(), List.of()).stream()
+                        .map(Link::letter)
+                        .filter(change -> isNeighbour(change, letter))
+                        .dropWhile(change -> !change.equals(letter))
+                        .toList();
+        if (changes.isEmpty() || follows(row.table(), letter)) {
+            return Drop.SUPERSEDED;
+        } else if (overflown.contains(row.whole())) {
+            return new Keep("the later updates of its row in " + row.table() + " did not fit into memory; try again");
+        } else if (force) {
+            return new Deliver(changes);
+        }
+        String doubt = doubt(letter, row);
+        return doubt == null
+                ? new Deliver(changes.stream().filter(this::isInTopic).toList())
+                : new Keep(row.table() + " may have " + doubt + "; redeliver --force writes it anyway");
+    }
+
+    private String doubt(Letter letter, Row row) {
+        if (!found.contains(letter)) {
+            return "a newer row, because the topic no longer has this record (expired, compacted or created again)";
+        } else if (followsElsewhere(row.whole(), letter) || followsElsewhere(row.table(), letter)) {
+            return "a newer row, because another partition has changed it too";
+        } else if (row.key() != null && follows(letter.id().key(), letter)) {
+            return "a newer row, because a later record of its key can't be read";
+        } else if (row.key() == null && !letter.stage().equals(Letter.BY_TASK)) {
+            // A task never sees what a converter refuses, so the offsets in the target may have stayed before it.
+            return "this row without a key already, if the sink has read it again after a restart";
+        }
+        return null;
+    }
+
+    private void link(Letter change, Effect effect) {
+        if (!(effect instanceof Effect.Writes writes) || !last.containsKey(writes.row().whole())) {
+            return;
+        }
+        Row row = writes.row();
+        List<Link> chain = chains.computeIfAbsent(row.whole(), added -> new ArrayList<>(1));
+        boolean followsLetter = false;
+        for (Iterator<Link> links = chain.iterator(); links.hasNext(); ) {
+            Link link = links.next();
+            Letter earlier = link.letter();
+            if (!isNeighbour(earlier, change)) {
+                continue;
+            }
+            // A letter that the topic lacks may come from an earlier topic, whatever its offset is.
+            if (row.covers(link.row()) && (isInTopic(change) || !isInTopic(earlier))) {
+                links.remove();
+                spareBytes += earlier.offset() == NO_LETTER ? earlier.heapBytes() : 0;
+            } else {
+                followsLetter |= earlier.offset() != NO_LETTER;
+            }
+        }
+        if (change.offset() != NO_LETTER) {
+            chain.add(new Link(change, row));
+        } else if (followsLetter && spareBytes > 0) {
+            chain.add(new Link(change, row));
+            spareBytes -= change.heapBytes();
+        } else if (followsLetter) {
+            overflown.add(row.whole());
+        }
+    }
+
+    private void see(Object subject, Letter.Id id, long timestamp) {
+        last.computeIfPresent(subject, (same, before) -> {
+            Map<TopicPartition, Seen> seen = before.isEmpty() ? new HashMap<>(2) : before;
+            seen.merge(
+                    id.partition(),
+                    new Seen(id.offset(), timestamp),
+                    (earlier, now) -> new Seen(now.offset(), Math.max(earlier.timestamp(), now.timestamp())));
+            return seen;
+        });
+    }
+
+    private boolean follows(Object subject, Letter letter) {
+        Seen seen = last.getOrDefault(subject, Map.of()).get(letter.id().partition());
+        return seen != null && seen.offset() > letter.original().offset();
+    }
+
+    /** Partitions have no common order, so a timestamp is only a reason to doubt. */
+    private boolean followsElsewhere(Object subject, Letter letter) {
+        return last.getOrDefault(subject, Map.of()).entrySet().stream()
+                .anyMatch(seen -> !seen.getKey().equals(letter.id().partition())
+                        && seen.getValue().timestamp() >= letter.original().timestamp());
+    }
+
+    private boolean isInTopic(Letter change) {
+        return change.offset() == NO_LETTER || found.contains(change);
+    }
+
+    private boolean isPending(Letter.Id id) {
+        return id.offset() >= positions.getOrDefault(id.partition(), 0L);
+    }
+
+    private static boolean isNeighbour(Letter one, Letter other) {
+        return one.id().partition().equals(other.id().partition());
+    }
+}
