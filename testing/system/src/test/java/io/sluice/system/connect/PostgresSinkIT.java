@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -164,6 +165,13 @@ class PostgresSinkIT extends TableChangeCases {
         assertThat(sql("copy", offset.formatted("< " + rows))).containsExactly("t");
         awaitRows(offset.formatted(""), Integer.toString(rows));
         assertThat(sql("copy", "SELECT count(*), count(DISTINCT n) FROM many")).containsExactly(rows + "|" + rows);
+    }
+
+    @Nested
+    class Refusals extends RefusalCases {
+        Refusals() {
+            super(shared());
+        }
     }
 
     private SharedPostgres shared() {

@@ -2,10 +2,13 @@
 package io.sluice.connectors.jdbc;
 
 import io.sluice.connectors.Batch;
-import io.sluice.connectors.BatchSinkTask;
+import io.sluice.connectors.Change;
 import io.sluice.connectors.Settings;
 import io.sluice.connectors.TableProblem;
+import io.sluice.connectors.redelivery.RedeliveringTask;
+import io.sluice.connectors.redelivery.Row;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Writes each poll in one database transaction, together with its {@link Offsets}. */
-public final class JdbcSinkTask extends BatchSinkTask {
+public final class JdbcSinkTask extends RedeliveringTask {
     private static final Logger LOG = LoggerFactory.getLogger(JdbcSinkTask.class);
 
     private Settings settings;
@@ -97,6 +100,31 @@ public final class JdbcSinkTask extends BatchSinkTask {
     }
 
     @Override
+    protected Row rowOf(Change change) {
+        try {
+            return tables.rowOf(change);
+        } catch (SQLException e) {
+            throw SqlErrors.failure(e);
+        }
+    }
+
+    @Override
+    protected void rewrite(List<SinkRecord> records, Map<TopicPartition, Long> next) {
+        // Offsets move behind records, so an empty one stands for each of them.
+        List<SinkRecord> marks = new ArrayList<>();
+        next.forEach((at, offset) -> marks.add(new SinkRecord(at.topic(), at.partition(), null, null, null, null, offset - 1)));
+        try {
+            connect();
+            Batch batch = batch(records);
+            if (!commit(batch, tables.plan(batch), marks)) {
+                throw new ConnectException("Another task has written to the target during the redelivery");
+            }
+        } catch (SQLException e) {
+            throw SqlErrors.failure(e);
+        }
+    }
+
+    @Override
     public void stop() {
         if (database != null) {
             database.close();
@@ -111,7 +139,10 @@ public final class JdbcSinkTask extends BatchSinkTask {
         }
         Batch batch = batch(records);
         // This may create a table, which ends a transaction in MySQL.
-        List<Write> writes = plan(batch, records);
+        return commit(batch, plan(batch, records), records);
+    }
+
+    private boolean commit(Batch batch, List<Write> writes, List<SinkRecord> records) throws SQLException {
         database.begin();
         if (!offsets.advance(database, records)) {
             return false;

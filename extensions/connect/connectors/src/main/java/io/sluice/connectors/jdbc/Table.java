@@ -4,6 +4,7 @@ package io.sluice.connectors.jdbc;
 import static java.util.stream.Collectors.joining;
 
 import io.sluice.connectors.Change;
+import io.sluice.connectors.Json;
 import io.sluice.connectors.Refusal;
 import io.sluice.connectors.jdbc.Write.Action;
 import java.util.ArrayList;
@@ -119,6 +120,19 @@ final class Table {
             throw new Refusal("it has no field to write");
         }
         return new Write(change, new Write.Shape(this, action, used), values);
+    }
+
+    /** The primary key of a change as text, or null if it only adds a row. */
+    String keyOf(Change change) {
+        if (change.key() == null || keySize() == 0) {
+            return null;
+        }
+        var fields = new ArrayList<Object>(Collections.nCopies(columns.size(), ABSENT));
+        placeKey(fields, change.row());
+        placeKey(fields, change.key());
+        List<Object> key = fields.subList(firstKey, fields.size());
+        // A key may have as text what a value has as a number.
+        return key.contains(ABSENT) ? null : Json.write(key.stream().map(Json::text).toList());
     }
 
     String sql(Write.Shape shape) {

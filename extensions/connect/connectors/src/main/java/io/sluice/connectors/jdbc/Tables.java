@@ -6,6 +6,7 @@ import io.sluice.connectors.Change;
 import io.sluice.connectors.Refusal;
 import io.sluice.connectors.TableProblem;
 import io.sluice.connectors.jdbc.Write.Action;
+import io.sluice.connectors.redelivery.Row;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -75,6 +76,33 @@ final class Tables {
         });
         planning = null;
         return writes;
+    }
+
+    /** Looks only at the key, so that a change which the table refuses still has a row. Null if the sink ignores it. */
+    Row rowOf(Change given) throws SQLException {
+        Change change = options.projection.apply(given.withoutExtendedJson());
+        if (change == null || (change.isTruncate() && !options.truncates)) {
+            return null;
+        }
+        SourceTable source = SourceTable.of(change);
+        Target target = targets.get(source);
+        if (target == null || (change.row() != null && !target.takesRows)) {
+            target = load(source, change);
+            // The database would end a transaction that stays open while the topics are read.
+            database.connection().commit();
+        }
+        if (change.isTruncate()) {
+            targets.remove(source);
+        }
+        if (target.table == null) {
+            return null;
+        }
+        boolean onlyAdds = options.mode == Action.INSERT && !options.projection.deletes();
+        boolean isWhole = change.row() == null || (SourceTable.isRelational(change) && change.unavailable().isEmpty());
+        return new Row(
+                target.table.name().toString(),
+                onlyAdds ? null : target.table.keyOf(change),
+                isWhole ? null : Set.copyOf(change.row().keySet()));
     }
 
     /** The record at which {@link #plan(Batch)} has thrown, or null. */
