@@ -48,7 +48,8 @@ final class DeleteCommand implements Callable<Integer> {
             output.printedJson(ordered("name", name, "deleted", false));
             return 0;
         }
-        JsonNode mirror = connector.require().path("mirror");
+        JsonNode overview = connector.require();
+        JsonNode mirror = overview.path("mirror");
         if (mirror.isTextual()) {
             throw CommandFailure.failed(
                     name + " is a part of the mirror " + mirror.asText() + "; see sluice mirror --help");
@@ -59,6 +60,9 @@ final class DeleteCommand implements Callable<Integer> {
         connector.call("DELETE", "", null);
         output.printedJson(ordered("name", name, "deleted", true, "offsetsDeleted", offsetsDeleted, "sql", statements));
         output.say("deleted " + name);
+        if (offsetsDeleted) {
+            Findings.warnOfOldRefusals(overview, output);
+        }
         if (!statements.isEmpty()) {
             output.say("PostgreSQL keeps its log for the slot until the disk is full. "
                     + (keepOffsets ? "Unless a new connector continues, run" : "Run") + " in the database:");

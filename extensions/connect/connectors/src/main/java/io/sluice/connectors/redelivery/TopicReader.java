@@ -48,10 +48,13 @@ final class TopicReader implements AutoCloseable {
     }
 
     long end(TopicPartition partition) {
+        // The consumer logs a warning for each question about a partition that it does not have.
+        consumer.assign(List.of(partition));
         return consumer.endOffsets(List.of(partition)).get(partition);
     }
 
     long firstSince(TopicPartition partition, long timestamp) {
+        consumer.assign(List.of(partition));
         var first = consumer.offsetsForTimes(Map.of(partition, Math.max(0, timestamp))).get(partition);
         return first == null ? Long.MAX_VALUE : first.offset();
     }
