@@ -29,6 +29,7 @@ final class History {
 
     private final Server server;
     private final SplittableRandom random;
+    private final boolean targetFirst;
     private final List<String> keys = new ArrayList<>();
 
     /** These are the types of the columns that are added, renamed and widened, each with its wider type. */
@@ -36,10 +37,11 @@ final class History {
 
     private int names;
 
-    History(Server server, SplittableRandom random, String schema, String name, Route route) {
+    History(Server server, SplittableRandom random, String schema, String name, Route route, boolean sinkWaits) {
         this.server = server;
         this.random = random;
         this.route = route;
+        targetFirst = route != Route.CREATED && !sinkWaits;
         wider.put(type("int", "7", "-2147483648"), type("bigint", "9007199254740993", "7"));
         wider.put(type("varchar(5)", "'ab'", "''"), type("varchar(50)", "'more than five'", "'ab      '"));
         wider.put(type("decimal(10,2)", "12.5", "-0.01"), type("decimal(20,6)", "0.123456", "12345678901234"));
@@ -64,12 +66,11 @@ final class History {
 
     Round next() {
         var round = new Round(new ArrayList<>(), new ArrayList<>());
-        boolean targetFirst = route != Route.CREATED && !oneIn(3);
         if (!targetFirst) {
             changeRows(round.inSource());
         }
         if (!oneIn(3)) {
-            changeColumn(targetFirst).ifPresent(clause -> {
+            changeColumn().ifPresent(clause -> {
                 round.inSource().add("ALTER TABLE " + table.qualified() + " " + clause + ";");
                 if (targetFirst) {
                     round.inTarget().add("ALTER TABLE " + server.name(route.target(), table) + " " + clause + ";");
@@ -118,7 +119,7 @@ final class History {
         return "TRUNCATE " + table.qualified() + ";";
     }
 
-    private Optional<String> changeColumn(boolean targetFirst) {
+    private Optional<String> changeColumn() {
         // JSON has a number for a timestamp, so only the user can give such a column its type.
         Predicate<HardType> addable = type -> targetFirst || route != Route.JSON || !type.sql().startsWith(server.timestamp());
         List<Table.Column> narrow = table.columns.stream().filter(column -> wider.containsKey(column.type())).toList();

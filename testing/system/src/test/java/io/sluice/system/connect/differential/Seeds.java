@@ -23,6 +23,9 @@ import java.util.stream.Stream;
 final class Seeds {
     private static final int ROUNDS = 3;
 
+    /** Each wait restarts a task. With most seeds, the user therefore alters an existing target before the source. */
+    private static final int WAITING_EVERY = 10;
+
     private final ConnectNode node;
     private final Server server;
     private final List<History> histories = new ArrayList<>();
@@ -39,7 +42,7 @@ final class Seeds {
             for (Route route : Route.values()) {
                 String name = "s" + Long.toUnsignedString(seed) + "_" + route.target();
                 for (String schema : Server.SCHEMAS.subList(0, route == twice ? 2 : 1)) {
-                    histories.add(new History(server, random.split(), schema, name, route));
+                    histories.add(new History(server, random.split(), schema, name, route, Math.floorMod(seed, WAITING_EVERY) == 1));
                 }
             }
         }
