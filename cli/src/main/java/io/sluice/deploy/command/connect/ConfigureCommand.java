@@ -38,6 +38,12 @@ final class ConfigureCommand implements Callable<Integer> {
             description = "Take the value of this setting from $" + Secret.VARIABLE + ", a prompt, or standard input.")
     private String secret;
 
+    @Option(
+            names = "--add-tables",
+            paramLabel = "NAME,...",
+            description = "Check these tables of PostgreSQL or MySQL, take their snapshot, and follow their changes.")
+    private List<String> tables = List.of();
+
     @Mixin
     private ConnectOptions options;
 
@@ -48,8 +54,9 @@ final class ConfigureCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         Map<String, String> changes = new LinkedHashMap<>(set);
         unset.forEach(key -> changes.put(key, null));
-        if (changes.isEmpty() && secret == null) {
-            throw CommandFailure.usage("nothing to change: give KEY=VALUE, --default KEY or --secret KEY");
+        tables = CreateCommand.split("--add-tables", tables);
+        if (changes.isEmpty() && secret == null && tables.isEmpty()) {
+            throw CommandFailure.usage("nothing to change: give KEY=VALUE, --add-tables NAME, --default KEY or --secret KEY");
         } else if (changes.containsKey("name") || unset.contains(KnownConnector.CLASS)) {
             throw CommandFailure.usage("a connector keeps its name, and needs its connector.class");
         }
@@ -62,10 +69,17 @@ final class ConfigureCommand implements Callable<Integer> {
         }
         settings.putAll(changes);
         settings.values().removeIf(Objects::isNull);
-        List<String> problems = Validation.problems(connector.client(), settings);
-        if (!problems.isEmpty()) {
-            problems.forEach(output::warn);
+        if (!tables.isEmpty()) {
+            AddedTables added = AddedTables.of(settings, tables);
+            changes.putAll(added.changes());
+            settings.putAll(added.changes());
+            settings.put(Validation.TABLES, String.join(",", added.names()));
+        }
+        Validation validation = Validation.of(connector.client(), settings);
+        if (!validation.report(output)) {
             return CommandFailure.FAILED;
+        } else if (!tables.isEmpty() && !validation.hasCheckedDatabase()) {
+            throw CommandFailure.failed("--add-tables: the node has an older build, which takes no snapshot; upgrade it");
         }
         JsonNode before = connector.status();
         JsonNode changed = connector.call("PATCH", "/config", changes);
@@ -73,6 +87,10 @@ final class ConfigureCommand implements Callable<Integer> {
         if (state.equals(Connector.PAUSED) || state.equals(Connector.STOPPED)) {
             output.say("changed " + name + "; sluice connect resume starts it");
         } else {
+            if (changes.isEmpty()) {
+                // The settings select the tables already, and a task publishes them when it starts.
+                connector.call("POST", "/restart?includeTasks=true", null);
+            }
             connector.awaitRestart(before);
             output.say("changed " + name + ": " + plural(connector.awaitRunning("was changed"), "task") + " running");
         }

@@ -107,22 +107,25 @@ final class CreateCommand implements Callable<Integer> {
         plugins.requireInstalled(type);
         addSecrets(settings, url, preset);
 
-        List<String> problems;
+        Validation validation;
         try (ProgressLine progress = ProgressLine.onTerminal()) {
             progress.show("checking the settings");
             plugins.requireLoaded(type, client.get(Plugins.CLASSES), output::warn);
-            problems = Validation.problems(client, withChecks(settings, preset));
+            validation = Validation.of(client, withChecks(settings, preset));
         }
-        if (!problems.isEmpty()) {
-            problems.forEach(output::warn);
+        if (!validation.report(output)) {
             return CommandFailure.FAILED;
         }
+        validation.tableList().ifPresent(list -> {
+            settings.put(AddedTables.LIST, list);
+            settings.putIfAbsent("sluice.all.tables", "true");
+        });
         warnOfMissingTopics(client);
         String deadLetters = settings.get("errors.deadletterqueue.topic.name");
         if (to != null && !overrides("errors\\.deadletterqueue\\..*")) {
             // If this is refused, the worker creates the topic with the broker's limit.
-            Map<String, String> limit = Map.of("max.message.bytes", Preset.DEAD_LETTER_BYTES_MAX);
-            client.status("POST", "/v1/topics", Map.of("name", deadLetters, "partitions", 1, "configs", limit));
+            Map<String, String> limits = Map.of("max.message.bytes", Preset.DEAD_LETTER_BYTES_MAX, "retention.ms", "-1", "retention.bytes", "-1");
+            client.status("POST", "/v1/topics", Map.of("name", deadLetters, "partitions", 1, "configs", limits));
         }
         int tasks;
         try (ProgressLine progress = ProgressLine.onTerminal()) {
@@ -152,7 +155,7 @@ final class CreateCommand implements Callable<Integer> {
     }
 
     /** picocli's own splitting would give quotes a meaning. */
-    private static List<String> split(String option, List<String> lists) {
+    static List<String> split(String option, List<String> lists) {
         List<String> names = lists.stream()
                 .flatMap(list -> Stream.of(list.split(",", -1)))
                 .map(String::strip)

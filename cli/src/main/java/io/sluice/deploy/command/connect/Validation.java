@@ -2,32 +2,40 @@
 package io.sluice.deploy.command.connect;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.sluice.deploy.command.Output;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
-/** Asks the plugin what is wrong with some settings. Connect's own refusal has all problems in one text, without the names of the settings. */
-final class Validation {
-    /** Only for validation: the worker then also looks at the database of a Debezium source. */
+/**
+ * What the plugin and the worker find wrong with some settings. Connect's own refusal has all problems in one text,
+ * without the names of the settings.
+ *
+ * @param tableList the checked tables as a {@code table.include.list}, if the source should store them
+ * @param hasCheckedDatabase false for other connectors than Debezium's, and if an older worker was not asked to
+ */
+record Validation(List<String> problems, List<String> warnings, Optional<String> tableList, boolean hasCheckedDatabase) {
+    /** Only for validation: the worker then also refuses a Debezium source that is harmless, but would not work. */
     static final String CHECK = "sluice.check";
 
-    /** And at these tables, or at all if the list is empty. */
+    /** The tables that must be copied, or all if the list is empty. */
     static final String TABLES = "sluice.check.tables";
 
     /** Debezium reports every failure to connect as one of the host name, even a wrong password. */
     private static final String NO_CONNECTION = "^(Error while validating connector config|Unable to connect): ";
 
-    private Validation() {}
+    private static final String NOT_CHECKED = "the database could not be checked: ";
 
-    /** One line for each problem. */
-    static List<String> problems(ConnectClient client, Map<String, String> settings) {
+    static Validation of(ConnectClient client, Map<String, String> settings) {
         String type = ConnectClient.segment(settings.get(KnownConnector.CLASS));
         JsonNode result = client.call("PUT", Plugins.CLASSES + "/" + type + "/config/validate", settings);
         Set<String> lines = new LinkedHashSet<>();
         for (JsonNode config : result.path("configs")) {
             for (JsonNode error : config.at("/value/errors")) {
-                String message = error.asText().strip().replaceAll("\\s*\\p{Cc}\\s*", " ");
+                String message = oneLine(error.asText());
                 String reason = message.replaceFirst(NO_CONNECTION, "");
                 String setting = config.at("/value/name").asText();
                 if (!reason.equals(message)) {
@@ -37,7 +45,38 @@ final class Validation {
                 }
             }
         }
-        return List.copyOf(lines);
+        // The plugin has usually said why.
+        if (lines.size() > 1) {
+            lines.removeIf(line -> line.startsWith(NOT_CHECKED));
+        }
+        return new Validation(
+                List.copyOf(lines),
+                recommended(result, CHECK).map(Validation::oneLine).toList(),
+                recommended(result, TABLES).findFirst(),
+                values(result, CHECK).findAny().isPresent());
+    }
+
+    /** Prints the problems, or else the warnings, and tells whether the settings can be stored. */
+    boolean report(Output output) {
+        (problems.isEmpty() ? warnings : problems).forEach(output::warn);
+        return problems.isEmpty();
+    }
+
+    private static Stream<JsonNode> values(JsonNode result, String setting) {
+        return result.path("configs")
+                .valueStream()
+                .map(config -> config.path("value"))
+                .filter(value -> value.path("name").asText().equals(setting));
+    }
+
+    private static Stream<String> recommended(JsonNode result, String setting) {
+        return values(result, setting)
+                .flatMap(value -> value.path("recommended_values").valueStream())
+                .map(JsonNode::asText);
+    }
+
+    private static String oneLine(String text) {
+        return text.strip().replaceAll("\\s*\\p{Cc}\\s*", " ");
     }
 
     private static String server(Map<String, String> settings) {

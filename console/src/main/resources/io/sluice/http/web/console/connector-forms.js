@@ -3,7 +3,7 @@
 import { get } from './api.js';
 import { connect, connectorPath, pluginName, Worker } from './connect-api.js';
 import { Fields } from './connector-fields.js';
-import { databaseCheck, presets } from './connector-presets.js';
+import { databaseCheck, presets, takeCheck } from './connector-presets.js';
 import { allowed, needs, pageOf, warningLines } from './connector-state.js';
 import { announce, field, h, say } from './dom.js';
 import { problemLine } from './forms.js';
@@ -25,7 +25,10 @@ const MIRROR_MAKER = 'org.apache.kafka.connect.mirror.';
  */
 function checkedForm(worker, fields, action, save, checks) {
   const problem = problemLine();
+  const warnings = warningLines();
+  let shown = '';
   const form = h('form', { class: 'parts', onsubmit: (/** @type {Event} */ event) => submit(event, save) }, fields.element,
+    warnings.element,
     h('div', { class: 'footer' }, worker.element, problem.element, h('div', { class: 'tools' }, h('button', { class: 'main' }, action),
       h('button', { type: 'button', onclick: (/** @type {Event} */ event) => submit(event, async () => announce('The plugin has found no error.')) }, 'Check'))));
 
@@ -39,18 +42,22 @@ function checkedForm(worker, fields, action, save, checks) {
     try {
       const { config } = fields;
       const validation = await worker.validate({ ...config, ...checks?.(config) });
-      // the database's problems belong to no field
-      const ofDatabase = validation.configs.find(({ value }) => value?.name === 'sluice.check');
-      validation.configs = validation.configs.filter((each) => each !== ofDatabase);
+      const check = takeCheck(validation);
+      const isNews = check.warnings.length > 0 && shown !== check.warnings.join();
+      shown = check.warnings.join();
+      warnings.tell(check.warnings);
       fields.describe(validation, config);
       const refused = validation.configs.filter(({ value }) => value?.errors.length > 0).map(({ value }) => value.name);
       if (refused.length) {
         problem.tell(`See the ${refused.length > 1 ? 'errors' : 'error'} at ${refused.join(', ')}.`);
         fields.showError();
-      } else if (ofDatabase?.value.errors.length) {
-        problem.tell(`${ofDatabase.value.errors.join('. ')}.`);
+      } else if (check.problems.length) {
+        problem.tell(`${check.problems.join('. ')}.`);
+      } else if (isNews) {
+        problem.tell(`Read the warnings. "${action}" now accepts them.`);
+        warnings.element.scrollIntoView({ block: 'center' });
       } else {
-        await then(config);
+        await then({ ...check.settings, ...config });
       }
     } catch (error) {
       problem.tell(error.message);
@@ -146,7 +153,9 @@ export function connectorSettings(name) {
     if (!allowed('ALTER')) return element.append(fields.element);
     element.append(checkedForm(worker, fields, 'Save', (config) => save(stored, config)));
     // the form does not wait for this: a plugin whose server is down takes long, and that is when settings get corrected
-    return fields.describe(await worker.validate(stored), stored);
+    const validation = await worker.validate(stored);
+    takeCheck(validation);
+    return fields.describe(validation, stored);
   }
 
   /** Sends only the differences, so that it undoes nobody else's change. @param {Config} stored @param {Config} config */

@@ -34,14 +34,39 @@ export function databaseCheck(config) {
   return { 'sluice.check': 'true', ...(/^[\w.,]*$/.test(tables) && !isFiltered && { 'sluice.check.tables': tables }) };
 }
 
+/**
+ * Removes the results of the database's check from a validation, because they belong to no field.
+ * @param {import('./connector-fields.js').Validation} validation
+ * @returns {{ problems: string[], warnings: string[], settings: Config }} the settings store the checked tables
+ */
+export function takeCheck(validation) {
+  const names = ['sluice.check', 'sluice.check.tables'];
+  const [check, tables] = names.map((name) => validation.configs.find(({ value }) => value?.name === name)?.value);
+  validation.configs = validation.configs.filter(({ value }) => !names.includes(value?.name));
+  const list = tables?.recommended_values[0];
+  const settings = list ? { 'table.include.list': list, 'sluice.all.tables': 'true' } : {};
+  return { problems: check?.errors ?? [], warnings: check?.recommended_values ?? [], settings };
+}
+
 /** The values with which the form for a new connector begins. @param {string} plugin its class @param {string} name of the connector @returns {Config} */
 export function presets(plugin, name) {
   // with the last two, the worker creates topics also if the broker does not
   const source = { 'exactly.once.support': 'required', 'topic.creation.default.partitions': '-1', 'topic.creation.default.replication.factor': '-1' };
   // Debezium's default appears as base64 in JSON
-  const debezium = { ...source, 'topic.prefix': name, 'decimal.handling.mode': 'string', 'poll.interval.ms': '100' };
+  const debezium = {
+    ...source, 'topic.prefix': name, 'decimal.handling.mode': 'string', 'poll.interval.ms': '100',
+    'skipped.operations': 'none',
+  };
   if (plugin === MONGODB) return source;
-  if (plugin === MYSQL) return { ...debezium, 'database.server.id': String(1e9 + (hash(name) % 1e9)), 'schema.history.internal.kafka.topic': `${name}.schema-history` };
+  if (plugin === MYSQL) {
+    return {
+      ...debezium,
+      'database.server.id': String(1e9 + (hash(name) % 1e9)),
+      'schema.history.internal.kafka.topic': `${name}.schema-history`,
+      'include.schema.changes': 'false',
+      'enable.time.adjuster': 'false',
+    };
+  }
   if (OWN_SINK.test(plugin)) {
     return {
       'errors.tolerance': 'all',
@@ -57,6 +82,8 @@ export function presets(plugin, name) {
     ...debezium, 'plugin.name': 'pgoutput', 'slot.name': slot, 'publication.name': slot, 'publication.autocreate.mode': 'filtered',
     // changes would otherwise have the names of a table's partitions, which a list of tables lacks
     'publish.via.partition.root': 'true',
+    'include.unknown.datatypes': 'true',
+    'event.converting.failure.handling.mode': 'fail',
   };
 }
 

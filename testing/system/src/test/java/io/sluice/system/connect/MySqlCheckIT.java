@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Bad input for {@code sluice connect create --from mysql://}, with a real MySQL. */
+/** Bad input for {@code sluice connect create --from mysql://}, and added tables, with a real MySQL. */
 @Tag("connect")
 @Tag("soak")
 class MySqlCheckIT {
@@ -52,6 +52,38 @@ class MySqlCheckIT {
                 .startsWith("sluice: cannot connect to 127.0.0.1:")
                 .contains("Access denied")
                 .hasLineCount(1);
+    }
+
+    @Test
+    void addedTablesGetTheirSnapshotEvenIfItIsEmpty() {
+        // Given
+        mysql.sql("shop", """
+                INSERT INTO stock VALUES ('apples', 1);
+                CREATE TABLE blank (id int PRIMARY KEY);
+                CREATE DATABASE other;
+                CREATE TABLE other.later (id int);
+                INSERT INTO other.later VALUES (1), (1);""");
+        sluice.create("shop", "--from", server + "/shop", "--tables", "stock");
+        sluice.read("shop.shop.stock", 1);
+
+        // When
+        Command.Result added = sluice.node.sluice("connect", "configure", "shop", "--add-tables", "other.later");
+        assertThat(added.errors()).contains("other.later has no primary key");
+        sluice.read("shop.other.later", 2);
+        assertThat(sluice.node.sluice("connect", "configure", "shop", "--add-tables", "shop.blank").errors()).isEmpty();
+        mysql.sql("shop", "UPDATE stock SET price = 2; INSERT INTO other.later VALUES (2)");
+
+        // Then
+        assertOperations("shop.other.later", "r", "r", "c");
+        assertOperations("shop.shop.stock", "r", "u");
+        mysql.sql("shop", "INSERT INTO blank VALUES (1)");
+        assertOperations("shop.shop.blank", "c");
+    }
+
+    private static void assertOperations(String topic, String... operations) {
+        assertThat(sluice.read(topic, operations.length))
+                .extracting(record -> ConnectNode.JSON.readTree(record.value()).path("op").asText())
+                .containsExactly(operations);
     }
 
     private static String refused(String password, String url, String... more) {

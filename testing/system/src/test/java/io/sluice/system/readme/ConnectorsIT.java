@@ -149,7 +149,8 @@ class ConnectorsIT {
     @Order(4)
     void aTaskThatCannotStartGivesItsRootCause() throws Exception {
         refused(List.of(CREATE + "f --from " + SHOP + " table.include.list=none"), """
-                sluice: f was created, but has failed and will be retried: ...No table filters found...
+                sluice: no table matches none of table.include.list
+                sluice: f was created, but has failed and will be retried: ...no table matches the source's filters...
                 """);
     }
 

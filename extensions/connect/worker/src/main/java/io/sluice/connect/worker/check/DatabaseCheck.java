@@ -1,78 +1,164 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.connect.worker.check;
 
-import java.sql.Connection;
-import java.sql.Driver;
+import io.sluice.connect.worker.check.Finding.Refuses;
+import io.sluice.connect.worker.check.Table.Trait;
 import java.sql.SQLException;
-import java.util.HashMap;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
-import org.apache.kafka.common.config.ConfigValue;
-import org.apache.kafka.connect.source.SourceConnector;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
-/** Looks at the database of a Debezium source. It runs only on request, so other clients get Connect's own validation. */
-public final class DatabaseCheck {
-    /** {@code true} asks for the check. Its problems are the errors of this setting. */
+/**
+ * Sorts what is wrong with a source's database into problems and warnings. A table that the stored settings already
+ * select refuses no change, because a source must stay repairable, and its task does not publish that table.
+ */
+final class DatabaseCheck {
+    /** Problems are the errors of this setting, and warnings its recommended values. {@code true} is stricter. */
     static final String CHECK = "sluice.check";
 
-    /** The names of the tables to check, as {@code SCHEMA.TABLE} with commas; empty for all, missing for none. */
+    /** The tables that must be copied, as {@code SCHEMA.TABLE} with commas; empty for all. */
     static final String TABLES = "sluice.check.tables";
 
-    private static final Logger LOG = LoggerFactory.getLogger(DatabaseCheck.class);
+    /** {@code true} says that the list of tables was meant to have all. */
+    private static final String ALL_TABLES = "sluice.all.tables";
 
-    private DatabaseCheck() {}
+    private final DebeziumSettings settings;
+    private final Optional<DebeziumSettings> stored;
+    private final Plan plan;
+    private final Set<String> named;
+    private final Predicate<Table> wasSelected;
+    private final List<Finding> findings = new ArrayList<>();
 
-    /** Returns the results of a validation, with those of this check. */
-    public static Map<String, ConfigValue> addTo(
-            Map<String, ConfigValue> results, SourceConnector connector, Map<String, String> settings) {
-        if (!Boolean.parseBoolean(settings.get(CHECK))) {
-            return results;
-        }
-        SourceDatabase database =
-                switch (connector.getClass().getName()) {
-                    case "io.debezium.connector.postgresql.PostgresConnector" -> new PostgresSource(settings);
-                    case "io.debezium.connector.mysql.MySqlConnector" -> new MySqlSource(settings);
-                    default -> null;
-                };
-        if (database == null) {
-            return results;
-        }
-        ConfigValue result = new ConfigValue(CHECK);
-        problems(database, connector.getClass().getClassLoader(), settings).forEach(result::addErrorMessage);
-        Map<String, ConfigValue> all = new HashMap<>(results);
-        all.put(CHECK, result);
-        return all;
+    DatabaseCheck(DebeziumSettings settings, Optional<DebeziumSettings> stored, Plan plan) {
+        this.settings = settings;
+        this.stored = stored;
+        this.plan = plan;
+        named = new LinkedHashSet<>(NameList.split(settings.get(TABLES, "")));
+        wasSelected = stored.map(DebeziumSettings::tableFilter).orElse(table -> false);
+        checkNames();
+        findings.addAll(plan.findings());
+        checkUnselected();
     }
 
-    private static List<String> problems(SourceDatabase database, ClassLoader plugin, Map<String, String> settings) {
-        // Debezium passes these on to the driver in the same way.
-        Properties properties = new Properties();
-        for (String prefix : List.of("database.", "driver.")) {
-            settings.forEach((key, value) -> {
-                if (key.startsWith(prefix) && value != null) {
-                    properties.put(key.substring(prefix.length()), value);
-                }
-            });
+    /** Adds the checks that need more than the list of tables. */
+    void examine(SourceDatabase database) throws SQLException {
+        findings.addAll(0, database.checkServer());
+        if (stored.isEmpty()) {
+            database.slot().filter(SourceDatabase.Slot::inUse).ifPresent(slot -> add(Refuses.IF_ASKED,
+                    "something else uses the replication slot " + slot.name() + "; choose another with slot.name=NAME"));
         }
-        if (properties.getProperty("hostname", "").isBlank()) {
-            return List.of();
+        checkColumns(database, this::isNew, Refuses.IF_ASKED);
+        checkColumns(database, table -> !isNew(table), Refuses.NEVER);
+    }
+
+    /** @param hasRun whether a task has recorded the tables with which the next one can compare */
+    void checkAdded(BooleanSupplier hasRun) {
+        List<Table> added = plan.copied().stream().filter(this::isNew).toList();
+        if (stored.isEmpty() || added.isEmpty() || settings.snapshotMode().equals("always")) {
+            return;
         }
-        try {
-            Driver driver = plugin.loadClass(database.driver())
-                    .asSubclass(Driver.class)
-                    .getConstructor()
-                    .newInstance();
-            try (Connection connection = database.connect(driver, properties)) {
-                // A driver returns null for an address that it can't read.
-                return connection == null ? List.of() : database.problems(connection);
+        String remedy = "; sluice connect offsets --reset starts the whole source again";
+        List<Table> without = added.stream().filter(settings.snapshotsWhenAdded().negate()).toList();
+        if (!without.isEmpty()) {
+            add(Refuses.NEVER, "no snapshot is taken of " + Finding.names(without) + ", because of snapshot.mode, "
+                    + DebeziumSettings.SNAPSHOT_LIST + " or " + DebeziumSettings.SIGNAL_TABLE);
+        } else if (!hasRun.getAsBoolean()) {
+            add(Refuses.NEVER, Finding.names(added)
+                    + " may get no snapshot, because the source has not run with this build yet" + remedy);
+        }
+        added.stream().filter(settings.snapshotsWhenAdded()).filter(table -> table.is(Trait.NO_KEY)).forEach(table -> add(Refuses.NEVER,
+                table.name() + " has no primary key, so a recent row can arrive twice, in its snapshot and as a change"));
+        if (settings.isTrue("schema.history.internal.store.only.captured.tables.ddl")) {
+            add(Refuses.IF_NAMED, "the schema history lacks " + Finding.names(added)
+                    + ", because it stores only captured tables; create another source");
+        }
+    }
+
+    List<String> problems() {
+        return findings.stream().filter(this::refuses).map(Finding::line).toList();
+    }
+
+    List<String> warnings() {
+        return findings.stream().filter(finding -> !refuses(finding)).map(Finding::line).toList();
+    }
+
+    private boolean refuses(Finding finding) {
+        boolean isNamed = settings.all().get(TABLES) != null;
+        boolean applies =
+                switch (finding.refuses()) {
+                    case ALWAYS -> true;
+                    case IF_ASKED -> isNamed || settings.isTrue(CHECK);
+                    case IF_NAMED -> isNamed;
+                    case NEVER -> false;
+                };
+        return applies && (finding.tables().isEmpty() || finding.tables().stream().anyMatch(this::isNew));
+    }
+
+    private boolean isNew(Table table) {
+        return named.contains(table.name()) || !wasSelected.test(table);
+    }
+
+    private void checkNames() {
+        // MySQL hides the tables for which a user has no right.
+        String hidden = settings.isPostgres() ? "" : ", or " + settings.get("database.user", "") + " may not read it";
+        Map<String, Table> existing = new TreeMap<>();
+        plan.tables().forEach(table -> existing.put(table.name(), table));
+        Predicate<Table> isSelected = settings.tableFilter();
+        for (String name : named) {
+            if (!existing.containsKey(name)) {
+                String hint = existing.keySet().stream()
+                        .filter(name::equalsIgnoreCase)
+                        .findFirst()
+                        .map(other -> " (did you mean " + other + "?)")
+                        .orElse("");
+                add(Refuses.IF_NAMED, "the table " + name + " does not exist" + hint + hidden);
+            } else if (!isSelected.test(existing.get(name))) {
+                add(Refuses.IF_NAMED, "the source's filters leave out " + name + "; change its include or exclude lists");
             }
-        } catch (SQLException | ReflectiveOperationException e) {
-            // The plugin's own validation reports a wrong address or password.
-            LOG.info("The database of {} was not checked: {}", settings.get("name"), e.toString());
-            return List.of();
         }
+        NameList listed = new NameList(settings.get(DebeziumSettings.TABLE_LIST, ""));
+        listed.unmatched(existing.keySet())
+                .forEach(element -> add(Refuses.NEVER, "no table matches " + element + " of table.include.list" + hidden));
+        if (listed.isEmpty() && plan.tables().stream().noneMatch(isSelected)) {
+            add(Refuses.IF_NAMED, "the database has no table" + (hidden.isEmpty() ? "" : " or does not exist" + hidden));
+        }
+    }
+
+    private void checkUnselected() {
+        if (!settings.isTrue(ALL_TABLES)) {
+            return;
+        }
+        Predicate<Table> isSelected = settings.tableFilter();
+        Partitions partitions = new Partitions(plan.tables());
+        List<Table> others = plan.tables().stream()
+                .filter(table -> table.parent() == null && !settings.isBuiltIn(table) && !isSelected.test(table))
+                .filter(table -> !partitions.leaves(table).allMatch(isSelected))
+                .toList();
+        if (!others.isEmpty()) {
+            add(Refuses.NEVER, "the source does not copy " + Finding.names(others)
+                    + "; use sluice connect configure with --add-tables, or with " + ALL_TABLES + "=false");
+        }
+    }
+
+    private void checkColumns(SourceDatabase database, Predicate<Table> which, Refuses refuses) throws SQLException {
+        List<String> tables = plan.copied().stream().filter(which).map(Table::name).toList();
+        if (!tables.isEmpty()) {
+            database.checkColumns(tables).forEach(found -> add(found.refuses() ? refuses : Refuses.NEVER, found.line()));
+        }
+    }
+
+    private void add(Refuses refuses, String line) {
+        findings.add(Finding.of(refuses, line));
+    }
+
+    /** The command line knows these words, and prefers the plugin's own message about the connection. */
+    static String notChecked(Exception cause) {
+        return "the database could not be checked: " + String.valueOf(cause.getMessage()).replaceAll("\\s+", " ");
     }
 }

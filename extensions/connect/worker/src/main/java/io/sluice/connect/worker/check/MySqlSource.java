@@ -3,19 +3,22 @@ package io.sluice.connect.worker.check;
 
 import static io.sluice.connect.worker.check.SourceDatabase.rows;
 
+import io.sluice.connect.worker.check.Table.Trait;
+import io.sluice.connect.worker.check.column.ColumnCheck;
 import java.sql.Connection;
-import java.sql.Driver;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
+import java.util.Set;
 
-/** Whether MySQL has the tables. Debezium itself checks the binary log when its task starts. */
-record MySqlSource(Map<String, String> settings) implements SourceDatabase {
+/** The catalog of MySQL. Debezium itself checks the binary log when its task starts. */
+record MySqlSource(DebeziumSettings settings, Connection connection) implements SourceDatabase {
     private static final String TABLES = """
-            SELECT CONCAT(table_schema, '.', table_name) FROM information_schema.tables
-            WHERE table_type = 'BASE TABLE'""";
+            SELECT table_schema, CONCAT(table_schema, '.', table_name), (table_schema, table_name) IN
+                (SELECT table_schema, table_name FROM information_schema.statistics WHERE non_unique = 0)
+            FROM information_schema.tables WHERE table_type = 'BASE TABLE' ORDER BY 2""";
 
     /** Debezium's names for TLS, and the driver's. The password must not travel less safely than the user has asked. */
     private static final Map<String, String> TLS = Map.of(
@@ -25,13 +28,7 @@ record MySqlSource(Map<String, String> settings) implements SourceDatabase {
             "ssl.keystore", "clientCertificateKeyStoreUrl",
             "ssl.keystore.password", "clientCertificateKeyStorePassword");
 
-    @Override
-    public String driver() {
-        return "com.mysql.cj.jdbc.Driver";
-    }
-
-    @Override
-    public Connection connect(Driver driver, Properties properties) throws SQLException {
+    static MySqlSource open(DebeziumSettings settings, ClassLoader plugin, Properties properties) throws SQLException {
         TLS.forEach((theirs, own) -> {
             if (properties.remove(theirs) instanceof String value) {
                 properties.put(own, (own.endsWith("Url") ? "file:" : "") + value);
@@ -40,30 +37,25 @@ record MySqlSource(Map<String, String> settings) implements SourceDatabase {
         properties.put("connectTimeout", Integer.toString(CONNECT_SECONDS * 1000));
         properties.put("socketTimeout", Integer.toString(QUERY_SECONDS * 1000));
         properties.remove("protocol"); // Debezium's is the scheme, and the driver's is the kind of socket
-        String url = "jdbc:mysql://%s:%s/"
+        String url = "%s://%s:%s/"
                 .formatted(
-                        properties.remove("hostname"), Objects.requireNonNullElse(properties.remove("port"), "3306"));
-        return driver.connect(url, properties);
+                        settings.get("database.protocol", "jdbc:mysql"),
+                        properties.remove("hostname"),
+                        Objects.requireNonNullElse(properties.remove("port"), "3306"));
+        String driver = settings.get("database.jdbc.driver", "com.mysql.cj.jdbc.Driver");
+        return new MySqlSource(settings, SourceDatabase.connect(plugin, driver, url, properties));
     }
 
     @Override
-    public List<String> problems(Connection connection) throws SQLException {
-        String names = settings.get(DatabaseCheck.TABLES);
-        if (names == null) {
-            return List.of();
-        }
-        List<String> tables =
-                rows(connection, TABLES).stream().map(row -> row.get(0)).toList();
-        // MySQL hides the tables for which a user has no right.
-        String hidden = ", or " + settings.get("database.user") + " may not read it";
-        if (!names.isEmpty()) {
-            return SourceDatabase.missing(List.of(names.split(",")), tables).stream()
-                    .map(line -> line + hidden)
-                    .toList();
-        }
-        String databases = settings.getOrDefault("database.include.list", ".*").replace(',', '|');
-        return tables.stream().anyMatch(table -> table.matches("(?i)(" + databases + ")\\..*"))
-                ? List.of()
-                : List.of("the database has no table or does not exist" + hidden);
+    public Plan plan() throws SQLException {
+        List<Table> tables = rows(connection, TABLES).stream()
+                .map(row -> new Table(row.get(0), row.get(1), row.get(1), null, "1".equals(row.get(2)) ? Set.of() : Set.of(Trait.NO_KEY)))
+                .toList();
+        return Plan.withoutPublication(settings, tables);
+    }
+
+    @Override
+    public List<ColumnCheck.Finding> checkColumns(List<String> tables) throws SQLException {
+        return ColumnCheck.mysql(connection, settings.all(), tables);
     }
 }

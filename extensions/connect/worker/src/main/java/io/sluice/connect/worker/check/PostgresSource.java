@@ -3,115 +3,144 @@ package io.sluice.connect.worker.check;
 
 import static io.sluice.connect.worker.check.SourceDatabase.rows;
 
+import io.sluice.connect.worker.check.Finding.Refuses;
+import io.sluice.connect.worker.check.Table.Trait;
+import io.sluice.connect.worker.check.column.ColumnCheck;
 import java.sql.Connection;
-import java.sql.Driver;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Properties;
-import java.util.TreeMap;
+import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What PostgreSQL needs before Debezium can read its changes. */
-record PostgresSource(Map<String, String> settings) implements SourceDatabase {
+/** The catalog of PostgreSQL. Columns that older versions lack are read through {@code to_jsonb}. */
+record PostgresSource(DebeziumSettings settings, Connection connection) implements SourceDatabase {
     private static final String TABLES = """
-            SELECT n.nspname || '.' || c.relname, format('%I.%I', n.nspname, c.relname),
-                has_schema_privilege(n.oid, 'USAGE') AND has_table_privilege(c.oid, 'SELECT'),
-                pg_has_role(c.relowner, 'USAGE'),
-                c.relreplident = 'f' OR EXISTS (SELECT FROM pg_index i WHERE i.indrelid = c.oid
-                    AND (c.relreplident = 'd' AND i.indisprimary OR c.relreplident = 'i' AND i.indisreplident)),
-                (n.nspname, c.relname) IN (SELECT schemaname, tablename FROM pg_publication_tables WHERE pubname = ?)
+            WITH policy AS (SELECT polrelid, polpermissive, pg_get_expr(polqual, polrelid) = 'true' AS shows_all
+                FROM pg_policy WHERE polcmd IN ('r', '*') AND EXISTS (SELECT FROM unnest(polroles) r
+                    WHERE CASE r WHEN 0 THEN true ELSE pg_has_role(r, 'USAGE') END))
+            SELECT n.nspname, n.nspname || '.' || c.relname, format('%I.%I', n.nspname, c.relname),
+                pn.nspname || '.' || p.relname,
+                concat_ws(',',
+                    CASE WHEN c.relkind = 'p' THEN 'PARTITIONED'
+                        WHEN c.oid IN (SELECT inhparent FROM pg_inherits) THEN 'INHERITED' END,
+                    CASE WHEN c.relpersistence = 'u' THEN 'UNLOGGED' END,
+                    CASE WHEN NOT (has_schema_privilege(n.oid, 'USAGE') AND (has_table_privilege(c.oid, 'SELECT')
+                        OR CAST(? AS boolean) AND has_any_column_privilege(c.oid, 'SELECT'))) THEN 'UNREADABLE' END,
+                    CASE WHEN row_security_active(c.oid)
+                        AND (c.oid NOT IN (SELECT polrelid FROM policy WHERE polpermissive AND shows_all)
+                            OR c.oid IN (SELECT polrelid FROM policy WHERE NOT polpermissive AND NOT shows_all))
+                        THEN 'ROW_SECURITY' END,
+                    CASE WHEN NOT pg_has_role(c.relowner, 'USAGE') THEN 'NOT_OWNED' END,
+                    CASE WHEN k.indrelid IS NULL THEN 'NO_KEY' WHEN NOT k.indimmediate THEN 'DEFERRABLE_KEY' END,
+                    CASE WHEN (c.relreplident = 'f' OR c.relreplident = 'd' AND k.indimmediate AND k.indisvalid
+                        OR c.relreplident = 'i'
+                            AND c.oid IN (SELECT indrelid FROM pg_index WHERE indisreplident AND indisvalid))
+                        IS NOT TRUE THEN 'NO_IDENTITY' END,
+                    CASE WHEN CAST(? AS boolean) AND format('%I.%I', n.nspname, c.relname) NOT IN
+                        (SELECT format('%I.%I', schemaname, tablename) FROM pg_publication_tables WHERE pubname = ?)
+                        THEN 'UNPUBLISHED' END,
+                    CASE WHEN c.oid IN (SELECT prrelid FROM pg_publication_rel
+                        JOIN pg_publication b ON b.oid = prpubid WHERE pubname = ?) THEN 'LISTED' END)
             FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace
-            WHERE c.relkind IN ('r', 'p') AND n.nspname !~ '^pg_' AND n.nspname <> 'information_schema'""";
+                LEFT JOIN pg_index k ON k.indrelid = c.oid AND k.indisprimary
+                LEFT JOIN pg_inherits i ON i.inhrelid = c.oid AND c.relispartition
+                LEFT JOIN pg_class p ON p.oid = i.inhparent
+                LEFT JOIN pg_namespace pn ON pn.oid = p.relnamespace
+            WHERE c.relkind IN ('r', 'p') AND n.nspname !~ '^pg_' AND n.nspname <> 'information_schema'
+            ORDER BY n.nspname, c.relname""";
 
     private static final String PUBLICATION = """
-            SELECT p.oid IS NOT NULL,
-                COALESCE(pg_has_role(p.pubowner, 'USAGE'), has_database_privilege(current_database(), 'CREATE')),
-                quote_ident(wanted)
+            SELECT quote_ident(wanted), p.oid IS NOT NULL,
+                COALESCE(pg_has_role(p.pubowner, 'USAGE'), has_database_privilege(current_database(), 'CREATE'))
+                    AND NOT pg_is_in_recovery(),
+                p.puballtables, to_jsonb(p) ->> 'pubviaroot', p.pubupdate OR p.pubdelete
             FROM CAST(? AS text) wanted LEFT JOIN pg_publication p ON p.pubname = wanted""";
 
-    private static final String USED_SLOT = """
-            SELECT 1 FROM pg_replication_slots
-            WHERE slot_name = ? AND (active OR database IS DISTINCT FROM current_database())""";
+    private static final String SLOT = """
+            SELECT slot_name, GREATEST(0,
+                    CASE WHEN pg_is_in_recovery() THEN pg_last_wal_replay_lsn() ELSE pg_current_wal_lsn() END
+                    - restart_lsn),
+                to_jsonb(s) ->> 'wal_status' = 'lost', active OR database IS DISTINCT FROM current_database()
+            FROM pg_replication_slots s WHERE slot_name = ?""";
 
-    private record Table(String quoted, boolean readable, boolean owned, boolean hasIdentity, boolean published) {
-        static Table of(List<String> row) {
-            return new Table(row.get(1), isTrue(row, 2), isTrue(row, 3), isTrue(row, 4), isTrue(row, 5));
-        }
-    }
+    private static final String WRITERS = """
+            WITH RECURSIVE written(writer, relation) AS (
+                SELECT virtualtransaction, relation FROM pg_locks WHERE mode = 'RowExclusiveLock'
+                    AND database = (SELECT oid FROM pg_database WHERE datname = current_database())
+                UNION SELECT writer, inhparent FROM written JOIN pg_inherits ON inhrelid = relation)
+            SELECT writer, n.nspname || '.' || c.relname
+            FROM written JOIN pg_class c ON c.oid = relation JOIN pg_namespace n ON n.oid = c.relnamespace""";
 
-    @Override
-    public String driver() {
-        return "org.postgresql.Driver";
-    }
-
-    @Override
-    public Connection connect(Driver driver, Properties properties) throws SQLException {
+    static PostgresSource open(DebeziumSettings settings, ClassLoader plugin, Properties properties) throws SQLException {
         properties.putIfAbsent("loginTimeout", Integer.toString(CONNECT_SECONDS));
+        // The server gets the time to cancel a query, which gives the better message.
+        properties.putIfAbsent("socketTimeout", Integer.toString(QUERY_SECONDS + CONNECT_SECONDS));
         String url = "jdbc:postgresql://%s:%s/%s"
                 .formatted(
                         properties.remove("hostname"),
                         Objects.requireNonNullElse(properties.remove("port"), "5432"),
                         properties.remove("dbname"));
-        return driver.connect(url, properties);
+        return new PostgresSource(settings, SourceDatabase.connect(plugin, "org.postgresql.Driver", url, properties));
     }
 
     @Override
-    public List<String> problems(Connection connection) throws SQLException {
-        List<String> problems = new ArrayList<>();
-        if (!"initial_only".equals(settings.get("snapshot.mode"))) {
-            String level = rows(connection, "SHOW wal_level").get(0).get(0);
-            if (!level.equals("logical")) {
-                problems.add("PostgreSQL has wal_level=" + level
-                        + "; run ALTER SYSTEM SET wal_level = logical, and restart it");
-            }
-            String slot = settings.getOrDefault("slot.name", "debezium");
-            if (!rows(connection, USED_SLOT, slot).isEmpty()) {
-                problems.add(
-                        "something else uses the replication slot " + slot + "; choose another with slot.name=NAME");
-            }
+    public Plan plan() throws SQLException {
+        boolean publishes = settings.streams() && settings.choice("plugin.name", "").equals("pgoutput");
+        boolean omitsColumns = settings.has("column.include.list") || settings.has("column.exclude.list");
+        // Debezium does not quote the name, so PostgreSQL folds it.
+        String name = settings.choice("publication.name", "dbz_publication");
+        List<Table> tables =
+                rows(connection, TABLES, String.valueOf(omitsColumns), String.valueOf(publishes), name, name).stream()
+                        .map(PostgresSource::table)
+                        .toList();
+        if (!publishes) {
+            return Plan.withoutPublication(settings, tables);
         }
-        if (settings.get(DatabaseCheck.TABLES) != null) {
-            checkTables(connection, settings.get(DatabaseCheck.TABLES), problems);
-        }
-        return problems;
+        List<String> row = rows(connection, PUBLICATION, name).get(0);
+        Publication publication = new Publication(
+                row.get(0), isTrue(row, 1), isTrue(row, 2), isTrue(row, 3), isTrue(row, 4), isTrue(row, 5));
+        return PublicationPlanner.plan(settings, publication, tables);
     }
 
-    private void checkTables(Connection connection, String names, List<String> problems) throws SQLException {
-        String publication = settings.getOrDefault("publication.name", "dbz_publication");
-        Map<String, Table> tables = new TreeMap<>();
-        rows(connection, TABLES, publication).forEach(row -> tables.put(row.get(0), Table.of(row)));
-        if (!names.isEmpty()) {
-            List<String> wanted = List.of(names.split(","));
-            problems.addAll(SourceDatabase.missing(wanted, tables.keySet()));
-            tables.keySet().retainAll(wanted);
-        } else if (tables.isEmpty()) {
-            problems.add("the database has no table");
+    private static Table table(List<String> row) {
+        Set<Trait> traits = NameList.split(row.get(4)).stream().map(Trait::valueOf).collect(Collectors.toSet());
+        return new Table(row.get(0), row.get(1), row.get(2), row.get(3), traits);
+    }
+
+    @Override
+    public List<ColumnCheck.Finding> checkColumns(List<String> tables) throws SQLException {
+        return ColumnCheck.postgres(connection, settings.all(), tables);
+    }
+
+    @Override
+    public List<Finding> checkServer() throws SQLException {
+        String level = rows(connection, "SHOW wal_level").get(0).get(0);
+        return level.equals("logical") || !settings.streams()
+                ? List.of()
+                : List.of(Finding.of(Refuses.IF_ASKED,
+                        "PostgreSQL has wal_level=" + level + "; run ALTER SYSTEM SET wal_level = logical, and restart it"));
+    }
+
+    @Override
+    public Optional<Slot> slot() throws SQLException {
+        if (!settings.streams()) {
+            return Optional.empty();
         }
-        String user = settings.get("database.user");
-        for (Table table : tables.values()) {
-            if (!table.readable) {
-                problems.add(user + " may not read " + table.quoted + "; grant SELECT on it, and USAGE on its schema");
-            }
-            if (!table.hasIdentity && !table.published) {
-                problems.add(table.quoted + " has no primary key, so PostgreSQL would refuse to update or delete its"
-                        + " rows once it is published; add one, or run ALTER TABLE " + table.quoted
-                        + " REPLICA IDENTITY FULL");
-            }
-        }
-        List<Table> unpublished =
-                tables.values().stream().filter(table -> !table.published).toList();
-        List<String> row = rows(connection, PUBLICATION, publication).get(0);
-        boolean willPublish = isTrue(row, 1)
-                && !"disabled".equals(settings.get("publication.autocreate.mode"))
-                && unpublished.stream().allMatch(Table::owned);
-        if (!unpublished.isEmpty() && !willPublish) {
-            problems.add(user + " can't publish the changes; run as a superuser: "
-                    + (isTrue(row, 0) ? "ALTER PUBLICATION %s ADD" : "CREATE PUBLICATION %s FOR").formatted(row.get(2))
-                    + " TABLE " + unpublished.stream().map(Table::quoted).collect(Collectors.joining(", ")));
-        }
+        return rows(connection, SLOT, settings.get("slot.name", "debezium")).stream()
+                .map(row -> new Slot(row.get(0), Long.parseLong(row.get(1)), isTrue(row, 2), isTrue(row, 3)))
+                .findFirst();
+    }
+
+    @Override
+    public Set<String> writers(List<Table> tables) throws SQLException {
+        Set<String> names = tables.stream().map(Table::name).collect(Collectors.toSet());
+        return rows(connection, WRITERS).stream()
+                .filter(row -> names.contains(row.get(1)))
+                .map(row -> row.get(0))
+                .collect(Collectors.toSet());
     }
 
     private static boolean isTrue(List<String> row, int column) {

@@ -1,29 +1,91 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.connect.worker.check;
 
+import io.sluice.connect.worker.check.column.ColumnCheck;
 import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
 
-/** One kind of database that Debezium reads. Names from users are compared in Java, or are parameters of a query. */
-interface SourceDatabase {
-    int CONNECT_SECONDS = 5;
-    int QUERY_SECONDS = 20;
+/** A connection to a database that Debezium reads. Names from users are compared in Java, or are parameters. */
+interface SourceDatabase extends AutoCloseable {
+    int CONNECT_SECONDS = 20;
+    int QUERY_SECONDS = 60;
 
-    /** The class of its driver. */
-    String driver();
+    /** @param retainedBytes how much of the log the database keeps for it */
+    record Slot(String name, long retainedBytes, boolean lost, boolean inUse) {}
 
-    /** @param properties Debezium's settings for the connection, without their prefix */
-    Connection connect(Driver driver, Properties properties) throws SQLException;
+    /** @param plugin has the driver */
+    static SourceDatabase open(DebeziumSettings settings, ClassLoader plugin) throws SQLException {
+        // Debezium passes these on to the driver in the same way.
+        Properties properties = new Properties();
+        for (String prefix : List.of("database.", "driver.")) {
+            settings.all().forEach((key, value) -> {
+                if (key.startsWith(prefix) && value != null) {
+                    properties.put(key.substring(prefix.length()), value);
+                }
+            });
+        }
+        return settings.isPostgres()
+                ? PostgresSource.open(settings, plugin, properties)
+                : MySqlSource.open(settings, plugin, properties);
+    }
 
-    /** One line each. */
-    List<String> problems(Connection connection) throws SQLException;
+    static Connection connect(ClassLoader plugin, String driver, String url, Properties properties) throws SQLException {
+        try {
+            Connection connection = plugin.loadClass(driver)
+                    .asSubclass(Driver.class)
+                    .getConstructor()
+                    .newInstance()
+                    .connect(url, properties);
+            if (connection == null) {
+                throw new SQLException("the driver can't read the address");
+            }
+            return connection;
+        } catch (ReflectiveOperationException e) {
+            throw new SQLException("the plugin lacks the driver " + driver, e);
+        }
+    }
+
+    Connection connection();
+
+    Plan plan() throws SQLException;
+
+    List<ColumnCheck.Finding> checkColumns(List<String> tables) throws SQLException;
+
+    default List<Finding> checkServer() throws SQLException {
+        return List.of();
+    }
+
+    default Optional<Slot> slot() throws SQLException {
+        return Optional.empty();
+    }
+
+    /** The open transactions that may have changed these tables before they were published. */
+    default Set<String> writers(List<Table> tables) throws SQLException {
+        return Set.of();
+    }
+
+    default void execute(List<String> statements) throws SQLException {
+        try (Statement statement = connection().createStatement()) {
+            statement.setQueryTimeout(QUERY_SECONDS);
+            for (String sql : statements) {
+                statement.execute(sql);
+            }
+        }
+    }
+
+    @Override
+    default void close() throws SQLException {
+        connection().close();
+    }
 
     /** The rows of a query, as text. */
     static List<List<String>> rows(Connection connection, String sql, String... parameters) throws SQLException {
@@ -44,18 +106,5 @@ interface SourceDatabase {
             }
             return rows;
         }
-    }
-
-    /** One line for each name that no table has. */
-    static List<String> missing(List<String> wanted, Collection<String> existing) {
-        return wanted.stream()
-                .filter(name -> !existing.contains(name))
-                .map(name -> "the table " + name + " does not exist"
-                        + existing.stream()
-                                .filter(name::equalsIgnoreCase)
-                                .findFirst()
-                                .map(other -> " (did you mean " + other + "?)")
-                                .orElse(""))
-                .toList();
     }
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /**
- * What Debezium's validation leaves out. It only logs in: a wrong {@code wal_level} fails the task later, and a table
- * that does not exist is never reported. The worker checks these, because only it has the driver and surely reaches the
- * database.
+ * Keeps Debezium's sources from harming their database, and from missing rows unnoticed. Debezium's validation only logs
+ * in, and its task publishes tables unchecked. This is the worker's job, because only it has the driver and surely
+ * reaches the database. {@code Sources} is the entry.
  */
 package io.sluice.connect.worker.check;

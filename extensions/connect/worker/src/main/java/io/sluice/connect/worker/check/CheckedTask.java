@@ -1,0 +1,203 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.connect.worker.check;
+
+import io.sluice.connect.worker.check.Finding.Refuses;
+import java.sql.SQLException;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.utils.Utils;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.source.SourceRecord;
+import org.apache.kafka.connect.source.SourceTask;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs a task of Debezium, which then never changes the publication itself. A kill after any step loses nothing:
+ *
+ * <ol>
+ *   <li>Store which tables lack a snapshot.
+ *   <li>Publish the tables that pass the check.
+ *   <li>Wait for the transactions that wrote to them before, whose changes the stream lacks.
+ *   <li>Take their snapshot.
+ *   <li>Continue the stream at its old position, which is before the snapshot.
+ *   <li>Store that the tables are complete, once their rows are committed.
+ * </ol>
+ */
+final class CheckedTask extends SourceTask {
+    private static final Logger LOG = LoggerFactory.getLogger(CheckedTask.class);
+    private static final long WRITERS_INTERVAL_MS = 500;
+
+    private final Supplier<SourceTask> tasks;
+    private final SourceTask stream;
+    private final CoverageStore store;
+    private final SourceMonitor monitor;
+    private final Map<String, String> forDebezium = new HashMap<>();
+    private final Set<String> writers = new HashSet<>();
+
+    private DebeziumSettings settings;
+    private List<Table> added = List.of();
+    private AddedSnapshot snapshot;
+    private Coverage afterSnapshot;
+    private volatile boolean isStreaming;
+
+    CheckedTask(Supplier<SourceTask> tasks, CoverageStore store, SourceMonitor monitor) {
+        this.tasks = tasks;
+        this.stream = tasks.get();
+        this.store = store;
+        this.monitor = monitor;
+    }
+
+    @Override
+    public String version() {
+        return stream.version();
+    }
+
+    @Override
+    public void start(Map<String, String> given) {
+        settings = new DebeziumSettings(given);
+        forDebezium.putAll(given);
+        // A vendor's connector may use Debezium's task with a database that the check does not know.
+        if (settings.isDebezium()) {
+            try (SourceDatabase database = open()) {
+                prepare(database);
+            } catch (SQLException e) {
+                throw new ConnectException("The tables could not be checked and published: " + e.getMessage(), e);
+            }
+        }
+        if (snapshot == null && writers.isEmpty()) {
+            startStream();
+        }
+        monitor.refresh(settings.name());
+    }
+
+    private void prepare(SourceDatabase database) throws SQLException {
+        // These reads can take long, and the plan must be fresh when it is carried out.
+        Optional<Coverage> stored = store.read(settings.name());
+        Map<String, ?> offset = context.offsetStorageReader().offset(Map.of("server", settings.get("topic.prefix", "")));
+        Plan plan = database.plan();
+        if (!plan.canStart()) {
+            throw new ConnectException("Nothing was published: "
+                    + plan.findings().stream()
+                            .filter(finding -> finding.refuses() != Refuses.NEVER)
+                            .min(Comparator.comparing(Finding::refuses))
+                            .map(Finding::line)
+                            .orElse("no table matches the source's filters"));
+        }
+        List<Table> incomplete = AddedSnapshot.isBeforeStream(offset)
+                ? hidingRows(plan.copied())
+                : stored.orElseGet(() -> Coverage.of(settings, plan, List.of())).incomplete(settings, plan);
+        Coverage coverage = Coverage.of(settings, plan, incomplete);
+        if (!stored.equals(Optional.of(coverage))) {
+            store.write(settings.name(), coverage);
+        }
+        database.execute(plan.statements());
+        restrict(plan);
+        List<Table> readable = incomplete.stream().filter(Table::showsAllRows).toList();
+        // The creation of a slot waits for open transactions itself.
+        added = AddedSnapshot.isBeforeStream(offset) && database.slot().isPresent() ? plan.copied() : readable;
+        if (!added.isEmpty()) {
+            writers.addAll(database.writers(added));
+            LOG.info("The snapshot of {} begins after {} open transactions", Finding.names(added), writers.size());
+        }
+        if (!readable.isEmpty()) {
+            snapshot = new AddedSnapshot(tasks.get(), forDebezium, readable, offset);
+            afterSnapshot = Coverage.of(settings, plan, hidingRows(incomplete));
+        }
+    }
+
+    private static List<Table> hidingRows(List<Table> tables) {
+        return tables.stream().filter(table -> !table.showsAllRows()).toList();
+    }
+
+    private void restrict(Plan plan) {
+        if (settings.isPostgres()) {
+            forDebezium.put(DebeziumSettings.PUBLICATION_MODE, "disabled");
+        }
+        if (!plan.leftOut().isEmpty()) {
+            List<Table> read = plan.tables().stream()
+                    .filter(settings.tableFilter().and(settings.snapshotFilter()))
+                    .filter(table -> !plan.leftOut().contains(table))
+                    .toList();
+            // An empty list would stand for all tables.
+            forDebezium.put(DebeziumSettings.SNAPSHOT_LIST, read.isEmpty() ? "(?!)" : NameList.of(read));
+        }
+    }
+
+    private void startStream() {
+        stream.initialize(context);
+        isStreaming = true;
+        stream.start(forDebezium);
+    }
+
+    @Override
+    public List<SourceRecord> poll() throws InterruptedException {
+        if (!isStreaming) {
+            if (!haveWritersEnded()) {
+                return List.of();
+            } else if (snapshot != null && !snapshot.hasEnded()) {
+                return snapshot.poll(context);
+            }
+            startStream();
+        }
+        recordSnapshot();
+        return stream.poll();
+    }
+
+    private boolean haveWritersEnded() {
+        if (!writers.isEmpty()) {
+            Utils.sleep(WRITERS_INTERVAL_MS);
+            try (SourceDatabase database = open()) {
+                writers.retainAll(database.writers(added));
+            } catch (SQLException e) {
+                throw new ConnectException(DatabaseCheck.notChecked(e), e);
+            }
+        }
+        return writers.isEmpty();
+    }
+
+    private void recordSnapshot() {
+        if (snapshot != null && snapshot.isCommitted()) {
+            store.write(settings.name(), afterSnapshot);
+            snapshot = null;
+            monitor.refresh(settings.name());
+        }
+    }
+
+    @Override
+    public void commitRecord(SourceRecord record, RecordMetadata metadata) throws InterruptedException {
+        if (record instanceof AddedSnapshot.Row row) {
+            row.committed();
+        } else {
+            stream.commitRecord(record, metadata);
+        }
+    }
+
+    @Override
+    public void commit() throws InterruptedException {
+        if (isStreaming) {
+            stream.commit();
+        }
+    }
+
+    @Override
+    public void stop() {
+        if (isStreaming) {
+            stream.stop();
+        } else if (snapshot != null) {
+            snapshot.stop();
+        }
+        recordSnapshot();
+    }
+
+    private SourceDatabase open() throws SQLException {
+        return SourceDatabase.open(settings, stream.getClass().getClassLoader());
+    }
+}

@@ -1,0 +1,40 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.connect.worker.check;
+
+import java.util.Set;
+
+/**
+ * What the catalog says about a table.
+ *
+ * @param schema in MySQL, the database
+ * @param name {@code SCHEMA.TABLE}
+ * @param quoted the name for SQL
+ * @param parent the name of the table whose partition it is, or null
+ */
+record Table(String schema, String name, String quoted, String parent, Set<Trait> traits) {
+    enum Trait {
+        PARTITIONED,
+        /** Other tables inherit from it. */
+        INHERITED,
+        UNLOGGED,
+        UNREADABLE,
+        /** A policy can hide rows from the connector's role. */
+        ROW_SECURITY,
+        NOT_OWNED,
+        NO_KEY,
+        DEFERRABLE_KEY,
+        NO_IDENTITY,
+        /** The publication sends no changes under its name. */
+        UNPUBLISHED,
+        /** The publication names it, and does not merely cover its parent, schema or database. */
+        LISTED
+    }
+
+    boolean is(Trait trait) {
+        return traits.contains(trait);
+    }
+
+    boolean showsAllRows() {
+        return !is(Trait.UNREADABLE) && !is(Trait.ROW_SECURITY);
+    }
+}
