@@ -253,6 +253,15 @@ const STEPS = {
     await page.getByText('public.stock has no primary key.').waitFor();
   },
 
+  async 'warnings are shown before a source is created'() {
+    const value = { name: 'sluice.check', errors: [], recommended_values: ['public.stock.total is generated'] };
+    const json = { configs: [{ definition: null, value }] };
+    await page.route('**/validate', (/** @type {any} */ route) => route.fulfill({ json }));
+    await press('Create connector');
+    await page.getByText('public.stock.total is generated').waitFor();
+    await page.getByText('Read the warnings.').waitFor();
+  },
+
   // the proxy has nothing outside the prefix, so the browser would report such a request
   async 'the browser reported no other errors'() {
     assert.deepStrictEqual(complaints, []);

@@ -56,7 +56,7 @@ final class CreateCommand implements Callable<Integer> {
             names = "--to",
             paramLabel = "URL",
             description =
-                    "Write records to postgres://USER@HOST:PORT/DATABASE, mysql://..., mongodb://..., elasticsearch://HOST:PORT/INDEX or elasticsearch+https://...")
+                    "Write records to postgres://USER@HOST:PORT/DATABASE, mysql://..., mongodb://..., elasticsearch://HOST:PORT/INDEX, elasticsearch+https://..., s3://KEY-ID@BUCKET/PREFIX or file:///FOLDER.")
     private String to;
 
     @Option(names = "--topics", paramLabel = "TOPIC,...", description = "With --to: the topics to read.")
