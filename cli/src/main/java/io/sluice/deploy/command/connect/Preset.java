@@ -87,9 +87,9 @@ record Preset(Map<String, String> settings, String passwordSetting, List<String>
         if (!tables.isEmpty()) {
             // Debezium ignores case, and PostgreSQL does not.
             settings.put("table.include.list", patterns("(?-i)", tables));
-            // Changes would otherwise have the names of the partitions, which are not in the list.
-            settings.put("publish.via.partition.root", "true");
         }
+        // Changes would otherwise have the names of the partitions, which are not in the list.
+        settings.put("publish.via.partition.root", "true");
         return new Preset(settings, "database.password", tables);
     }
 
@@ -132,6 +132,8 @@ record Preset(Map<String, String> settings, String passwordSetting, List<String>
         settings.put("decimal.handling.mode", "string");
         // A change can wait for two of these intervals, and the default is half a second.
         settings.put("poll.interval.ms", "100");
+        // Debezium leaves out TRUNCATE by default, so a copy would silently keep its rows.
+        settings.put("skipped.operations", "none");
         return settings;
     }
 
@@ -199,7 +201,7 @@ record Preset(Map<String, String> settings, String passwordSetting, List<String>
         return checksum.getValue();
     }
 
-    private static List<String> qualified(String schema, List<String> tables) {
+    static List<String> qualified(String schema, List<String> tables) {
         return tables.stream()
                 .map(table -> table.contains(".") ? table : schema + "." + table)
                 .distinct()
@@ -207,7 +209,7 @@ record Preset(Map<String, String> settings, String passwordSetting, List<String>
     }
 
     /** Regular expressions that match only these names. Codes survive Debezium's splitting of the list. */
-    private static String patterns(String flags, List<String> names) {
+    static String patterns(String flags, List<String> names) {
         return names.stream()
                 .map(name -> flags + SPECIAL.matcher(name).replaceAll(special -> escape(special.group())))
                 .collect(Collectors.joining(","));

@@ -7,6 +7,8 @@
 const POSTGRES = /^(io\.debezium\.connector\.postgresql\.)?Postgres(Connector)?$/;
 const MYSQL = 'io.debezium.connector.mysql.MySqlConnector';
 const MONGODB = 'io.sluice.connectors.mongodb.MongoSourceConnector';
+const FILES = 'io.sluice.connectors.files.FilesSinkConnector';
+const BYTES = 'org.apache.kafka.connect.converters.ByteArrayConverter';
 const OWN_SINK = /^io\.sluice\.connectors\..*SinkConnector$/;
 const SLOT_LENGTH_MAX = 63;
 
@@ -73,6 +75,8 @@ export function presets(plugin, name) {
       'errors.deadletterqueue.topic.name': `${name.replace(/[^\w.-]/g, '_')}.dead-letters`,
       'errors.deadletterqueue.topic.replication.factor': '-1',
       'errors.deadletterqueue.context.headers.enable': 'true',
+      'producer.override.max.request.size': String(32 << 20),
+      ...(plugin === FILES && { 'key.converter': BYTES, 'value.converter': BYTES, 'header.converter': BYTES }),
     };
   }
   if (!POSTGRES.test(plugin)) return {};

@@ -174,6 +174,13 @@ class PostgresSinkIT extends TableChangeCases {
         }
     }
 
+    @Nested
+    class SourceCheck extends SourceCheckCases {
+        SourceCheck() {
+            super(shared());
+        }
+    }
+
     private SharedPostgres shared() {
         return new SharedPostgres(sluice, postgres);
     }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.connect.worker;
 
+import io.sluice.connect.worker.check.SourceReports;
 import io.sluice.connect.worker.mirror.MirrorAge;
 import io.sluice.connect.worker.refusal.RefusedRecords;
 import io.sluice.connect.worker.refusal.TaskWarnings;
@@ -42,6 +43,7 @@ public final class NodeExtension implements ConnectRestExtension {
         context.configurable().register(TaskWarnings.class);
         context.configurable().register(RefusedRecords.class);
         context.configurable().register(ActiveTopics.class);
+        context.configurable().register(SourceReports.class);
         context.configurable().register(DamagedPlugins.class);
         context.configurable().register(MirrorAge.class);
         context.configurable().register(RebalanceConflict.class);

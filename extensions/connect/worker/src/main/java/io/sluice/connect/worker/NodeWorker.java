@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.connect.worker;
 
+import io.sluice.connect.worker.check.SourceHost;
+import io.sluice.connect.worker.check.Sources;
 import io.sluice.connect.worker.offset.OffsetsTopicGuard;
 import io.sluice.connect.worker.secret.RedactedDeadLetters;
 import io.sluice.connect.worker.secret.WorkerSecrets;
@@ -64,7 +66,10 @@ final class NodeWorker {
         String workerId = settings.get("rest.advertised.host.name") + ":" + settings.get("rest.advertised.port");
         String url = server.advertisedUrl().toString();
         DistributedHerder herder = secrets.herder(config, workerId, plugins, policy, url, client);
+        Sources sources = ((SourceHost) herder).sources();
+        ((PluginScan.Scanned) plugins).taskFactory = sources::newTask;
         new Connect<>(herder, server).start();
+        sources.startMonitor();
 
         HerderHealth health = new HerderHealth(herder);
         health.awaitFirstAnswer();

@@ -17,6 +17,8 @@ import java.util.Map;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import java.util.zip.ZipFile;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.connect.connector.Connector;
@@ -45,6 +47,9 @@ final class PluginScan {
 
     /** The plugins of a worker, which know those that were left out. */
     abstract static class Scanned extends Plugins {
+        /** Makes a task from its class and the plugin's own tasks. It needs the herder, which is created later. */
+        volatile BiFunction<Class<?>, Supplier<Task>, Task> taskFactory = (type, tasks) -> tasks.get();
+
         Scanned(Map<String, String> settings) {
             super(settings);
         }
@@ -53,7 +58,7 @@ final class PluginScan {
 
         @Override
         public Task newTask(Class<? extends Task> type) {
-            return super.newTask(type == MirrorSourceTask.class ? MirrorTask.class : type);
+            return taskFactory.apply(type, () -> super.newTask(type == MirrorSourceTask.class ? MirrorTask.class : type));
         }
 
         /** Connect's own message lists every connector with its class loader, and names no remedy. */

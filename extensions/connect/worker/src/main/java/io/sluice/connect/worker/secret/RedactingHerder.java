@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.connect.worker.secret;
 
-import io.sluice.connect.worker.check.DatabaseCheck;
+import io.sluice.connect.worker.check.SourceHost;
+import io.sluice.connect.worker.check.Sources;
 import io.sluice.connect.worker.mirror.LocalConnectors;
 import io.sluice.connect.worker.plugin.MissingClass;
 import io.sluice.connect.worker.plugin.PluginCheck;
@@ -13,6 +14,7 @@ import java.io.StringWriter;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigValue;
 import org.apache.kafka.common.utils.Time;
@@ -37,7 +39,7 @@ import org.apache.kafka.connect.util.ConnectorTaskId;
 import org.apache.maven.artifact.versioning.VersionRange;
 
 /** Resolves secrets before a validation, and removes them from a trace before it is written to the status topic. */
-final class RedactingHerder extends DistributedHerder implements Sinks.Owner, LocalConnectors {
+final class RedactingHerder extends DistributedHerder implements SourceHost, Sinks.Owner, LocalConnectors {
     /** @param closeable is closed with the herder */
     record Parts(
             Worker worker,
@@ -51,6 +53,7 @@ final class RedactingHerder extends DistributedHerder implements Sinks.Owner, Lo
     private final Sinks sinks;
     private final OffsetBackingStore offsets;
     private final KnownSecrets known;
+    private final Sources sources;
 
     RedactingHerder(
             DistributedConfig config,
@@ -75,6 +78,7 @@ final class RedactingHerder extends DistributedHerder implements Sinks.Owner, Lo
         this.sinks = new Sinks(parts.worker(), parts.configs(), client, known::hide);
         this.offsets = parts.offsets();
         this.known = known;
+        this.sources = new Sources(this, offsets);
     }
 
     @Override
@@ -83,6 +87,34 @@ final class RedactingHerder extends DistributedHerder implements Sinks.Owner, Lo
                 .filter(worker.connectorNames()::contains)
                 .map(configBackingStore.snapshot()::rawConnectorConfig)
                 .map(transformer::forValidation);
+    }
+
+    @Override
+    public Sources sources() {
+        return sources;
+    }
+
+    @Override
+    public Map<String, Map<String, String>> assigned() {
+        var stored = configBackingStore.snapshot();
+        return stored.connectors().stream()
+                .filter(worker.connectorNames()::contains)
+                .collect(Collectors.toMap(name -> name, stored::rawConnectorConfig));
+    }
+
+    @Override
+    public Optional<Map<String, String>> storedSettings(String connector) {
+        return Optional.ofNullable(transformer.transform(configBackingStore.snapshot().rawConnectorConfig(connector)));
+    }
+
+    @Override
+    public ClassLoader pluginOf(String connectorClass) {
+        return plugins().connectorClass(connectorClass).getClassLoader();
+    }
+
+    @Override
+    public String withoutSecrets(String text) {
+        return known.hide(text);
     }
 
     @Override
@@ -118,7 +150,7 @@ final class RedactingHerder extends DistributedHerder implements Sinks.Owner, Lo
     @Override
     protected Map<String, ConfigValue> validateSourceConnectorConfig(
             SourceConnector connector, ConfigDef definition, Map<String, String> settings) {
-        Map<String, ConfigValue> results = DatabaseCheck.addTo(
+        Map<String, ConfigValue> results = sources.validate(
                 super.validateSourceConnectorConfig(connector, definition, settings), connector, settings);
         return PluginCheck.addTo(results, settings, true);
     }
