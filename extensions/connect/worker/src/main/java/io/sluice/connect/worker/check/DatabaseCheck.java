@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Sorts what is wrong with a source's database into problems and warnings. A table that the stored settings already
@@ -97,7 +98,14 @@ final class DatabaseCheck {
                     case IF_NAMED -> isNamed;
                     case NEVER -> false;
                 };
-        return applies && (finding.tables().isEmpty() || finding.tables().stream().anyMatch(this::isNew));
+        return applies
+                && (finding.tables().isEmpty() || changesPublishing() || finding.tables().stream().anyMatch(this::isNew));
+    }
+
+    /** These settings can harm a table that was selected before. */
+    private boolean changesPublishing() {
+        return Stream.of("plugin.name", "publication.name", DebeziumSettings.PUBLICATION_MODE, "replica.identity.autoset.values")
+                .anyMatch(key -> !settings.get(key, "").equals(stored.orElse(settings).get(key, "")));
     }
 
     private boolean isNew(Table table) {

@@ -19,10 +19,10 @@ interface SourceDatabase extends AutoCloseable {
     int CONNECT_SECONDS = 20;
     int QUERY_SECONDS = 60;
 
-    /** @param retainedBytes how much of the log the database keeps for it */
+    /** A replication slot, and how much of the log the database keeps for it. */
     record Slot(String name, long retainedBytes, boolean lost, boolean inUse) {}
 
-    /** @param plugin has the driver */
+    /** Connects with the plugin's driver. */
     static SourceDatabase open(DebeziumSettings settings, ClassLoader plugin) throws SQLException {
         // Debezium passes these on to the driver in the same way.
         Properties properties = new Properties();

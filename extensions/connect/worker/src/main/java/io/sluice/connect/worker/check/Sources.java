@@ -39,7 +39,7 @@ public final class Sources {
         return monitor.reports();
     }
 
-    /** @param tasks makes the plugin's own tasks of this class */
+    /** Returns one of the plugin's own tasks, or a checked one around those of Debezium. */
     public Task newTask(Class<?> type, Supplier<Task> tasks) {
         return TASKS.contains(type.getName())
                 ? new CheckedTask(() -> (SourceTask) tasks.get(), store, monitor)

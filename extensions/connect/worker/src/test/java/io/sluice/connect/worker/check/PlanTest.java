@@ -54,7 +54,9 @@ class PlanTest {
 
     @Test
     void aSettingMayNotTakeTheIdentityAway() {
-        assertThat(problems(settings("replica.identity.autoset.values=s.*:NOTHING"), NONE, FRESH)).hasSize(1);
+        var changed = settings("replica.identity.autoset.values=s.*:NOTHING");
+
+        assertThat(new DatabaseCheck(changed, Optional.of(settings()), plan(changed, OWN, OLD)).problems()).hasSize(1);
         assertThat(problems(settings("replica.identity.autoset.values=s.*:DEFAULT"), NONE, FRESH)).isEmpty();
     }
 
