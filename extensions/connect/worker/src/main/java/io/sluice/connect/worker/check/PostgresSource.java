@@ -112,6 +112,9 @@ record PostgresSource(DebeziumSettings settings, Connection connection) implemen
 
     @Override
     public List<ColumnCheck.Finding> checkColumns(List<String> tables) throws SQLException {
+        if (connection.getMetaData().getDatabaseMajorVersion() < 12) {
+            return List.of(new ColumnCheck.Finding("the columns were not checked; that needs PostgreSQL 12", false));
+        }
         return ColumnCheck.postgres(connection, settings.all(), tables);
     }
 
