@@ -2,6 +2,7 @@
 package io.sluice.connect.worker.check;
 
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,7 +66,7 @@ public final class Sources {
             check.examine(database);
             check.checkAdded(() -> store.read(settings.name()).isPresent());
             check.problems().forEach(result::addErrorMessage);
-            result.recommendedValues(List.copyOf(check.warnings()));
+            result.recommendedValues(new ArrayList<>(check.warnings()));
             if (needsList(settings, plan)) {
                 all.computeIfAbsent(DatabaseCheck.TABLES, ConfigValue::new)
                         .recommendedValues(List.of(NameList.of(plan.copied())));
