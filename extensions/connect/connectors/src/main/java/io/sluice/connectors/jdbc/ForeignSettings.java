@@ -90,7 +90,8 @@ final class ForeignSettings {
             String value = Objects.toString(values.get(name), "").strip();
             if (value.isEmpty()) {
                 continue;
-            } else if (isLegacy()) {
+            }
+            if (isLegacy()) {
                 ignored.add(name);
             } else if (found.isEmpty() || found.equals(value)) {
                 found = value;
