@@ -15,7 +15,6 @@ import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.common.config.ConfigDef.Range;
-import org.apache.kafka.common.config.ConfigDef.Type;
 import org.apache.kafka.common.config.types.Password;
 
 /** The settings of the sink. Those for S3 are the node's {@code sluice.tier.s3.*}, under shorter names. */
@@ -41,16 +40,16 @@ final class FilesSettings extends AbstractConfig {
 
     static ConfigDef definition() {
         return new ConfigDef()
-                .define(URL, Type.STRING, Importance.HIGH, "Where the files go: " + FORMS)
-                .define(INTERVAL, Type.INT, 60_000, Range.atLeast(100), Importance.MEDIUM, "How long a record waits for more records of its file.")
-                .define(BUFFER, Type.INT, 16 << 20, Range.between(1, 1 << 30), Importance.MEDIUM, "The memory of a task for the waiting records of all its partitions.")
-                .define(ACCESS_KEY, Type.PASSWORD, null, Importance.HIGH, "The id of the access key.")
-                .define(SECRET_KEY, Type.PASSWORD, null, Importance.HIGH, "The secret of the access key.")
-                .define(CHAIN, Type.BOOLEAN, false, Importance.MEDIUM, "Without keys, let the AWS SDK find some.")
-                .define(REGION, Type.STRING, "us-east-1", Importance.HIGH, "The region of the bucket.")
-                .define(ENDPOINT, Type.STRING, "", Importance.MEDIUM, "The URL of a store other than Amazon S3.")
-                .define(PATH_STYLE, Type.BOOLEAN, false, Importance.MEDIUM, "Name the bucket in the path of URLs.")
-                .define(TIMEOUT, Type.INT, 30_000, Range.atLeast(1), Importance.LOW, "How long a request may make no progress.");
+                .define(URL, ConfigDef.Type.STRING, Importance.HIGH, "Where the files go: " + FORMS)
+                .define(INTERVAL, ConfigDef.Type.INT, 60_000, Range.atLeast(100), Importance.MEDIUM, "How long a record waits for more records of its file.")
+                .define(BUFFER, ConfigDef.Type.INT, 16 << 20, Range.between(1, 1 << 30), Importance.MEDIUM, "The memory of a task for the waiting records of all its partitions.")
+                .define(ACCESS_KEY, ConfigDef.Type.PASSWORD, null, Importance.HIGH, "The id of the access key.")
+                .define(SECRET_KEY, ConfigDef.Type.PASSWORD, null, Importance.HIGH, "The secret of the access key.")
+                .define(CHAIN, ConfigDef.Type.BOOLEAN, false, Importance.MEDIUM, "Without keys, let the AWS SDK find some.")
+                .define(REGION, ConfigDef.Type.STRING, "us-east-1", Importance.HIGH, "The region of the bucket.")
+                .define(ENDPOINT, ConfigDef.Type.STRING, "", Importance.MEDIUM, "The URL of a store other than Amazon S3.")
+                .define(PATH_STYLE, ConfigDef.Type.BOOLEAN, false, Importance.MEDIUM, "Name the bucket in the path of URLs.")
+                .define(TIMEOUT, ConfigDef.Type.INT, 30_000, Range.atLeast(1), Importance.LOW, "How long a request may make no progress.");
     }
 
     /** @throws IllegalArgumentException without the address, because people write keys into it */
