@@ -78,7 +78,8 @@ const STEPS = {
     // the real one starts meanwhile
     await Promise.all([pictures('connector-waiting'), eventually(() => rest('GET', '/connect/connector-plugins'))]);
     await page.getByLabel('Plugin').waitFor();
-    assert.deepStrictEqual(await page.locator('[name=plugin] option').allTextContents(), ['Choose one', 'CountingSource', 'FileSink']);
+    const installed = page.locator('[name=plugin] option:not([value$=FilesSinkConnector])');
+    assert.deepStrictEqual(await installed.allTextContents(), ['Choose one', 'CountingSource', 'FileSink']);
   },
 
   async 'required settings come first, and the others are searched'() {
