@@ -23,13 +23,20 @@ class PostgresSinkIT extends TableChangeCases {
     /** A second cluster. Sinks that must fail run here, because a failed task ends every wait of the first. */
     private OwnConnectors other;
 
+    @Nested
+    class ConnectorFiles extends ConnectorFileCases {
+        ConnectorFiles() {
+            super(other, postgres);
+        }
+    }
+
     @BeforeAll
     void start(@TempDir Path database, @TempDir Path data, @TempDir Path otherData) throws IOException {
         postgres = new Postgres(database);
         sql("postgres", "CREATE DATABASE shop; CREATE DATABASE copy;");
         sql("postgres", "ALTER USER postgres PASSWORD '" + OwnConnectors.PASSWORD + "'");
         sluice = new OwnConnectors(data, "jdbc postgres");
-        other = new OwnConnectors(otherData, "jdbc");
+        other = new OwnConnectors(otherData, "jdbc file");
         startSink("postgres-types.sql");
     }
 

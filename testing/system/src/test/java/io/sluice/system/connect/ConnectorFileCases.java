@@ -5,38 +5,37 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.sluice.system.clients.Postgres;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Settings that were written for another Connect cluster. */
-@Tag("connect")
-class ConnectorFilesIT {
+abstract class ConnectorFileCases {
     private static final String AVRO = "io.confluent.connect.avro.AvroConverter";
     private static final String JSON_SCHEMA = "io.confluent.connect.json.JsonSchemaConverter";
     private static final String JDBC = "io.confluent.connect.jdbc.JdbcSinkConnector";
 
-    private static OwnConnectors sluice;
-    private static ConnectNode node;
+    private final OwnConnectors sluice;
+    private final ConnectNode node;
+    private final Postgres postgres;
 
-    @BeforeAll
-    static void start(@TempDir Path data) throws IOException {
-        sluice = new OwnConnectors(data, "file jdbc");
-        node = sluice.node;
-        await().until(() -> node.get("/connect/connector-plugins").status() == 200);
+    /** The node has only the plugins jdbc and file. */
+    ConnectorFileCases(OwnConnectors sluice, Postgres postgres) {
+        this.sluice = sluice;
+        this.node = sluice.node;
+        this.postgres = postgres;
     }
 
-    @AfterAll
-    static void stop() {
-        sluice.close();
+    @BeforeEach
+    void awaitWorker() {
+        await().until(() -> node.get("/connect/connector-plugins").status() == 200);
     }
 
     /** One node plays both clusters. {@link MovingConnectorsIT} has two, and a mirror. */
@@ -57,7 +56,7 @@ class ConnectorFilesIT {
                 "topics", "lines",
                 "value.converter", AVRO,
                 "value.converter.schema.registry.url", node.http()));
-        sluice.awaiting().until(() -> Files.readAllLines(out).contains("two"));
+        await().until(() -> Files.readAllLines(out).contains("two"));
         ConnectorMove move = new ConnectorMove(folder, node, node);
 
         // When
@@ -69,15 +68,27 @@ class ConnectorFilesIT {
         move.start();
 
         // Then
-        sluice.awaiting().until(() -> Files.readAllLines(out).contains("three"));
+        await().until(() -> Files.readAllLines(out).contains("three"));
         assertThat(Files.readAllLines(out)).containsExactly("one", "two", "three");
         assertThat(node.get("/subjects/lines-value/versions/1").ok().path("schemaType").asText()).isEqualTo("JSON");
     }
 
     @Test
-    void anAliasHasTheSettingsOfSluicesSink() {
-        assertThat(node.get("/connect/connector-plugins/" + JDBC + "/config").ok())
-                .isEqualTo(node.get("/connect/connector-plugins/JdbcSink/config").ok());
+    void confluentsJdbcSinkWritesAndItsPasswordIsEncrypted() {
+        postgres.sql("postgres", "CREATE TABLE aliased (n int)");
+        sluice.createTopics("aliased");
+        sluice.send("aliased", null, "{'n':1}");
+
+        JsonNode created = node.create("aliased", Map.of(
+                "connector.class", JDBC,
+                "connection.url", "jdbc:postgresql://127.0.0.1:" + postgres.port() + "/postgres",
+                "connection.user", "postgres",
+                "connection.password", OwnConnectors.PASSWORD,
+                "topics", "aliased"));
+
+        assertThat(created.at("/config/connector.class").asText()).isEqualTo(JDBC);
+        assertThat(created.at("/config/connection.password").asText()).startsWith("${sluice:");
+        await().until(() -> postgres.sql("postgres", "SELECT n FROM aliased").equals(List.of("1")));
     }
 
     @Test
