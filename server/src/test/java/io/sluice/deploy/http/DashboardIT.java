@@ -33,7 +33,7 @@ class DashboardIT {
     @TempDir
     private static Path data;
 
-    /** These need a connector. RefusalCases finds them on a node that has some. */
+    /** These need a connector. The cases of PostgresSinkIT find them on a node that has some. */
     private static final Set<String> OF_CONNECTORS = Set.of(
             "sluice_connector_refused_records",
             "sluice_connector_dropped_records",

@@ -13,6 +13,7 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Refused records are visible, and can be delivered again. Each case has a topic, a table and a sink of one name. */
@@ -124,6 +125,39 @@ abstract class RefusalCases {
 
         awaitMetric("dropped_records{connector=\"lossy\"", 2);
         assertThat(entry("lossy").path("dropped").asLong()).isEqualTo(2);
+    }
+
+    @Test
+    @Tag("soak")
+    void theChangesOfASourceCatchUpThroughAvro() {
+        // Given a truncated row, a deleted row, and a large value that its last update has left out
+        sql("CREATE DATABASE library; CREATE TABLE books (id int PRIMARY KEY, n int CONSTRAINT never CHECK (n < 0), body text)");
+        shared.sql("library", """
+                CREATE TABLE books (id int PRIMARY KEY, n int, body text);
+                ALTER TABLE books ALTER body SET STORAGE EXTERNAL;
+                INSERT INTO books VALUES (1, 1, '');""");
+        sluice.create("library", "--from", shared.url("library"), "--tables=books", "--format=avro", "skipped.operations=none", "slot.drop.on.stop=true");
+        sluice.create("books", "--to", shared.url("postgres"), "--topics=library.public.books", "--format=avro");
+        awaitMetric("refused_records{connector=\"books\"", 1);
+        shared.sql("library", """
+                TRUNCATE books;
+                INSERT INTO books VALUES (2, 2, ''), (3, 3, repeat('x', 9000));
+                DELETE FROM books WHERE id = 2;
+                UPDATE books SET n = 4;""");
+        stopAfter("books", 4);
+        sql("ALTER TABLE books DROP CONSTRAINT never");
+
+        // When
+        JsonNode job = redeliver("books", "");
+
+        // Then
+        assertThat(sql("SELECT id, n, length(body) FROM books")).as("%s", job).containsExactly("3|4|9000");
+        assertThat(entry("books").path("refused").asLong(-1)).isZero();
+        sluice.awaiting().untilAsserted(() -> {
+            assertThat(entry("library").at("/slot/state").asText()).isEqualTo("ok");
+            assertThat(node.metric("sluice_connector_slot_retained_bytes{connector=\"library\"")).isNotNegative();
+        });
+        call("DELETE", "library");
     }
 
     private void startSink(String name, String columns, Map<String, String> more) {
