@@ -61,7 +61,7 @@ final class Comparison {
                 differing.add(column);
                 if (said.refuses(table, key)) {
                     count.refused++;
-                } else if (extra ? said.excusesExtraRow(table, key) : !missing && said.excusesValue(table, key, column, value)) {
+                } else if (extra ? said.excusesExtraRow(table, key) : (!missing && said.excusesValue(table, key, column, value))) {
                     count.warned++;
                 } else {
                     String change = extra ? "an extra row" : show(value) + " -> " + (missing ? "no row" : show(actual.get(column)));

@@ -154,7 +154,7 @@ final class Pipeline implements AutoCloseable {
         arguments.addAll(format(route));
         // By default, the first value that Debezium cannot convert stops the source, and no later one would be tried.
         arguments.add("event.converting.failure.handling.mode=warn");
-        // Debezium would repeat a failed snapshot for ever, and the test could only time out.
+        // A repeated snapshot would send the markers before the other tables are complete.
         arguments.add("errors.max.retries=0");
         arguments.addAll(settings);
         return new Operator.Creation(source(route), Server.SOURCE, arguments);

@@ -38,7 +38,7 @@ final class Seeds {
         for (long seed = first; seed < first + count; seed++) {
             var random = new SplittableRandom(seed);
             roundsWithKill.add(random.nextInt(ROUNDS));
-            Route twice = Route.values()[random.nextInt(Route.values().length)];
+            Route twice = List.of(Route.values()).get(random.nextInt(Route.values().length));
             for (Route route : Route.values()) {
                 String name = "s" + Long.toUnsignedString(seed) + "_" + route.target();
                 for (String schema : Server.SCHEMAS.subList(0, route == twice ? 2 : 1)) {
