@@ -2,7 +2,9 @@
 package io.sluice.system.connect;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.testing.OwnThread;
 import java.util.HashMap;
 import java.util.List;
@@ -79,7 +81,7 @@ abstract class SourceCheckCases {
         sluice.node.create(name, settings("sluice.check.interval.ms", "500"));
         awaitChanges("leaf", "r1");
         sql("CREATE TABLE keyless AS SELECT 1 id; CREATE TABLE later (id int PRIMARY KEY); INSERT INTO later VALUES (1)");
-        sluice.awaiting().untilAsserted(() -> assertThat(warnings())
+        sluice.awaiting().untilAsserted(() -> assertThat(overview().path("warnings").toString())
                 .contains("public.keyless has no primary key", "has not copied public.later"));
 
         // When
@@ -92,6 +94,25 @@ abstract class SourceCheckCases {
         awaitChanges("leaf", "r1", "c2");
         assertThat(sql(PUBLISHED)).containsExactly("later", "leaf");
         assertThat(sluice.node.get("/v1/topics/unlisted.public.parted").status()).isEqualTo(404);
+        sluice.awaiting().untilAsserted(() -> assertThat(sluice.node.metric("sluice_connector_slot_retained_bytes")).isNotNegative());
+    }
+
+    @Test
+    @Tag("soak")
+    void aSnapshotThatCannotSucceedFailsItsTaskWhoseSlotIsStillMeasured() {
+        database("failing", "CREATE TABLE t (id int PRIMARY KEY); INSERT INTO t VALUES (0)");
+
+        sluice.node.send("PUT", CONNECTORS + name + "/config", settings(
+                "snapshot.select.statement.overrides", "public.t",
+                "snapshot.select.statement.overrides.public.t", "SELECT 1 / id AS id FROM t",
+                "retriable.restart.connector.wait.ms", "50",
+                "sluice.check.interval.ms", "500")).ok();
+
+        await().untilAsserted(() -> assertThat(overview().path("error").asText()).contains("division by zero"));
+        await().until(() -> sluice.node.send("PUT", CONNECTORS + name + "/stop", null).status() < 300);
+        await().until(() -> overview().path("state").asText().equals("STOPPED"));
+        sql("SELECT pg_logical_emit_message(true, 'filler', repeat('x', 9000000))");
+        await().untilAsserted(() -> assertThat(overview().findPath("retainedBytes").asLong()).isGreaterThan(8_000_000));
     }
 
     @Test
@@ -176,8 +197,11 @@ abstract class SourceCheckCases {
         sluice.awaiting().until(() -> sluice.node.send("POST", CONNECTORS + name + "/tasks/0/restart", null).status() == 204);
     }
 
-    private String warnings() {
-        return sluice.node.get("/v1/connectors").json().findValues("warnings").toString();
+    private JsonNode overview() {
+        return sluice.node.get("/v1/connectors").json().path("connectors").valueStream()
+                .filter(connector -> connector.path("name").asText().equals(name))
+                .findFirst()
+                .orElseGet(ConnectNode.JSON::missingNode);
     }
 
     /** Each change is its operation and the row's id. */

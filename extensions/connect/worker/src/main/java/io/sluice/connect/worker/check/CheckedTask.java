@@ -14,6 +14,7 @@ import java.util.function.Supplier;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.errors.RetriableException;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.source.SourceTask;
 import org.slf4j.Logger;
@@ -34,6 +35,7 @@ import org.slf4j.LoggerFactory;
 final class CheckedTask extends SourceTask {
     private static final Logger LOG = LoggerFactory.getLogger(CheckedTask.class);
     private static final long WRITERS_INTERVAL_MS = 500;
+    private static final int SNAPSHOT_ATTEMPTS_MAX = 3;
 
     private final Supplier<SourceTask> tasks;
     private final SourceTask stream;
@@ -46,6 +48,8 @@ final class CheckedTask extends SourceTask {
     private List<Table> added = List.of();
     private AddedSnapshot snapshot;
     private Coverage afterSnapshot;
+    private boolean isInFirstSnapshot;
+    private int failedSnapshots;
     private volatile boolean isStreaming;
 
     CheckedTask(Supplier<SourceTask> tasks, CoverageStore store, SourceMonitor monitor) {
@@ -91,7 +95,8 @@ final class CheckedTask extends SourceTask {
                             .map(Finding::line)
                             .orElse("no table matches the source's filters"));
         }
-        List<Table> incomplete = AddedSnapshot.isBeforeStream(offset)
+        isInFirstSnapshot = AddedSnapshot.isBeforeStream(offset);
+        List<Table> incomplete = isInFirstSnapshot
                 ? hidingRows(plan.copied())
                 : stored.orElseGet(() -> Coverage.of(settings, plan, List.of())).incomplete(settings, plan);
         Coverage coverage = Coverage.of(settings, plan, incomplete);
@@ -102,7 +107,7 @@ final class CheckedTask extends SourceTask {
         restrict(plan);
         List<Table> readable = incomplete.stream().filter(Table::showsAllRows).toList();
         // The creation of a slot waits for open transactions itself.
-        added = AddedSnapshot.isBeforeStream(offset) && database.slot().isPresent() ? plan.copied() : readable;
+        added = isInFirstSnapshot && database.slot().isPresent() ? plan.copied() : readable;
         if (!added.isEmpty()) {
             writers.addAll(database.writers(added));
             LOG.info("The snapshot of {} begins after {} open transactions", Finding.names(added), writers.size());
@@ -139,6 +144,22 @@ final class CheckedTask extends SourceTask {
 
     @Override
     public List<SourceRecord> poll() throws InterruptedException {
+        try {
+            List<SourceRecord> records = nextRecords();
+            if (isInFirstSnapshot && !records.isEmpty()) {
+                isInFirstSnapshot = AddedSnapshot.isBeforeStream(records.get(records.size() - 1).sourceOffset());
+            }
+            return records;
+        } catch (RetriableException e) {
+            // Debezium would repeat a snapshot for ever after any SQL error, while its task seems to run.
+            if ((isInFirstSnapshot || !isStreaming) && ++failedSnapshots >= SNAPSHOT_ATTEMPTS_MAX) {
+                throw new ConnectException("The snapshot has failed " + failedSnapshots + " times", e);
+            }
+            throw e;
+        }
+    }
+
+    private List<SourceRecord> nextRecords() throws InterruptedException {
         if (!isStreaming) {
             if (!haveWritersEnded()) {
                 return List.of();
