@@ -13,6 +13,7 @@ import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the jdbc sink does when tables change, collide or lack something. Most cases write the envelopes themselves. */
@@ -32,11 +33,11 @@ abstract class TableChangeCases extends JdbcSinkCases {
     }
 
     @Test
-    void aTableOfTheSinkFollowsItsSource() throws Exception {
+    void aTableOfTheSinkFollowsItsSource() {
         String topic = "grows." + schema() + ".grows";
         sql("shop", "CREATE TABLE grows (id int PRIMARY KEY, n int, old int); INSERT INTO grows VALUES (1, 1, 1)");
         sluice.createTopics(topic);
-        sluice.create("grows", "--from", url("shop"), "--tables=grows", "--format=avro", "skipped.operations=none");
+        sluice.create("grows", "--from", url("shop"), "--tables=grows", "--format=avro");
         String avro = "io.sluice.connect.worker.converter.SchemaConverter";
         createSink("follows", topic, "key.converter", avro, "value.converter", avro);
         expect("SELECT * FROM grows", "1|1|1");
@@ -49,12 +50,25 @@ abstract class TableChangeCases extends JdbcSinkCases {
 
         sql("shop", "TRUNCATE TABLE grows; INSERT INTO grows (id) VALUES (3)");
         expect("SELECT id FROM grows", "3");
+    }
 
+    /** Debezium for PostgreSQL reads its offsets when it stops, which waits for the end of the failed transaction. */
+    @Test
+    @Tag("soak")
+    void aSourceSurvivesTruncateInACompactedTopic() throws Exception {
+        String topic = "packed." + schema() + ".packed";
+        sql("shop", "CREATE TABLE packed (id int PRIMARY KEY); INSERT INTO packed VALUES (1)");
+        sluice.createTopics(topic);
         compact(topic);
-        sql("shop", "TRUNCATE TABLE grows; INSERT INTO grows (id) VALUES (4)");
-        sluice.node.awaitTasks("grows", "FAILED");
-        restart("grows");
-        expect("SELECT id FROM grows ORDER BY id", "3", "4");
+        sluice.create("packed", "--from", url("shop"), "--tables=packed", "producer.override.transaction.timeout.ms=10000");
+        sluice.read(topic, 1);
+
+        sql("shop", "TRUNCATE TABLE packed; INSERT INTO packed VALUES (2)");
+
+        sluice.node.awaitTasks("packed", "FAILED");
+        restart("packed");
+        sluice.node.awaitTasks("packed", "RUNNING");
+        assertThat(sluice.read(topic, 2).get(1).key()).isEqualTo("{\"id\":2}");
         expectWarnings("leaves out every TRUNCATE");
     }
 
