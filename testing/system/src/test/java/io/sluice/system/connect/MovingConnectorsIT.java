@@ -44,6 +44,11 @@ class MovingConnectorsIT {
             old.awaiting().until(journal, rows -> rows.contains("2"));
             postgres.sql("postgres", "INSERT INTO stock VALUES (3)");
             old.awaiting().until(journal, rows -> rows.contains("3"));
+            // This sink does not commit when it stops, which is why the guide waits.
+            long last = old.read(TOPIC, 3).get(2).offset();
+            old.awaiting().until(
+                    () -> old.node.get("/connect/connectors/copy/offsets").json(),
+                    offsets -> offsets.at("/offsets/0/offset/kafka_offset").asLong() > last);
             ConnectorMove move = new ConnectorMove(folder, old.node, target.node);
 
             // When
