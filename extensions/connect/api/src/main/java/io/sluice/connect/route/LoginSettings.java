@@ -23,7 +23,7 @@ final class LoginSettings {
     private static final String JAAS = "sasl.jaas.config";
     private static final String SERVERS = "bootstrap.servers";
     private static final String CLUSTER_ID = "sluice.cluster.id";
-    private static final String STRICT = "sluice.jdbc.strict";
+    private static final String STRICT = "sluice.strict";
     private static final String HISTORY = "schema.history.internal.";
 
     /** Connect gives these clients the worker's connection, so only the login differs. */
@@ -112,7 +112,7 @@ final class LoginSettings {
             login.put("iceberg.kafka." + SERVERS, ofNode(SERVERS));
             connect(login, "iceberg.kafka.", jaas);
         }
-        if ((isJdbcSink(type) || type.strip().matches("(.*\\.)?FilesSink(Connector)?"))
+        if ((isJdbcSink(type) || type.strip().matches("((.*\\.)?Files|(io\\.sluice\\..*)?Mongo)Sink(Connector)?"))
                 && !namesServers(settings, "sluice.admin.")) {
             login.put("sluice.admin." + SERVERS, ofNode(SERVERS));
             connect(login, "sluice.admin.", jaas);
@@ -123,24 +123,30 @@ final class LoginSettings {
         return login;
     }
 
-    /** The JDBC sink stores its offsets under the cluster's id. One that was created without the id keeps its rows. */
+    /** A sink stores its offsets or notes under the cluster's id. One that was created without the id keeps its rows. */
     static Map<String, String> clusterId(Map<String, String> settings, Map<String, String> stored) {
-        return isJdbcSink(settings.get("connector.class")) && (stored.isEmpty() || stored.containsKey(CLUSTER_ID))
+        return keepsCopy(settings.get("connector.class")) && (stored.isEmpty() || stored.containsKey(CLUSTER_ID))
                 ? Map.of(CLUSTER_ID, ofNode(CLUSTER_ID))
                 : Map.of();
     }
 
     /**
-     * Marks a new JDBC sink. One without the mark keeps its tables, and ignores the settings of other sinks as it always
+     * Marks a new sink. One without the mark keeps its tables, and ignores the settings of other sinks as it always
      * did. The value does not matter, but a reference hides it from users.
      */
     static Map<String, String> strict(Map<String, String> settings, Map<String, String> stored) {
-        boolean isNew = !Objects.requireNonNullElse(stored.get("connector.class"), "")
-                .strip()
-                .matches("(io\\.sluice\\..*)?JdbcSink(Connector)?");
-        return isJdbcSink(settings.get("connector.class")) && (isNew || stored.containsKey(STRICT))
+        boolean isNew = !isOwnSink(Objects.requireNonNullElse(stored.get("connector.class"), ""));
+        return keepsCopy(settings.get("connector.class")) && (isNew || stored.containsKey(STRICT))
                 ? Map.of(STRICT, ofNode(CLUSTER_ID))
                 : Map.of();
+    }
+
+    private static boolean keepsCopy(String type) {
+        return isJdbcSink(type) || isOwnSink(type);
+    }
+
+    private static boolean isOwnSink(String type) {
+        return type.strip().matches("(io\\.sluice\\..*)?(Jdbc|Mongo|Elasticsearch)Sink(Connector)?");
     }
 
     private static boolean isJdbcSink(String type) {

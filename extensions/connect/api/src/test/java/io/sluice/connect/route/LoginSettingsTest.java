@@ -68,9 +68,9 @@ class LoginSettingsTest {
     @Test
     void aStoredJdbcSinkDoesNotBecomeStrict() {
         Map<String, String> sink = Map.of("connector.class", "io.sluice.connectors.jdbc.JdbcSinkConnector");
-        Map<String, String> marked = Map.of("connector.class", "JdbcSink", "sluice.jdbc.strict", "");
+        Map<String, String> marked = Map.of("connector.class", "JdbcSink", "sluice.strict", "");
 
-        assertThat(LoginSettings.strict(sink, Map.of())).containsOnlyKeys("sluice.jdbc.strict");
+        assertThat(LoginSettings.strict(sink, Map.of())).containsOnlyKeys("sluice.strict");
         assertThat(LoginSettings.strict(sink, marked)).isNotEmpty();
         assertThat(LoginSettings.strict(sink, sink)).isEmpty();
     }

@@ -32,7 +32,7 @@ record Database(Connection connection, Dialect dialect) implements AutoCloseable
         Dialect dialect = Dialect.of(settings.url());
         var properties = new Properties();
         properties.putAll(dialect.driverProperties());
-        properties.putAll(new ForeignSettings(settings).driverProperties());
+        properties.putAll(OtherSinks.driverProperties(settings));
         if (!settings.user().isEmpty()) {
             properties.put("user", settings.user());
         }

@@ -4,6 +4,7 @@ package io.sluice.connectors.jdbc;
 import static java.util.stream.Collectors.joining;
 
 import io.sluice.connectors.Change;
+import io.sluice.connectors.SourceTable;
 import io.sluice.connectors.TableProblem;
 import io.sluice.connectors.jdbc.Write.Action;
 import java.sql.SQLException;

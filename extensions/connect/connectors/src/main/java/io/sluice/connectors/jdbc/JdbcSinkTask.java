@@ -5,6 +5,7 @@ import io.sluice.connectors.Batch;
 import io.sluice.connectors.Change;
 import io.sluice.connectors.Settings;
 import io.sluice.connectors.TableProblem;
+import io.sluice.connectors.TopicIds;
 import io.sluice.connectors.redelivery.RedeliveringTask;
 import io.sluice.connectors.redelivery.Row;
 import java.sql.SQLException;

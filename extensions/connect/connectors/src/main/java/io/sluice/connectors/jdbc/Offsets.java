@@ -3,6 +3,7 @@ package io.sluice.connectors.jdbc;
 
 import io.sluice.connectors.Change;
 import io.sluice.connectors.Settings;
+import io.sluice.connectors.TopicIds;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -2,7 +2,9 @@
 package io.sluice.connectors.jdbc;
 
 import io.sluice.connectors.Change;
+import io.sluice.connectors.ForeignSettings;
 import io.sluice.connectors.Settings;
+import io.sluice.connectors.SourceTable;
 import io.sluice.connectors.WrongSetting;
 import io.sluice.connectors.jdbc.Write.Action;
 import java.util.Locale;
@@ -35,7 +37,7 @@ final class Options {
     Options(Settings settings) {
         var given = new ForeignSettings(settings);
         boolean confluent = given.isConfluent();
-        given.refuseUnsupported();
+        given.refuseUnsupported(OtherSinks.LIMITS);
         legacy = given.isLegacy();
         names = new TableNames(settings, given);
         projection = new Projection(given);

@@ -2,6 +2,7 @@
 package io.sluice.connectors.jdbc;
 
 import io.sluice.connectors.Change;
+import io.sluice.connectors.ForeignSettings;
 import io.sluice.connectors.Refusal;
 import io.sluice.connectors.TableProblem;
 import io.sluice.connectors.Values;

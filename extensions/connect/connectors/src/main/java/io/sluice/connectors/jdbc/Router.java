@@ -2,6 +2,7 @@
 package io.sluice.connectors.jdbc;
 
 import io.sluice.connectors.Change;
+import io.sluice.connectors.SourceTable;
 import io.sluice.connectors.TableProblem;
 import io.sluice.connectors.jdbc.Routes.Route;
 import java.sql.SQLException;

@@ -4,6 +4,7 @@ package io.sluice.connectors.jdbc;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.sluice.connectors.Json;
+import io.sluice.connectors.SourceTable;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;

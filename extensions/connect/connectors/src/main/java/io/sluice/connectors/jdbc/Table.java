@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.joining;
 import io.sluice.connectors.Change;
 import io.sluice.connectors.Json;
 import io.sluice.connectors.Refusal;
+import io.sluice.connectors.SourceTable;
 import io.sluice.connectors.jdbc.Write.Action;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.connectors.jdbc;
 
+import io.sluice.connectors.ForeignSettings;
 import io.sluice.connectors.Settings;
+import io.sluice.connectors.SourceTable;
 import io.sluice.connectors.WrongSetting;
 import java.util.List;
 import java.util.Locale;
@@ -40,7 +42,7 @@ final class TableNames {
         // In MySQL the source's schema is a database, and on the same server that would be the source itself.
         usesSchemas = postgres
                 && !settings.url().contains("currentSchema=")
-                && !given.driverProperties().containsKey("currentSchema");
+                && !OtherSinks.driverProperties(settings).containsKey("currentSchema");
     }
 
     /** Whether the settings ask for several sources in one table. */

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.connectors.Change;
 import io.sluice.connectors.Settings;
+import io.sluice.connectors.SourceTable;
 import io.sluice.connectors.WrongSetting;
 import io.sluice.connectors.jdbc.Write.Action;
 import java.util.HashMap;

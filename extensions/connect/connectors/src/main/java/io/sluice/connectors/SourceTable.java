@@ -1,7 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.connectors.jdbc;
-
-import io.sluice.connectors.Change;
+package io.sluice.connectors;
 
 /**
  * Where rows come from. One topic may have several tables, because Debezium replaces most letters in a topic's name.
@@ -10,24 +8,24 @@ import io.sluice.connectors.Change;
  * @param schema for MySQL and MongoDB, the database
  * @param table empty without an envelope
  */
-record SourceTable(String topic, String routed, String schema, String table) {
-    static SourceTable of(Change change) {
+public record SourceTable(String topic, String routed, String schema, String table) {
+    public static SourceTable of(Change change) {
         Change.Source source = change.source();
         String schema = source.schema().isEmpty() ? source.database() : source.schema();
         return new SourceTable(change.record().originalTopic(), change.record().topic(), schema, source.table());
     }
 
     /** Whether every row of this source has all of its columns. */
-    static boolean isRelational(Change change) {
+    public static boolean isRelational(Change change) {
         return !change.origin().isEmpty() && !change.origin().equals("mongodb");
     }
 
-    boolean isNamed() {
+    public boolean isNamed() {
         return !table.isEmpty();
     }
 
     /** Whether the envelopes of both name different tables. */
-    boolean differsFrom(SourceTable other) {
+    public boolean differsFrom(SourceTable other) {
         return isNamed() && other.isNamed() && !(schema.equals(other.schema) && table.equals(other.table));
     }
 

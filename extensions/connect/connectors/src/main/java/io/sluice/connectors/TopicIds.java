@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.connectors.jdbc;
+package io.sluice.connectors;
 
-import io.sluice.connectors.Settings;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -15,16 +14,16 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.connect.errors.ConnectException;
 
 /** Tells a topic from an earlier one of the same name. Connect gives a sink only the name. */
-record TopicIds(Settings settings) {
+public record TopicIds(Settings settings) {
     /** Leaves out topics that are gone or hidden. Empty if the node has added no connection to the settings. */
-    Map<String, Integer> hashes(Collection<String> topics) {
+    public Map<String, Integer> hashes(Collection<String> topics) {
         var hashes = new TreeMap<String, Integer>();
         describe(topics).forEach(topic -> hashes.put(topic.name(), (int) topic.topicId().getLeastSignificantBits()));
         return hashes;
     }
 
     /** False if it is not known. */
-    boolean hasOnePartition(String topic) {
+    public boolean hasOnePartition(String topic) {
         return describe(List.of(topic)).stream().anyMatch(found -> found.partitions().size() == 1);
     }
 
