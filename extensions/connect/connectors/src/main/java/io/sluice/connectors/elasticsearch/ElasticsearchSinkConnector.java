@@ -1,24 +1,22 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.connectors.elasticsearch;
 
-import io.sluice.connectors.BatchSinkConnector;
 import io.sluice.connectors.Settings;
-import io.sluice.connectors.WrongSetting;
+import io.sluice.connectors.document.DocumentSinkConnector;
+import java.util.Map;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.connect.connector.Task;
 
 /** Writes records as documents to Elasticsearch or OpenSearch. */
-public final class ElasticsearchSinkConnector extends BatchSinkConnector {
-    static final String INDEX = "index";
-
+public final class ElasticsearchSinkConnector extends DocumentSinkConnector {
     static ConfigDef definition() {
-        return Settings.define("http://127.0.0.1:9200")
+        return define(Settings.define("http://127.0.0.1:9200"))
                 .define(
-                        INDEX,
+                        IndexNames.INDEX,
                         ConfigDef.Type.STRING,
                         "",
                         ConfigDef.Importance.HIGH,
-                        "The index. The default is the name of the topic in lower case.");
+                        "The index or data stream. The default is the name of the topic in lower case.");
     }
 
     @Override
@@ -33,10 +31,12 @@ public final class ElasticsearchSinkConnector extends BatchSinkConnector {
 
     @Override
     protected void check(Settings settings) {
-        if (!settings.text(INDEX).matches("(?![-_+])[^\\p{Lu}\\\\/*?\"<>|,#:\\s]*")) {
-            throw new WrongSetting(
-                    INDEX, "The name of an index has no capitals, spaces or \\/*?\"<>|,#: and does not begin with -_+");
-        }
+        var unused = new Options(settings);
         new Server(settings).check();
+    }
+
+    @Override
+    protected void removeNotes(Settings settings, Map<String, String> values) {
+        new NoteIndex(new Server(settings)).remove(values);
     }
 }

@@ -2,12 +2,22 @@
 package io.sluice.connectors.elasticsearch;
 
 import io.sluice.connectors.Batch;
-import io.sluice.connectors.BatchSinkTask;
 import io.sluice.connectors.Change;
+import io.sluice.connectors.Messages;
+import io.sluice.connectors.Refusal;
 import io.sluice.connectors.Settings;
+import io.sluice.connectors.SourceTable;
+import io.sluice.connectors.TableProblem;
+import io.sluice.connectors.document.DocumentSinkTask;
+import io.sluice.connectors.document.NoteStore;
+import io.sluice.connectors.redelivery.Row;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.RetriableException;
@@ -15,14 +25,15 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sends each poll in bulk requests. A retry sends all of it again, which the documents' versions make harmless. */
-public final class ElasticsearchSinkTask extends BatchSinkTask {
+/** Sends each poll in bulk requests. A retry sends all of it again, which the documents' ids make harmless. */
+public final class ElasticsearchSinkTask extends DocumentSinkTask {
     private static final Logger LOG = LoggerFactory.getLogger(ElasticsearchSinkTask.class);
 
-    /** More is split into several requests. A single document may be larger. */
-    private static final long MAX_REQUEST_BYTES = 8 << 20;
-
-    private String index;
+    private final Map<String, String> indexes = new HashMap<>();
+    private final Map<String, Boolean> streams = new HashMap<>();
+    private final Set<String> mapped = new HashSet<>();
+    private Options options;
+    private Verbatim verbatim;
     private Server server;
 
     @Override
@@ -31,55 +42,176 @@ public final class ElasticsearchSinkTask extends BatchSinkTask {
     }
 
     @Override
-    protected void start(Settings settings) {
-        index = settings.text(ElasticsearchSinkConnector.INDEX);
+    protected long retryTimeoutMs(Settings settings) {
+        return new Options(settings).retryTimeoutMs;
+    }
+
+    @Override
+    protected NoteStore connect(Settings settings) {
+        options = new Options(settings);
+        verbatim = new Verbatim(options);
         server = new Server(settings);
+        if (!options.ignored.isEmpty()) {
+            notice("ignored", "The sink ignores " + String.join(", ", options.ignored) + ", as when it was created."
+                    + " Remove these settings, or create the sink again");
+        }
+        return new NoteIndex(server);
     }
 
     @Override
     protected void write(Collection<SinkRecord> records) {
         Batch batch = batch(records);
-        List<Action> actions = batch.convert(change -> Action.of(change.withoutExtendedJson(), index(change)));
-        if (!actions.isEmpty()) {
-            send(actions, batch);
+        List<Action> forStreams = send(plan(records, batch), batch);
+        forStreams.forEach(action -> addStream(action.index()));
+        if (!send(plan(forStreams.stream().map(Action::record).toList(), batch), batch).isEmpty()) {
+            throw new TableProblem("The data stream " + forStreams.get(0).index() + " does not even take new documents");
         }
         batch.reportRefusals();
     }
 
     @Override
-    public void stop() {}
-
-    private String index(Change change) {
-        return index.isEmpty() ? change.record().topic().toLowerCase(Locale.ROOT) : index;
+    protected Row rowOf(Change original) {
+        Change change = read(original.record());
+        if (change == null) {
+            return null;
+        }
+        String index = index(change.record());
+        // In a data stream, a later record of the same key does not supersede a refused one.
+        boolean stream = isStream(index) || (!options.upserts && streams.computeIfAbsent(index, server::isDataStream));
+        String id = change.isTruncate() ? null : Action.id(change, stream, options);
+        return new Row(index, id, options.upserts && change.row() != null ? change.row().keySet() : null);
     }
 
-    private void send(List<Action> actions, Batch batch) {
-        long bytes = actions.stream().mapToLong(action -> action.lines().length).sum();
-        List<Outcome> outcomes = bytes > MAX_REQUEST_BYTES && actions.size() > 1 ? List.of() : server.bulk(actions);
-        if (!outcomes.isEmpty()) {
-            evaluate(actions, outcomes, batch);
-        } else if (actions.size() == 1) {
-            batch.refuse(actions.get(0).record(), "its " + bytes + " bytes are above http.max_content_length");
-        } else {
-            send(actions.subList(0, actions.size() / 2), batch);
-            send(actions.subList(actions.size() / 2, actions.size()), batch);
+    @Override
+    public void stop() {}
+
+    private String index(SinkRecord record) {
+        return indexes.computeIfAbsent(record.topic(), options.names::of);
+    }
+
+    private boolean isStream(String index) {
+        return options.names.areStreams || streams.getOrDefault(index, false);
+    }
+
+    private void addStream(String index) {
+        if (options.upserts || !options.versionHeader.isEmpty()) {
+            throw new TableProblem("The data stream " + index + " only adds documents. Remove write.method and external.version.header");
+        }
+        streams.put(index, true);
+    }
+
+    /** Returns null if the record asks for nothing. */
+    private Change read(SinkRecord record) {
+        Change change = options.confluent ? verbatim.read(record) : Change.of(record);
+        if (change == null || (change.isDelete() && (options.onNull.equals("ignore") || options.ignoresKey(record)))) {
+            return null;
+        }
+        return change.withoutExtendedJson();
+    }
+
+    private List<Action> plan(Collection<SinkRecord> records, Batch batch) {
+        var actions = new ArrayList<Action>(records.size());
+        for (SinkRecord record : records) {
+            if (record.value() == null && options.onNull.equals("fail")) {
+                throw new ConnectException("The record " + Change.position(record) + " has no value. To go on, set " + Options.ON_NULL + " to delete or ignore");
+            }
+            String index = index(record);
+            try {
+                Change change = read(record);
+                if (change != null && change.isTruncate()) {
+                    notes().keepRows(SourceTable.of(change), "index " + index, "the sink never empties an index");
+                } else if (change != null) {
+                    actions.add(Action.of(change, index, isStream(index), options));
+                    prepare(index, change);
+                }
+            } catch (Refusal e) {
+                refuse(record, e.getMessage(), options.onInvalid, "drop.invalid.message=true", batch);
+            }
+        }
+        return actions;
+    }
+
+    private void prepare(String index, Change change) {
+        SinkRecord record = change.record();
+        if (!options.names.isChosen(record.topic()) && !options.ignoresKey(record)) {
+            notes().claim(SourceTable.of(change), index, false, "Give each its own index, as with topic.index.map=TOPIC:INDEX");
+        }
+        if (options.usesSchema(record) && !change.isDelete() && !isStream(index) && !mapped.contains(index)) {
+            server.provideMapping(index, verbatim.mapping(record.valueSchema()));
+            mapped.add(index);
         }
     }
 
-    private static void evaluate(List<Action> actions, List<Outcome> outcomes, Batch batch) {
+    /** Returns the actions whose targets turn out to be data streams. Asking beforehand would need another right. */
+    private List<Action> send(List<Action> actions, Batch batch) {
+        if (actions.isEmpty()) {
+            return actions;
+        }
+        long bytes = actions.stream().mapToLong(action -> action.lines().length).sum();
+        boolean split = actions.size() > 1 && (bytes > options.requestBytes || actions.size() > options.batchSize);
+        List<Outcome> outcomes = split ? List.of() : server.bulk(actions);
+        if (!outcomes.isEmpty()) {
+            return evaluate(actions, outcomes, batch);
+        } else if (actions.size() == 1) {
+            refuseMalformed(actions.get(0), "its " + bytes + " bytes are above http.max_content_length", batch);
+            return List.of();
+        }
+        var forStreams = new ArrayList<>(send(actions.subList(0, actions.size() / 2), batch));
+        forStreams.addAll(send(actions.subList(actions.size() / 2, actions.size()), batch));
+        return forStreams;
+    }
+
+    private List<Action> evaluate(List<Action> actions, List<Outcome> outcomes, Batch batch) {
+        var forStreams = new ArrayList<Action>();
         int outdated = 0;
         for (int i = 0; i < actions.size(); i++) {
-            Outcome outcome = outcomes.get(i);
-            switch (outcome.kind()) {
+            Action action = actions.get(i);
+            String reason = outcomes.get(i).reason();
+            switch (outcomes.get(i).kind()) {
                 case WRITTEN -> {}
-                case OUTDATED -> outdated++;
-                case REFUSED -> batch.refuse(actions.get(i).record(), outcome.reason());
-                case RETRIABLE -> throw new RetriableException("Elasticsearch cannot write now: " + outcome.reason());
-                case FATAL -> throw new ConnectException("Elasticsearch cannot write: " + outcome.reason());
+                case OUTDATED -> {
+                    acceptConflict(action, reason);
+                    outdated++;
+                }
+                case DATA_STREAM -> forStreams.add(action);
+                case REFUSED -> refuseMalformed(action, reason, batch);
+                case MISMATCH -> {
+                    waitForMismatch("index " + action.index(), action.record(), reason);
+                    refuseMalformed(action, reason, batch);
+                }
+                case RETRIABLE -> throw new RetriableException("Elasticsearch cannot write now: " + reason);
+                case FATAL -> throw new TableProblem("The sink waits until it can write the index " + action.index() + ": " + reason);
             }
         }
         if (outdated > 0) {
             LOG.info("{} records changed nothing: their documents have the same or a higher version", outdated);
+        }
+        return forStreams;
+    }
+
+    /** Without an external version, a conflict does not show that the record is old. */
+    private void acceptConflict(Action action, String reason) {
+        if (options.upserts) {
+            throw new RetriableException("Elasticsearch cannot write now: " + reason);
+        } else if (options.confluent && isStream(action.index()) && !options.ignoresKey(action.record())) {
+            notes().warn("The data stream " + action.index() + " keeps only the first record of each key. Accept this, or set key.ignore=true");
+        }
+    }
+
+    private void refuseMalformed(Action action, String reason, Batch batch) {
+        refuse(action.record(), reason, options.onMalformed, "behavior.on.malformed.documents=warn", batch);
+    }
+
+    private void refuse(SinkRecord record, String reason, Options.Reaction reaction, String remedy, Batch batch) {
+        String cause = "index " + index(record) + ": " + reason;
+        String line = Messages.oneLine("The record " + Change.position(record) + " was refused: " + cause);
+        switch (reaction) {
+            case REFUSE -> batch.refuse(record, cause);
+            case FAIL -> throw new ConnectException(line + ". To skip such records, set " + remedy);
+            case DROP -> {
+                notes().warn("The index " + index(record) + " lacks records that the sink has dropped. The worker's log names them");
+                LOG.warn("{}", line);
+            }
         }
     }
 }

@@ -3,14 +3,18 @@ package io.sluice.connectors.elasticsearch;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.sluice.connectors.ForeignSettings;
 import io.sluice.connectors.Json;
 import io.sluice.connectors.Messages;
 import io.sluice.connectors.Settings;
+import io.sluice.connectors.TableProblem;
 import io.sluice.connectors.WrongSetting;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -18,10 +22,12 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.RetriableException;
 
-/** The two requests that the sink sends. */
+/** The connection to the server. After a failure, the next request goes to the next of its addresses. */
 final class Server {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
@@ -30,25 +36,52 @@ final class Server {
 
     private static final String BULK = "/_bulk?filter_path=items.*.status,items.*.error";
 
-    private final Settings settings;
-    private final String address;
-    private final HttpClient client = HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(CONNECT_TIMEOUT)
-            .build();
+    /** The body is empty unless it is a JSON object. */
+    record Answer(int status, Map<?, ?> body) {
+        boolean isOk() {
+            return status / 100 == 2;
+        }
+    }
+
+    private final List<String> addresses;
+    private final String user;
+    private final String password;
+    private final boolean compresses;
+    private final Duration bulkTimeout;
+    private final HttpClient client;
+    private String address;
 
     Server(Settings settings) {
-        this.settings = settings;
-        address = address(settings.url());
+        var given = new ForeignSettings(settings);
+        boolean tls = given.choice("plaintext|ssl", "", "elastic.security.protocol").equals("ssl") || settings.url().contains("https://");
+        addresses = Stream.of(settings.url().split(",", -1))
+                .map(String::strip)
+                .map(url -> given.isConfluent() && !url.contains("://") ? "http://" + url : url)
+                .map(url -> address(tls ? url.replaceFirst("^http:", "https:") : url))
+                .distinct()
+                .toList();
+        address = addresses.get(0);
+        user = given.isLegacy() ? settings.user() : given.text(Settings.USER, "connection.username");
+        password = settings.password();
+        compresses = given.flag("connection.compression", false);
+        bulkTimeout = timeout(given, "read.timeout.ms", BULK_TIMEOUT);
+        client = HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .connectTimeout(timeout(given, "connection.timeout.ms", CONNECT_TIMEOUT))
+                .build();
     }
 
     /** Throws {@link WrongSetting} unless Elasticsearch answers and accepts the login. */
     void check() {
-        HttpResponse<String> response;
-        try {
-            response = send(HttpRequest.newBuilder(URI.create(address + "/")).timeout(CONNECT_TIMEOUT));
-        } catch (RetriableException e) {
-            throw new WrongSetting(Settings.URL, e.getMessage());
+        HttpResponse<String> response = null;
+        for (int attempt = 1; response == null; attempt++) {
+            try {
+                response = send(HttpRequest.newBuilder(URI.create(address + "/")).timeout(CONNECT_TIMEOUT));
+            } catch (RetriableException e) {
+                if (attempt == addresses.size()) {
+                    throw new WrongSetting(Settings.URL, e.getMessage());
+                }
+            }
         }
         // A user who may only write gets 403 here.
         boolean known = Json.read(response.body()) instanceof Map<?, ?> body
@@ -60,12 +93,11 @@ final class Server {
 
     /** Returns an outcome for each action, or none if the request is too large. */
     List<Outcome> bulk(List<Action> actions) {
-        var body = new ByteArrayOutputStream();
-        actions.forEach(action -> body.writeBytes(action.lines()));
-        HttpResponse<String> response = send(HttpRequest.newBuilder(URI.create(address + BULK))
-                .timeout(BULK_TIMEOUT)
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(address + BULK))
+                .timeout(bulkTimeout)
                 .header("Content-Type", "application/x-ndjson")
-                .POST(HttpRequest.BodyPublishers.ofByteArray(body.toByteArray())));
+                .POST(HttpRequest.BodyPublishers.ofByteArray(body(actions)));
+        HttpResponse<String> response = send(compresses ? request.header("Content-Encoding", "gzip") : request);
         if (response.statusCode() == 413) {
             return List.of();
         } else if (Outcome.isRetriable(response.statusCode())) {
@@ -77,12 +109,67 @@ final class Server {
                     .map(item -> Outcome.of((Map<?, ?>) onlyValue((Map<?, ?>) item)))
                     .toList();
         }
-        throw new ConnectException(unexpected(response));
+        throw new TableProblem(unexpected(response));
+    }
+
+    /** Throws a {@link RetriableException} for an overload, and returns any other answer. */
+    Answer call(String method, String path, String json) {
+        HttpResponse<String> response = send(HttpRequest.newBuilder(URI.create(address + path))
+                .timeout(CONNECT_TIMEOUT)
+                .header("Content-Type", "application/json")
+                .method(method, HttpRequest.BodyPublishers.ofString(json)));
+        if (Outcome.isRetriable(response.statusCode())) {
+            throw new RetriableException(unexpected(response));
+        }
+        return new Answer(response.statusCode(), Json.read(response.body()) instanceof Map<?, ?> body ? body : Map.of());
+    }
+
+    /** Leaves a mapping of the user or of a template alone. If the index cannot be created, the next write says why. */
+    void provideMapping(String index, Map<String, ?> mapping) {
+        String path = path(index);
+        call("PUT", path, "{}");
+        Answer answer = call("GET", path + "/_mapping", "");
+        if (answer.body().get(index) instanceof Map<?, ?> found && Map.of().equals(found.get("mappings"))) {
+            answer = call("PUT", path + "/_mapping", Json.write(mapping));
+        }
+        if (answer.status() != 404 && answer.body().get("error") instanceof Map<?, ?> error && !answer.isOk()) {
+            throw new TableProblem("Give the index " + index + " a mapping, or set schema.ignore=true. The sink cannot: " + Outcome.reason(error));
+        }
+    }
+
+    /** False also if the user may not ask. */
+    boolean isDataStream(String index) {
+        return call("GET", "/_data_stream" + path(index), "").body().get("data_streams") instanceof List<?> found && !found.isEmpty();
+    }
+
+    /** A name such as {@code _all} would mean something else in a path. */
+    private static String path(String index) {
+        if (!IndexNames.isValid(index)) {
+            throw new TableProblem("An index cannot have the name " + index + ". Set \"index\"");
+        }
+        return "/" + URLEncoder.encode(index, UTF_8);
+    }
+
+    private byte[] body(List<Action> actions) {
+        var body = new ByteArrayOutputStream();
+        try (var out = compresses ? new GZIPOutputStream(body) : body) {
+            for (Action action : actions) {
+                out.write(action.lines());
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return body.toByteArray();
+    }
+
+    private static Duration timeout(ForeignSettings given, String setting, Duration fallback) {
+        int millis = given.number(0, setting);
+        return millis == 0 ? fallback : Duration.ofMillis(millis);
     }
 
     private HttpResponse<String> send(HttpRequest.Builder request) {
-        if (!settings.user().isEmpty()) {
-            byte[] login = (settings.user() + ":" + settings.password()).getBytes(UTF_8);
+        if (!user.isEmpty()) {
+            byte[] login = (user + ":" + password).getBytes(UTF_8);
             request.header("Authorization", "Basic " + Base64.getEncoder().encodeToString(login));
         }
         try {
@@ -90,13 +177,15 @@ final class Server {
             if (response.statusCode() == 401) {
                 throw new WrongSetting(
                         Settings.PASSWORD,
-                        settings.user().isEmpty()
+                        user.isEmpty()
                                 ? "Elasticsearch needs a login: set connection.user and connection.password"
-                                : "Elasticsearch refuses the password of the user " + settings.user());
+                                : "Elasticsearch refuses the password of the user " + user);
             }
             return response;
         } catch (IOException e) {
-            throw new RetriableException("Cannot reach Elasticsearch at " + address + ": " + Messages.rootCause(e));
+            String failed = address;
+            address = addresses.get((addresses.indexOf(failed) + 1) % addresses.size());
+            throw new RetriableException("Cannot reach Elasticsearch at " + failed + ": " + Messages.rootCause(e));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ConnectException(e);

@@ -8,6 +8,8 @@ import java.math.BigInteger;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -46,8 +48,15 @@ final class Documents {
             "$regularExpression",
             "$code",
             "$symbol",
+            "$undefined",
+            "$dbPointer",
             "$minKey",
             "$maxKey");
+
+    private static final Set<String> CODE_WITH_SCOPE = Set.of("$code", "$scope");
+
+    /** A DBRef must begin with these fields, in this order. */
+    private static final List<String> REFERENCE = List.of("$ref", "$id", "$db");
 
     private Documents() {}
 
@@ -58,6 +67,9 @@ final class Documents {
     /** Sorts the fields. Connect's converters do not keep their order, and it decides whether two ids are equal. */
     static BsonDocument toDocument(Map<?, ?> fields) {
         var document = new BsonDocument();
+        if (fields.containsKey("$ref")) {
+            REFERENCE.stream().filter(fields::containsKey).forEach(name -> document.put(name, BsonNull.VALUE));
+        }
         new TreeMap<Object, Object>(fields).forEach((name, value) -> document.put(name.toString(), toBson(value)));
         return document;
     }
@@ -66,7 +78,8 @@ final class Documents {
         if (value == null) {
             return BsonNull.VALUE;
         } else if (value instanceof Map<?, ?> fields) {
-            return fields.size() == 1 && TYPES.containsAll(fields.keySet()) ? extended(fields) : toDocument(fields);
+            boolean typed = fields.size() == 1 ? TYPES.containsAll(fields.keySet()) : CODE_WITH_SCOPE.equals(fields.keySet());
+            return typed ? extended(fields) : toDocument(fields);
         } else if (value instanceof List<?> items) {
             return new BsonArray(items.stream().map(Documents::toBson).toList());
         } else if (value instanceof Boolean yes) {
@@ -81,6 +94,30 @@ final class Documents {
             return new BsonDateTime(instant.toEpochMilli());
         }
         return new BsonString(Json.text(value));
+    }
+
+    /** Whether the value has a time that is finer than the milliseconds of BSON's dates. */
+    static boolean losesPrecision(Object value) {
+        if (value instanceof Instant instant) {
+            return instant.getNano() % 1_000_000 != 0;
+        }
+        Collection<?> parts = value instanceof Map<?, ?> fields ? fields.values() : value instanceof List<?> items ? items : List.of();
+        for (Object part : parts) {
+            if (losesPrecision(part)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Turns the fields that would lose precision into text. */
+    static Object exact(Object value) {
+        if (value instanceof Map<?, ?> fields) {
+            var exact = new HashMap<Object, Object>();
+            fields.forEach((name, field) -> exact.put(name, exact(field)));
+            return exact;
+        }
+        return losesPrecision(value) ? Json.text(value) : value;
     }
 
     private static BsonValue number(Number number) {

@@ -40,7 +40,7 @@ record Mongo(MongoClient client, MongoDatabase database) implements AutoCloseabl
     /** Below the five minutes after which a consumer loses its partitions. */
     private static final int RESPONSE_SECONDS = 120;
 
-    private static final int UNAUTHORIZED = 13;
+    static final int UNAUTHORIZED = 13;
     private static final int NO_REPLICA_SET = 40573;
     private static final Pattern AUTH_SOURCE = Pattern.compile("(?i)[?&]authSource=([^&]+)");
 

@@ -8,15 +8,18 @@ import com.mongodb.client.model.WriteModel;
 import io.sluice.connectors.Change;
 import io.sluice.connectors.Refusal;
 import java.util.Collection;
+import java.util.Map;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.bson.BSONException;
 import org.bson.BsonDocument;
+import org.bson.BsonNull;
 import org.bson.BsonString;
+import org.bson.BsonTimestamp;
 import org.bson.BsonValue;
 import org.bson.RawBsonDocument;
 import org.bson.codecs.BsonDocumentCodec;
 
-/** The replacement or the deletion of one document. */
+/** The replacement or the deletion of one document, or the deletion of all. */
 record Write(SinkRecord record, WriteModel<RawBsonDocument> model) {
     static final String ID = "_id";
 
@@ -25,18 +28,22 @@ record Write(SinkRecord record, WriteModel<RawBsonDocument> model) {
     /** MongoDB documents 100 levels, and stores up to 180. */
     private static final int MAX_DEPTH = 180;
 
+    private static final BsonTimestamp EMPTY_TIMESTAMP = new BsonTimestamp();
+
     static Write of(Change change) {
-        BsonValue key = change.id() == null ? null : Documents.toBson(change.id());
+        BsonValue id = id(change);
         if (change.isDelete()) {
-            return new Write(change.record(), new DeleteOneModel<>(filter(change, key)));
+            return new Write(change.record(), new DeleteOneModel<>(filter(change, id)));
         }
         change.requireWholeRow();
         BsonDocument fields = Documents.toDocument(change.row());
         BsonValue own = fields.remove(ID);
-        if (key != null && own != null && !key.equals(own)) {
+        if (own != null && !id.equals(own)) {
             throw new Refusal("its key differs from the field _id of its value");
         }
-        BsonValue id = key != null ? key : own != null ? own : new BsonString(Change.position(change.record()));
+        if (fields.containsValue(EMPTY_TIMESTAMP)) {
+            throw new Refusal("MongoDB would replace its Timestamp(0, 0) by the present time");
+        }
         refuseOperators(fields, "value");
         var document = new BsonDocument(ID, id);
         document.putAll(fields);
@@ -44,11 +51,21 @@ record Write(SinkRecord record, WriteModel<RawBsonDocument> model) {
         return new Write(change.record(), new ReplaceOneModel<>(filter(change, id), encode(document), options));
     }
 
+    /** Null is a valid {@code _id}, but any other field of a key is missing if it is null. */
+    static BsonValue id(Change change) {
+        if (change.id() != null) {
+            return Documents.toBson(change.id());
+        } else if (!change.isDelete()) {
+            return change.row().containsKey(ID) ? Documents.toBson(change.row().get(ID)) : new BsonString(Change.position(change.record()));
+        } else if (change.key() instanceof Map<?, ?> key && key.containsKey(ID)) {
+            return BsonNull.VALUE;
+        }
+        throw new Refusal("the key of a delete is null");
+    }
+
     /** Under {@code $eq} every value is a literal, also a regular expression. */
     private static BsonDocument filter(Change change, BsonValue id) {
-        if (id == null) {
-            throw new Refusal("the key of a delete is null");
-        } else if (id.isDocument()) {
+        if (id.isDocument()) {
             refuseOperators(id.asDocument(), change.key() == null ? "_id" : "key");
         }
         return encode(new BsonDocument(ID, new BsonDocument("$eq", id)));

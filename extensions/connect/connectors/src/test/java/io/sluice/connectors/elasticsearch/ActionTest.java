@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.connectors.Change;
 import io.sluice.connectors.Refusal;
+import io.sluice.connectors.Settings;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -67,7 +68,7 @@ class ActionTest {
     }
 
     private static List<String> lines(Change change) {
-        return new String(Action.of(change, "stock").lines(), UTF_8)
+        return new String(Action.of(change, "stock", false, new Options(new Settings(ElasticsearchSinkConnector.definition(), Map.of(Settings.URL, "http://127.0.0.1")))).lines(), UTF_8)
                 .replace('"', '\'')
                 .lines()
                 .toList();

@@ -1,0 +1,43 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.connectors.document;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.sluice.connectors.Json;
+import io.sluice.connectors.SourceTable;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+
+/** What a sink remembers in its target: a source of an index or a collection, or a warning. */
+public record Note(Map<String, ?> fields) {
+    static Note ofSource(String connector, SourceTable source, String target) {
+        return new Note(Map.of("kind", "source", "connector", connector, "target", target, "topic", source.topic(), "schema", source.schema(), "table", source.table()));
+    }
+
+    static Note ofWarning(String connector, String message) {
+        return new Note(Map.of("kind", "warning", "connector", connector, "message", message));
+    }
+
+    /** Equal notes have the same id, so a repeat adds nothing. */
+    public String id() {
+        return UUID.nameUUIDFromBytes(Json.write(fields).getBytes(UTF_8)).toString();
+    }
+
+    String text(String field) {
+        return Objects.toString(fields.get(field), "");
+    }
+
+    SourceTable source() {
+        return new SourceTable(text("topic"), text("topic"), text("schema"), text("table"));
+    }
+
+    /** Another connector may well have the same rows in another topic. */
+    boolean isRivalOf(Note other) {
+        return source().differsFrom(other.source()) || (shares("connector", other) && !shares("topic", other));
+    }
+
+    boolean shares(String field, Note other) {
+        return text(field).equals(other.text(field));
+    }
+}
