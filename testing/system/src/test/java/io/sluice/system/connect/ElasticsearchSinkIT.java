@@ -2,6 +2,7 @@
 package io.sluice.system.connect;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.system.clients.Command;
@@ -97,6 +98,93 @@ class ElasticsearchSinkIT {
 
         assertThat(result.exitCode()).isOne();
         assertThat(result.errors()).hasLineCount(1).contains(address, "Connection refused");
+    }
+
+    @Test
+    void aDataStreamGetsEveryChangeOfAKeyAndRefusesADelete() throws Exception {
+        search.call("PUT", "/_index_template/logs", "{\"index_patterns\":[\"logs-*\"],\"data_stream\":{}}");
+        try (var sink = sink("stream", "logs-app-prod")) {
+            sluice.send("logs-app-prod", "1", "{'n':1}", "1", "{'n':2,'@timestamp':'2020-01-02'}", "1", null, "2", "{'@timestamp':'never'}");
+
+            assertThat(sluice.deadLetters(sink.name(), 2)).satisfiesExactly(
+                    line -> assertThat(line).contains("@2", "index logs-app-prod", "cannot delete"),
+                    line -> assertThat(line).contains("@3", "@timestamp"));
+            search.call("POST", "/logs-app-prod/_refresh", "");
+            assertThat(search.call("GET", "/logs-app-prod/_search?sort=@timestamp", "").findValuesAsText("n")).containsExactly("2", "1");
+        }
+    }
+
+    @Test
+    void recordsWaitForEachProblemOfTheirIndexAndARefusedOneIsDeliveredAgain() throws Exception {
+        search.call("PUT", "/narrow", """
+                {"settings": {"default_pipeline": "gone", "mapping.total_fields.limit": 1},
+                 "mappings": {"dynamic": "strict", "properties": {"a": {"type": "long"}}}}""");
+        String[][] cures = {
+            {"pipeline with id [gone]", "PUT", "/_settings", "{\"default_pipeline\":null}"},
+            {"index_closed", "POST", "/_open", ""},
+            {"mapping set to strict", "PUT", "/_mapping", "{\"dynamic\":true}"},
+            {"Limit of total fields", "PUT", "/_settings", "{\"mapping.total_fields.limit\":99}"}
+        };
+        search.call("POST", "/narrow/_close", "");
+        try (var sink = sink("narrow", "narrow")) {
+            sluice.send("narrow", "1", "{'n':1}", "2", "{'n':2,'a':'text'}");
+            for (String[] cure : cures) {
+                sink.awaitProblem("index narrow", cure[0]);
+                search.call(cure[1], "/narrow" + cure[2], cure[3]);
+                sink.restart();
+            }
+            sink.awaitRunning();
+            awaitDocuments("narrow", Map.of("1", 1));
+            assertThat(sluice.deadLetters("narrow", 1)).singleElement().asString().contains("narrow-0@1");
+
+            search.call("PUT", "/narrow/_mapping", "{\"properties\":{\"a\":{\"type\":\"long\",\"ignore_malformed\":true}}}");
+            sink.redeliver();
+
+            awaitDocuments("narrow", Map.of("1", 1, "2", 2));
+        }
+    }
+
+    @Test
+    void aTruncateIsAnnouncedAndTopicsThatDifferInCaseStayApart() throws Exception {
+        try (var sink = sink("cases", "users,Users")) {
+            sluice.send("users", "1", DocumentSink.envelope("c", "eu", "{'n':1}"), null, DocumentSink.envelope("t", "eu", null));
+            awaitDocuments("users", Map.of("1", 1));
+            sink.restart();
+            sink.awaitWarning("index users", "TRUNCATE");
+
+            sluice.send("Users", "1", null);
+
+            sink.awaitProblem("topic users", "topic Users");
+            sluice.node.send("PUT", "/connect/connectors/cases/stop", null);
+            await().until(() -> sluice.node.send("DELETE", "/connect/connectors/cases/offsets", null).status() == 200);
+            assertThat(search.call("GET", "/sluice_notes/_count?q=target:users", "").get("count").asInt()).isZero();
+        }
+    }
+
+    @Test
+    void aFileForConfluentsSinkGetsItsIdsMappingsAndUpserts() throws Exception {
+        String typed = "{'schema':{'type':'struct','fields':[{'field':'%1$s','type':'int16'}]},'payload':{'%1$s':%2$d}}";
+        sluice.createTopics("events", "parts");
+        String urls = "127.0.0.1:" + ReservedPorts.next() + ",127.0.0.1:" + search.port();
+        try (var sink = DocumentSink.create(sluice, "file", "io.confluent.connect.elasticsearch.ElasticsearchSinkConnector", urls, "events,parts",
+                "type.name=_doc", "connection.username=me", "connection.compression=true", "topic.key.ignore=events", "topic.schema.ignore=parts",
+                "write.method=UPSERT", "behavior.on.null.values=delete", "behavior.on.malformed.documents=warn", "drop.invalid.message=true", "errors.tolerance=none",
+                "value.converter=org.apache.kafka.connect.json.JsonConverter", "value.converter.schemas.enable=true")) {
+            sluice.send("events", "1", typed.formatted("n", 1), "1", typed.formatted("n", 2));
+            sluice.send("parts", "1", typed.formatted("n", 1), "1", typed.formatted("other", 2), "2", typed.formatted("n", 2), "2", null, null, typed.formatted("n", 9), "3", typed.formatted("n", 3));
+
+            awaitDocuments("events", Map.of("events+0+0", 1, "events+0+1", 2));
+            awaitDocuments("parts", Map.of("1", 1, "3", 3));
+            JsonNode mappings = search.call("GET", "/events,parts/_mapping", "");
+            assertThat(mappings.at("/events/mappings/properties/n/type").asText()).isEqualTo("short");
+            assertThat(mappings.at("/parts/mappings/properties/n/type").asText()).isEqualTo("long");
+            sink.awaitWarning("index parts", "dropped");
+        }
+    }
+
+    private static DocumentSink sink(String name, String topics) {
+        sluice.createTopics(topics.split(",", -1));
+        return DocumentSink.create(sluice, name, DocumentSink.ELASTICSEARCH, "http://127.0.0.1:" + search.port(), topics);
     }
 
     private static void awaitDocuments(String index, Map<String, Integer> expected) {

@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.bson.BsonDocument;
+import org.bson.BsonTimestamp;
+import org.bson.BsonValue;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -136,6 +138,96 @@ class MongoConnectorsIT {
         large.updateOne(bson("{_id:1}"), bson("{$set:{text:'" + "x".repeat(9_000_000) + "'}}"));
 
         assertThat(sluice.read("large", 2).get(1).value().length()).isGreaterThan(9_000_000);
+    }
+
+    @Test
+    void everyTypeOfBsonArrivesAsAValueAndEveryIdIsDeleted() {
+        MongoCollection<BsonDocument> hard = collection("shop", "hard");
+        List<BsonValue> ids = bson("""
+                {all: [null, true, '', 'a\\u0000\\ud83d\\ude00', -2147483648, NumberLong('-9223372036854775808'), 0.1, NaN,
+                 Infinity, 1.7976931348623157e308, 4.9e-324, NumberDecimal('1E-6176'), NumberDecimal('-Infinity'),
+                 NumberDecimal('9.999999999999999999999999999999999E+6144'), {$minKey: 1}, {$maxKey: 1}, {}, {a: 1},
+                 {'$date': {'$numberLong': '-9223372036854775808'}}, {'$date': {'$numberLong': '9223372036854775807'}},
+                 {'$date': {'$numberLong': '0'}}, BinData(0, ''), BinData(128, 'AP8='), {'$symbol': 's'}, {'$code': 'f()'},
+                 UUID('a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11'), Timestamp(1, 2)]}""").getArray("all");
+        ids.forEach(id -> hard.insertOne(new BsonDocument("_id", id).append("v", id)));
+        hard.insertOne(bson("""
+                {_id: 'other', v: [{'$undefined': true}, {'$code': 'f()', '$scope': {a: 1}}, /a.c/im, [[]], 1.0, 1e22,
+                 NumberDecimal('NaN'), NumberDecimal('-0.00'), {'': 1, 'a.b': 2}, {$ref: 'c', $id: 1, $db: 'd'},
+                 {'$dbPointer': {'$ref': 'c', '$id': {'$oid': '65a1b2c3d4e5f60718293a4b'}}}]}""")
+                .append("w", new BsonTimestamp(-1L)));
+        try (var sink = sink("hard-copy", "hard")) {
+            sluice.create("hard", "--from", url("shop"), "--collection=hard", "topic=hard");
+            sluice.awaiting().until(() -> documents(collection("copy", "hard")).size() + sluice.deadLetters(sink.name(), 0).size() > ids.size());
+            assertThat(sluice.deadLetters(sink.name(), 0)).isEmpty();
+            // Unlike the documents, their texts differ if the order of fields does.
+            assertThat(documents(collection("copy", "hard"))).map(BsonDocument::toJson).containsExactlyElementsOf(documents(hard).stream().map(BsonDocument::toJson).toList());
+
+            hard.deleteMany(bson("{}"));
+
+            awaitDocuments("hard", List.of());
+        }
+    }
+
+    @Test
+    void aTruncateEmptiesItsCollectionAndASecondTableStaysOut() {
+        List<BsonDocument> rest = List.of(bson("{_id:2}"));
+        String row = DocumentSink.envelope("c", "eu", "{}");
+        try (var sink = sink("apart", "eu.users,us.users")) {
+            sluice.send("eu.users", "1", row, null, DocumentSink.envelope("t", "eu", null), "2", row);
+            awaitDocuments("users", rest);
+            sink.restart();
+
+            sluice.send("us.users", "2", DocumentSink.envelope("d", "us", null));
+
+            sink.awaitProblem("eu.users", "us.users", "collection=");
+            assertThat(documents(collection("copy", "users"))).isEqualTo(rest);
+        }
+    }
+
+    @Test
+    void aTruncateOfOneOfTwoMergedTablesIsAnnounced() {
+        try (var sink = sink("merged", "a.users,b.users", "collection=merged")) {
+            sluice.send("a.users", "1", DocumentSink.envelope("c", "a", "{}"));
+            awaitDocuments("merged", List.of(bson("{_id:1}")));
+
+            sluice.send("b.users", null, DocumentSink.envelope("t", "b", null), "2", DocumentSink.envelope("c", "b", "{}"));
+
+            awaitDocuments("merged", List.of(bson("{_id:1}"), bson("{_id:2}")));
+            sink.awaitWarning("collection merged", "TRUNCATE", "another source");
+        }
+    }
+
+    @Test
+    void recordsWaitForEachProblemOfTheirCollectionAndARefusedOneIsDeliveredAgain() {
+        String[][] problems = {
+            {"viewOn:'other'", "view"},
+            {"timeseries:{timeField:'at'}", "series"},
+            {"validator:{$jsonSchema:{additionalProperties:false, properties:{_id:{}}}}", "additionalProperties"}
+        };
+        mongo.database("copy").runCommand(bson("{create:'db.odd', " + problems[0][0] + "}"));
+        try (var sink = sink("odd", "db.odd", "collection=${topic}")) {
+            sluice.send("db.odd", "1", "{'n':1}", "2", "{'n':0}");
+            for (int i = 0; i < problems.length; i++) {
+                sink.awaitProblem("collection db.odd", problems[i][1]);
+                collection("copy", "db.odd").drop();
+                String next = i + 1 < problems.length ? problems[i + 1][0] : "validator:{n:{$gt:0}}";
+                mongo.database("copy").runCommand(bson("{create:'db.odd', " + next + "}"));
+                sink.restart();
+            }
+            sink.awaitRunning();
+            assertThat(sluice.deadLetters("odd", 1)).singleElement().asString().contains("db.odd-0@1");
+
+            mongo.database("copy").runCommand(bson("{collMod:'db.odd', validator:{}}"));
+            sink.redeliver();
+
+            awaitDocuments("db.odd", List.of(bson("{_id:1, n:1}"), bson("{_id:2, n:0}")));
+        }
+    }
+
+    private static DocumentSink sink(String name, String topics, String... settings) {
+        sluice.createTopics(topics.split(",", -1));
+        return DocumentSink.create(sluice, name, DocumentSink.MONGODB, "mongodb://127.0.0.1:" + mongo.port() + "/copy", topics, settings);
     }
 
     private static void awaitDocuments(String collection, List<BsonDocument> expected) {

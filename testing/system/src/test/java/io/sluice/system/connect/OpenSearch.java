@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.system.connect;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.sluice.system.clients.Command;
@@ -16,6 +19,12 @@ import java.nio.file.Path;
 
 /** A private node of OpenSearch on a free loopback port. {@code install-servers.sh opensearch} gets it. */
 public final class OpenSearch implements AutoCloseable {
+    /** It keeps every digit of a number. */
+    static final ObjectMapper JSON = new ObjectMapper(JsonFactory.builder()
+                    .streamReadConstraints(StreamReadConstraints.builder().maxNumberLength(Integer.MAX_VALUE).build())
+                    .build())
+            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
+
     private final String port = Integer.toString(ReservedPorts.next());
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -39,8 +48,7 @@ public final class OpenSearch implements AutoCloseable {
                 .header("Content-Type", "application/json")
                 .timeout(Patience.WITHIN)
                 .build();
-        return new ObjectMapper()
-                .readTree(client.send(request, HttpResponse.BodyHandlers.ofString())
+        return JSON.readTree(client.send(request, HttpResponse.BodyHandlers.ofString())
                         .body());
     }
 

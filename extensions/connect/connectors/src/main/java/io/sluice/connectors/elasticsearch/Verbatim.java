@@ -30,7 +30,7 @@ record Verbatim(Options options) {
         Object value = plain(record.valueSchema(), record.value());
         if (value != null && key == null && !options.ignoresKey(record)) {
             throw new Refusal("it has no key for the document's id; set key.ignore=true");
-        } else if (value instanceof Map<?, ?> fields && (key == null || fields.containsKey("op"))) {
+        } else if (value instanceof Map<?, ?> fields && (key == null || (fields.containsKey("op") && fields.get("source") instanceof Map))) {
             return new Change(record, key, fields, "", false, List.of());
         }
         // This finds the placeholders that would replace a stored value.

@@ -25,6 +25,7 @@ import org.bson.BsonInt32;
 import org.bson.BsonInt64;
 import org.bson.BsonNull;
 import org.bson.BsonString;
+import org.bson.BsonTimestamp;
 import org.bson.BsonValue;
 import org.bson.json.JsonMode;
 import org.bson.json.JsonWriterSettings;
@@ -136,6 +137,11 @@ final class Documents {
     }
 
     private static BsonValue extended(Map<?, ?> fields) {
+        // The driver writes the two parts without a sign, but reads only those below 2^31.
+        if (fields.get("$timestamp") instanceof Map<?, ?> parts && parts.size() == 2
+                && parts.get("t") instanceof Long time && parts.get("i") instanceof Long count && (time | count) >>> 32 == 0) {
+            return new BsonTimestamp(time.intValue(), count.intValue());
+        }
         try {
             return BsonDocument.parse(Json.write(Map.of("value", fields))).get("value");
         } catch (RuntimeException e) { // the parser has an exception of its own for each type

@@ -47,6 +47,7 @@ class ActionTest {
     @Test
     void aKeyThatCannotBeAnIdIsRefused() {
         assertThatThrownBy(() -> lines(change("'\\ud800'", "{}"))).hasMessageContaining("Unicode");
+        assertThatThrownBy(() -> lines(change("{'id':null}", null))).hasMessageContaining("null");
         assertThatThrownBy(() -> lines(change("''", "{}"))).isInstanceOf(Refusal.class);
         assertThatThrownBy(() -> lines(change("'" + "ä".repeat(257) + "'", "{}")))
                 .hasMessageContaining("514 bytes");
@@ -56,6 +57,8 @@ class ActionTest {
     void onlyTheFaultOfADocumentIsARefusal() {
         assertThat(kind(400, "mapper_parsing_exception")).isEqualTo(Outcome.Kind.REFUSED);
         assertThat(kind(400, "index_closed_exception")).isEqualTo(Outcome.Kind.FATAL);
+        assertThat(kind(400, "routing_missing_exception")).isEqualTo(Outcome.Kind.FATAL);
+        assertThat(kind(400, "illegal_argument_exception")).isEqualTo(Outcome.Kind.MISMATCH);
         assertThat(kind(403, "security_exception")).isEqualTo(Outcome.Kind.FATAL);
         assertThat(kind(403, "cluster_block_exception")).isEqualTo(Outcome.Kind.RETRIABLE);
         assertThat(kind(429, "rejected_execution_exception")).isEqualTo(Outcome.Kind.RETRIABLE);

@@ -8,8 +8,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.mongodb.client.model.DeleteOneModel;
 import com.mongodb.client.model.ReplaceOneModel;
 import io.sluice.connectors.Refusal;
+import java.time.Instant;
 import java.util.Map;
 import org.bson.BsonDocument;
+import org.bson.BsonTimestamp;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,7 +33,7 @@ class WriteTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"{'$set':{'a':1}}", "{'_id':2}", "{'a\\u0000':1}"})
+    @ValueSource(strings = {"{'$set':{'a':1}}", "{'_id':2}", "{'a':{'$timestamp':{'t':0,'i':0}}}", "{'a\\u0000':1}"})
     void aValueThatCannotReplaceItsDocumentIsRefused(String value) {
         assertThatThrownBy(() -> Write.of(change("1", value))).isInstanceOf(Refusal.class);
     }
@@ -59,6 +61,20 @@ class WriteTest {
 
         assertThat(Documents.toDocument((Map<?, ?>) Documents.toValue(document)))
                 .isEqualTo(document);
+    }
+
+    @Test
+    void keysWithinOneMillisecondStayDifferent() {
+        Object key = Documents.exact(Map.of("a", Instant.EPOCH, "b", Instant.EPOCH.plusNanos(1_000)));
+
+        assertThat(Documents.toBson(key)).isEqualTo(BsonDocument.parse("{a:{$date:0}, b:'1970-01-01T00:00:00.000001Z'}"));
+    }
+
+    @Test
+    void theLargestTimestampSurvivesTheTopic() {
+        var document = new BsonDocument("a", new BsonTimestamp(-1L));
+
+        assertThat(Documents.toBson(Documents.toValue(document))).isEqualTo(document);
     }
 
     @Test

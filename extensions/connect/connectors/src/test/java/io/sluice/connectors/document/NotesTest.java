@@ -1,0 +1,111 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.connectors.document;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.sluice.connectors.Refusal;
+import io.sluice.connectors.Settings;
+import io.sluice.connectors.SourceTable;
+import io.sluice.connectors.TableProblem;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.kafka.common.config.ConfigDef;
+import org.junit.jupiter.api.Test;
+
+class NotesTest {
+    private static final SourceTable EU = new SourceTable("eu.users", "eu.users", "eu", "users");
+    private static final SourceTable US = new SourceTable("us.users", "us.users", "us", "users");
+
+    private final MemoryStore store = new MemoryStore();
+    private final Map<String, String> shown = new HashMap<>();
+
+    @Test
+    void aSecondSourceWaitsAlsoInAnotherTaskAndLeavesTheFirstAlone() {
+        claim(task(), EU);
+
+        assertThatThrownBy(() -> claim(task(), US)).isInstanceOf(TableProblem.class).hasMessageContainingAll("eu.users", "us.users");
+        assertThatThrownBy(() -> claim(task(), new SourceTable(EU.topic(), EU.topic(), "eu", "other"))).hasMessageContaining("own topic");
+        assertThat(task().isOnlySource(EU, "users")).isTrue();
+    }
+
+    @Test
+    void aSettingMergesSources() {
+        claim(task(), EU);
+        claim(task("merge.enabled"), US);
+
+        assertThat(shown).isEmpty();
+        assertThat(task().isOnlySource(EU, "users")).isFalse();
+    }
+
+    @Test
+    void aStoredConnectorOnlyWarns() {
+        claim(task("sluice.user"), EU);
+        claim(task("sluice.user"), US);
+
+        assertThat(shown.values()).singleElement().asString().contains("overwrite each other");
+    }
+
+    @Test
+    void aWarningOutlastsItsTaskUntilItIsDeleted() {
+        task().keepRows(EU, "index users", "it must");
+        Notes next = task();
+        next.reload();
+        assertThat(shown).hasSize(1);
+
+        store.remove(Map.of("kind", "warning"));
+        next.reload();
+
+        assertThat(shown).isEmpty();
+    }
+
+    @Test
+    void withoutItsStoreATaskSaysSoAndRefusesATruncate() {
+        store.allowed = false;
+        Notes task = task();
+        claim(task, EU);
+
+        assertThat(shown).containsOnlyKeys(NoteStore.NAME);
+        assertThat(task.isOnlySource(EU, "users")).isFalse();
+        assertThatThrownBy(() -> claim(task, US)).isInstanceOf(TableProblem.class);
+        assertThatThrownBy(() -> task.keepRows(EU, "index users", "it must")).isInstanceOf(Refusal.class);
+    }
+
+    private Notes task(String... flags) {
+        var values = new HashMap<String, String>();
+        Stream.of(flags).forEach(flag -> values.put(flag, "true"));
+        shown.clear();
+        return new Notes(store, new Settings(DocumentSinkConnector.define(new ConfigDef()), values), (subject, line) -> shown.compute(subject, (same, earlier) -> line));
+    }
+
+    private static void claim(Notes task, SourceTable source) {
+        task.claim(source, "users", false, "Rename one");
+    }
+
+    private static final class MemoryStore implements NoteStore {
+        private final Set<Note> notes = new HashSet<>();
+        private boolean allowed = true;
+
+        @Override
+        public boolean add(Note note) {
+            if (allowed) {
+                notes.add(note);
+            }
+            return allowed;
+        }
+
+        @Override
+        public List<Note> find(Map<String, String> values) {
+            return notes.stream().filter(note -> values.keySet().stream().allMatch(name -> note.text(name).equals(values.get(name)))).toList();
+        }
+
+        @Override
+        public void remove(Map<String, String> values) {
+            find(values).forEach(notes::remove);
+        }
+    }
+}
