@@ -75,6 +75,15 @@ class LoginSettingsTest {
         assertThat(LoginSettings.strict(sink, sink)).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"MongoSink", "io.sluice.connectors.elasticsearch.ElasticsearchSinkConnector"})
+    void onlyANewSinkForDocumentsIsStrict(String type) {
+        Map<String, String> sink = Map.of("connector.class", type);
+
+        assertThat(LoginSettings.strict(sink, Map.of())).containsOnlyKeys("sluice.strict");
+        assertThat(LoginSettings.strict(sink, sink)).isEmpty();
+    }
+
     @Test
     void aJdbcSinkKeepsTheNameOfItsStoredOffsets() {
         Map<String, String> sink = Map.of("connector.class", "io.sluice.connectors.jdbc.JdbcSinkConnector");
