@@ -22,6 +22,8 @@ record Announcements(Collection<String> ofSource, Collection<String> ofSink, Map
             "dimensions", Pattern.compile("^(\\{\\{|\\[)"),
             "an array with NaN", Pattern.compile("NaN|Infinity"),
             "an array with a NULL", Pattern.compile("NULL"),
+            "the year 0000", Pattern.compile("^0$"),
+            "a fraction may change", Pattern.compile("\\d[.e]\\d|base64:"),
             "zero month", Pattern.compile("-00"));
 
     boolean refuses(Table table, String key) {
