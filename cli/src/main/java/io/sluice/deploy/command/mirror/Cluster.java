@@ -200,16 +200,18 @@ final class Cluster implements AutoCloseable {
         return records;
     }
 
-    /** The partitions that have no record with the content of the given one. */
-    Set<TopicPartition> lacking(Map<TopicPartition, Fingerprint> records) {
+    /** The partitions that have no record with the content of the given one among so many last offsets. */
+    Set<TopicPartition> lacking(Map<TopicPartition, Fingerprint> records, long lastOffsets) {
         // A mirror's position can become visible before the records of the same transaction.
         IsolationLevel isolation = IsolationLevel.READ_UNCOMMITTED;
         Set<TopicPartition> lacking = new HashSet<>(records.keySet());
         Map<TopicPartition, Long> from =
                 offsets(lacking, partition -> OffsetSpec.forTimestamp(records.get(partition).timestamp()), isolation);
         from.values().removeIf(offset -> offset < 0);
+        Map<TopicPartition, Long> ends = ends(from.keySet());
+        from.replaceAll((partition, offset) -> Math.max(offset, ends.get(partition) - lastOffsets));
         MessageDigest digest = Fingerprint.digest();
-        read(isolation, from, ends(from.keySet()), record -> {
+        read(isolation, from, ends, record -> {
             TopicPartition partition = partitionOf(record);
             Fingerprint wanted = records.get(partition);
             if (record.timestamp() == wanted.timestamp() && Fingerprint.of(record, digest).content() == wanted.content()) {

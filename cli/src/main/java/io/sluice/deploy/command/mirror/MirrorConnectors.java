@@ -103,9 +103,10 @@ record MirrorConnectors(ConnectClient client, String name) {
 
     /** Of the source's partitions from which a record is copied. */
     Map<TopicPartition, StoredPosition> positions() {
+        boolean transforms = transforms();
         Map<TopicPartition, StoredPosition> positions = new HashMap<>();
         for (JsonNode position : client.get(records() + "/offsets").path("offsets")) {
-            positions.put(partitionOf(position), StoredPosition.of(position.path("offset")));
+            positions.put(partitionOf(position), StoredPosition.of(position.path("offset"), transforms));
         }
         return positions;
     }

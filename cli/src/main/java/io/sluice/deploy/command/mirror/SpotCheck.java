@@ -16,6 +16,9 @@ record SpotCheck(Survey survey, Cluster source, Cluster here) {
     /** Retention goes by the clocks of the nodes, and goes on during the check. */
     private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(10);
 
+    /** A search by time reads the whole copy if an early record has a late timestamp, so the end is tried first. */
+    private static final long TAIL_OFFSETS = 10_000;
+
     /** The partitions of the source whose copies lack such a record. */
     Set<TopicPartition> cut() {
         Set<String> damaged = new Integrity(survey).damaged();
@@ -31,8 +34,8 @@ record SpotCheck(Survey survey, Cluster source, Cluster here) {
                 }
             }
         });
-        Set<TopicPartition> cut = new HashSet<>(lacking(firsts, firsts.keySet()));
-        cut.addAll(lacking(lasts, firsts.keySet()));
+        Set<TopicPartition> cut = new HashSet<>(lacking(firsts, firsts.keySet(), false));
+        cut.addAll(lacking(lasts, firsts.keySet(), true));
         return cut;
     }
 
@@ -47,19 +50,21 @@ record SpotCheck(Survey survey, Cluster source, Cluster here) {
     }
 
     /** @param trimmed the partitions whose copies no longer begin at 0 */
-    private Set<TopicPartition> lacking(Map<TopicPartition, Long> offsets, Set<TopicPartition> trimmed) {
+    private Set<TopicPartition> lacking(Map<TopicPartition, Long> offsets, Set<TopicPartition> trimmed, boolean isLast) {
         Map<TopicPartition, Long> ends = new HashMap<>(offsets);
         ends.replaceAll((partition, unused) -> survey.progress().get(partition).lastCopied() + 1);
         Map<TopicPartition, Fingerprint> records = source.firstRecords(offsets, ends);
         Map<TopicPartition, Fingerprint> expected = new HashMap<>();
         records.forEach((partition, record) -> {
             Duration age = CLOCK_TOLERANCE.plusMillis(System.currentTimeMillis() - record.timestamp());
-            // A record without a timestamp gets one in the copy.
-            if (record.timestamp() >= 0 && !(trimmed.contains(partition) && copy(partition).mayHaveExpired(age))) {
+            if (copy(partition).keepsTimestamp(record.timestamp()) && !(trimmed.contains(partition) && copy(partition).mayHaveExpired(age))) {
                 expected.put(survey.mirror().copyOf(partition), record);
             }
         });
-        Set<TopicPartition> lacking = here.lacking(expected);
+        if (isLast) {
+            expected.keySet().retainAll(here.lacking(expected, TAIL_OFFSETS));
+        }
+        Set<TopicPartition> lacking = here.lacking(expected, Long.MAX_VALUE);
         records.keySet().removeIf(partition -> !lacking.contains(survey.mirror().copyOf(partition)));
         Map<TopicPartition, Log> logs = source.stableLogs(records.keySet());
         records.entrySet()

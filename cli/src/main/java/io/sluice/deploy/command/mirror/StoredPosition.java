@@ -12,17 +12,19 @@ import com.fasterxml.jackson.databind.JsonNode;
  * @param isIdentified whether all copied records are known to be from the topic with {@code sourceId}
  * @param isRewound whether the source's offsets have gone back
  * @param missed how many offsets the source has deleted before the mirror read them
+ * @param isTransformed whether the mirror has transformations, which may send the records to another topic
  */
 record StoredPosition(
-        long lastCopied, String sourceId, String copyId, boolean isIdentified, boolean isRewound, long missed) {
-    static StoredPosition of(JsonNode offset) {
+        long lastCopied, String sourceId, String copyId, boolean isIdentified, boolean isRewound, long missed, boolean isTransformed) {
+    static StoredPosition of(JsonNode offset, boolean isTransformed) {
         return new StoredPosition(
                 offset.path("offset").asLong(-1),
                 offset.path("sourceId").asText(null),
                 offset.path("copyId").asText(null),
                 offset.has("sourceId") && !offset.path("unidentified").asBoolean(),
                 offset.path("rewound").asBoolean(),
-                offset.path("missed").asLong());
+                offset.path("missed").asLong(),
+                isTransformed);
     }
 
     boolean isOfDeletedSource(Topic source) {
@@ -32,7 +34,7 @@ record StoredPosition(
     /** @param copy null if there is none */
     boolean isOfDeletedCopy(Topic copy, long copyEnd) {
         return copy == null
-                || (lastCopied >= 0 && copyEnd == 0)
+                || (lastCopied >= 0 && copyEnd == 0 && !isTransformed)
                 || (copyId != null && !copyId.equals(copy.id().toString()));
     }
 }

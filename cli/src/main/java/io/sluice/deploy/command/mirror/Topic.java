@@ -69,6 +69,11 @@ record Topic(
         return expires() && (bytes >= 0 || (millis >= 0 && age.toMillis() >= millis));
     }
 
+    /** Whether a record with this timestamp is stored with the same one. A record without one gets one. */
+    boolean keepsTimestamp(long timestamp) {
+        return timestamp >= 0 && !"LogAppendTime".equals(settings.get("message.timestamp.type"));
+    }
+
     boolean compacts() {
         return settings.getOrDefault("cleanup.policy", "").contains("compact");
     }

@@ -106,9 +106,17 @@ class ConditionsTest {
 
     @Test
     void aSourceWithoutIdsHasLostAPartition() {
-        positions = Map.of(new TopicPartition("orders", 1), new StoredPosition(5, null, null, false, false, 0));
+        positions = Map.of(new TopicPartition("orders", 1), new StoredPosition(5, null, null, false, false, 0, false));
 
         assertThat(unmet()).containsExactly("topics that were deleted and created again in the source" + REMEDY);
+    }
+
+    @Test
+    void anEmptyCopyIsNotDamagedIfItsRecordsMayGoElsewhere() {
+        positions = Map.of(PARTITION, new StoredPosition(99, ID, ID, true, false, 0, true));
+        progress = new Survey.Progress(0, 352, 352, 99, OptionalLong.empty(), 0);
+
+        assertThat(new Integrity(survey()).faults()).isEmpty();
     }
 
     @Test
@@ -176,7 +184,7 @@ class ConditionsTest {
 
     private static Map<TopicPartition, StoredPosition> position(
             String sourceId, String copyId, boolean isRewound, long missed) {
-        return Map.of(PARTITION, new StoredPosition(99, sourceId, copyId, sourceId != null, isRewound, missed));
+        return Map.of(PARTITION, new StoredPosition(99, sourceId, copyId, sourceId != null, isRewound, missed, false));
     }
 
     private List<String> unmet() {

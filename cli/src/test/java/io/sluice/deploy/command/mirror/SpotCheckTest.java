@@ -9,6 +9,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class SpotCheckTest {
     @ParameterizedTest
+    @CsvSource({"CreateTime,0,true", "CreateTime,-1,false", "LogAppendTime,5,false"})
+    void onlyARecordThatKeepsItsTimestampCanBeFound(String type, long timestamp, boolean isKept) {
+        Topic copy = Topics.orders(1, 1, "message.timestamp.type=" + type);
+
+        assertThat(copy.keepsTimestamp(timestamp)).isEqualTo(isKept);
+    }
+
+    @ParameterizedTest
     @CsvSource({"0,true", "1,false", "2,false", "3,true"})
     void compactionExcusesOnlyReplacedRecordsAndTombstones(long offset, boolean isExcused) {
         Log log = ListLog.of(1, 2, 1, -3);

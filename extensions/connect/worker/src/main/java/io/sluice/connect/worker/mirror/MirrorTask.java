@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.mirror.MirrorSourceConfig;
 import org.apache.kafka.connect.mirror.MirrorSourceTask;
 import org.apache.kafka.connect.mirror.MirrorUtils;
@@ -132,6 +133,10 @@ public final class MirrorTask extends SourceTask {
     }
 
     private void reopen() {
+        if (reader != null && !settings.getOrDefault("transaction.boundary", "poll").equalsIgnoreCase("poll")) {
+            // The stored positions lack the open transaction, whose records would be copied twice. Failing aborts it.
+            throw new ConnectException("A topic of the mirror was created or deleted. Restart the task");
+        }
         stopReader();
         positions.clear();
         String alias = settings.get("source.cluster.alias");
