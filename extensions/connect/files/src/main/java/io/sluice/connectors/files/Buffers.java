@@ -95,8 +95,7 @@ final class Buffers {
     void add(TopicPartition partition, Line line) {
         Buffer buffer = buffers.get(partition);
         if (line.offset() < buffer.nextOffset) {
-            throw buffer.files.otherHistory("The offsets of " + partition + " went back from " + buffer.nextOffset
-                    + " to " + line.offset() + ", so the topic was created again or has lost records");
+            throw buffer.files.markRewound();
         }
         if (buffer.lines.isEmpty()) {
             deadlinesMs.putIfAbsent(buffer, clockMs.getAsLong() + intervalMs);

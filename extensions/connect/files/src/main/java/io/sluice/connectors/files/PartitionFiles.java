@@ -36,6 +36,9 @@ record PartitionFiles(ObjectStore store, TopicPartition partition, String topicI
     /** Keeps a commit short if timestamps are scattered. The other lines go into the next one. */
     static final int FILES_PER_COMMIT_MAX = 256;
 
+    /** Takes the place of the topic's id in the checkpoint of a partition whose offsets went back. */
+    private static final String REWOUND = "rewound";
+
     private static final int CONFLICTS_MAX = 20;
     private static final DateTimeFormatter HOUR =
             DateTimeFormatter.ofPattern("'dt='uuuu-MM-dd'/hour='HH", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -62,13 +65,34 @@ record PartitionFiles(ObjectStore store, TopicPartition partition, String topicI
     }
 
     void requireTopic(String id) {
-        if (!topicId.equals(id)) {
+        if (REWOUND.equals(id)) {
+            throw rewound();
+        } else if (!topicId.equals(id)) {
             throw otherHistory(
                     "The topic " + partition.topic() + " was created again, or its files are from another cluster");
         }
     }
 
-    ConnectException otherHistory(String reason) {
+    /** Returns the failure, which later tasks repeat. They would skip the new records that have stored offsets. */
+    ConnectException markRewound() {
+        ConnectException failure = rewound();
+        try {
+            Stored last = publish(load());
+            if (topicId.equals(last.checkpoint().topicId())) {
+                replace(new Checkpoint(REWOUND, last.checkpoint().nextOffset(), Map.of()), last.version());
+            }
+        } catch (IOException e) {
+            failure.addSuppressed(e);
+        }
+        return failure;
+    }
+
+    private ConnectException rewound() {
+        return otherHistory(
+                "The offsets of " + partition + " went back, so the topic was created again or has lost records");
+    }
+
+    private ConnectException otherHistory(String reason) {
         return new ConnectException("%s. Delete the connector, move %s out of %s, and create the connector again"
                 .formatted(reason, folder(), store));
     }

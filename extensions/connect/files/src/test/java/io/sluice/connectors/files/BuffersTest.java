@@ -112,12 +112,14 @@ class BuffersTest {
     }
 
     @Test
-    void offsetsThatGoBackFailTheTask() throws IOException {
+    void offsetsThatGoBackFailTheTaskAndItsSuccessors() throws IOException {
         Buffers buffers = started(1);
         buffers.add(FIRST, StoredLines.line(5, 0));
+        flushLater(buffers);
 
         assertThatThrownBy(() -> buffers.add(FIRST, StoredLines.line(0, 0)))
-                .hasMessageContaining("t-0 went back from 6 to 0");
+                .hasMessageContaining("t-0 went back");
+        assertThatThrownBy(() -> started(1)).hasMessageContaining("t-0 went back");
     }
 
     @Test
