@@ -2,6 +2,7 @@
 package io.sluice.system.connect.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.sluice.system.connect.ConnectNode;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
@@ -87,6 +89,8 @@ final class Seeds {
     }
 
     private void start(Pipeline pipeline) {
+        // At the default level, a new name for a NOT NULL column stops the source until the user allows that schema.
+        await().until(() -> node.send("PUT", "/config", Map.of("compatibility", "NONE")), response -> response.status() != 503).ok();
         List<String> rows = histories.stream().flatMap(history -> history.snapshot().stream()).toList();
         script.addAll(rows);
         pipeline.write(rows);
