@@ -40,6 +40,9 @@ record DocumentValue(String type, boolean typed) {
         if (stored.isNull()) {
             // A decimal of a schema cannot hold these. They stop a source that has the default settings.
             return type.matches("(numeric|price).*") && sent.asText().matches("(?i)nan|.*infinity");
+        } else if (sent.asText().startsWith("[Ljava.")) {
+            // Each source sends its own address for an inner array. The check of the source names such columns.
+            return stored.asText().startsWith("[Ljava.");
         } else if (stored.has("$date")) {
             JsonNode date = stored.get("$date");
             long millis = date.isTextual() ? Instant.parse(date.asText()).toEpochMilli() : date.get("$numberLong").asLong();

@@ -107,7 +107,8 @@ class DocumentValuesIT {
             String column = row.type().name();
             if (refused.contains(id)) {
                 System.out.println(sink + " refuses " + row.value());
-                if (row.value().equals(row.type().ordinary())) {
+                // With a schema, 70 bits are a number that no dynamic mapping takes.
+                if (row.value().equals(row.type().ordinary()) && !row.type().sql().startsWith("bit(70)")) {
                     differences.add(sink + " refuses the ordinary " + row.value());
                 }
             } else {
@@ -115,7 +116,6 @@ class DocumentValuesIT {
                 JsonNode expected = sent.getOrDefault(id, ConnectNode.JSON.missingNode()).path(column);
                 if (!new DocumentValue(row.type().sql(), sink.endsWith("avro")).matches(expected, stored)) {
                     differences.add("%s has %.80s instead of %.80s for %s".formatted(sink, stored, expected, row.value()));
-                    System.out.println(differences.get(differences.size() - 1));
                 }
             }
         }
