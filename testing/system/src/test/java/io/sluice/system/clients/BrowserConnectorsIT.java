@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("browser")
 @Timeout(420)
 class BrowserConnectorsIT {
-    private static final int CHECKS = 16;
+    private static final int CHECKS = 17;
 
     @Test
     void aConnectorIsCreatedBrokenRepairedAndDeleted(@TempDir Path data, @TempDir Path output) throws Exception {
