@@ -8,9 +8,11 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -35,7 +37,11 @@ import org.slf4j.LoggerFactory;
 final class CheckedTask extends SourceTask {
     private static final Logger LOG = LoggerFactory.getLogger(CheckedTask.class);
     private static final long WRITERS_INTERVAL_MS = 500;
+    private static final long RECONNECT_INTERVAL_MS = 1000;
     private static final int SNAPSHOT_ATTEMPTS_MAX = 3;
+
+    /** The SQL states of a PostgreSQL that does not answer, is starting or stopping, or has too many clients. */
+    private static final Set<String> UNAVAILABLE = Set.of("08001", "57P03", "53300");
 
     private final Supplier<SourceTask> tasks;
     private final SourceTask stream;
@@ -48,6 +54,7 @@ final class CheckedTask extends SourceTask {
     private List<Table> added = List.of();
     private AddedSnapshot snapshot;
     private Coverage afterSnapshot;
+    private boolean isPrepared;
     private boolean isInFirstSnapshot;
     private int failedSnapshots;
     private volatile boolean isStreaming;
@@ -69,17 +76,32 @@ final class CheckedTask extends SourceTask {
         settings = new DebeziumSettings(given);
         forDebezium.putAll(given);
         // A vendor's connector may use Debezium's task with a database that the check does not know.
-        if (settings.isDebezium()) {
-            try (SourceDatabase database = open()) {
-                prepare(database);
-            } catch (SQLException e) {
-                throw new ConnectException("The tables could not be checked and published: " + e.getMessage(), e);
-            }
-        }
-        if (snapshot == null && writers.isEmpty()) {
+        isPrepared = !settings.isDebezium() || tryToPrepare();
+        if (!isPrepared) {
+            LOG.warn("The database of {} accepts no connection; the task waits for it", settings.name());
+            monitor.refresh(settings.name());
+        } else if (snapshot == null && writers.isEmpty()) {
             startStream();
         }
+    }
+
+    /** Like Debezium's task, this one outlasts an outage, because the restart of a failed task can take minutes. */
+    private boolean tryToPrepare() {
+        try (SourceDatabase database = open()) {
+            prepare(database);
+        } catch (SQLException e) {
+            if (isUnavailable(e)) {
+                return false;
+            }
+            throw new ConnectException("The tables could not be checked and published: " + e.getMessage(), e);
+        }
         monitor.refresh(settings.name());
+        return true;
+    }
+
+    private static boolean isUnavailable(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .anyMatch(cause -> cause instanceof SQLException sql && UNAVAILABLE.contains(String.valueOf(sql.getSQLState())));
     }
 
     private void prepare(SourceDatabase database) throws SQLException {
@@ -152,7 +174,7 @@ final class CheckedTask extends SourceTask {
             return records;
         } catch (RetriableException e) {
             // Debezium would repeat a snapshot for ever after any SQL error, while its task seems to run.
-            if ((isInFirstSnapshot || !isStreaming) && ++failedSnapshots >= SNAPSHOT_ATTEMPTS_MAX) {
+            if ((isInFirstSnapshot || !isStreaming) && !isUnavailable(e) && ++failedSnapshots >= SNAPSHOT_ATTEMPTS_MAX) {
                 throw new ConnectException("The snapshot has failed " + failedSnapshots + " times", e);
             }
             throw e;
@@ -161,7 +183,11 @@ final class CheckedTask extends SourceTask {
 
     private List<SourceRecord> nextRecords() throws InterruptedException {
         if (!isStreaming) {
-            if (!haveWritersEnded()) {
+            if (!isPrepared) {
+                Utils.sleep(RECONNECT_INTERVAL_MS);
+                isPrepared = tryToPrepare();
+                return List.of();
+            } else if (!haveWritersEnded()) {
                 return List.of();
             } else if (snapshot != null && !snapshot.hasEnded()) {
                 return snapshot.poll(context);

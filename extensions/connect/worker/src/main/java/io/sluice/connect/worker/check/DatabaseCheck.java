@@ -154,10 +154,16 @@ final class DatabaseCheck {
         }
     }
 
-    private void checkColumns(SourceDatabase database, Predicate<Table> which, Refuses refuses) throws SQLException {
+    private void checkColumns(SourceDatabase database, Predicate<Table> which, Refuses refuses) {
         List<String> tables = plan.copied().stream().filter(which).map(Table::name).toList();
-        if (!tables.isEmpty()) {
+        if (tables.isEmpty()) {
+            return;
+        }
+        try {
             database.checkColumns(tables).forEach(found -> add(found.refuses() ? refuses : Refuses.NEVER, found.line()));
+        } catch (SQLException e) {
+            // A task does not need this check, so its failure must not lock the settings of a running source.
+            add(refuses, notChecked(e));
         }
     }
 

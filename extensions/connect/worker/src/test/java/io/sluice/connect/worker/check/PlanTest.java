@@ -4,6 +4,9 @@ package io.sluice.connect.worker.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.connect.worker.check.Table.Trait;
+import io.sluice.connect.worker.check.column.ColumnCheck;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -124,6 +127,25 @@ class PlanTest {
         check.checkAdded(() -> true);
 
         assertThat(check.warnings()).singleElement().asString().startsWith("no snapshot is taken of s.fresh,");
+    }
+
+    @Test
+    void aStoredSourceCanBeChangedAlthoughItsColumnsCannotBeChecked() throws SQLException {
+        record HiddenColumns(Connection connection, Plan plan) implements SourceDatabase {
+            @Override
+            public List<ColumnCheck.Finding> checkColumns(List<String> tables) throws SQLException {
+                throw new SQLException("permission denied");
+            }
+        }
+        var database = new HiddenColumns(null, plan(settings(), OWN, OLD));
+        var stored = new DatabaseCheck(settings(), Optional.of(settings()), database.plan());
+        var created = new DatabaseCheck(settings("sluice.check=true"), Optional.empty(), database.plan());
+
+        stored.examine(database);
+        created.examine(database);
+
+        assertThat(stored.problems()).isEmpty();
+        assertThat(stored.warnings()).hasSize(1).isEqualTo(created.problems());
     }
 
     private static Table table(String name, String parent, Trait... traits) {
