@@ -148,6 +148,9 @@ final class CheckedTask extends SourceTask {
         if (settings.isPostgres()) {
             forDebezium.put(DebeziumSettings.PUBLICATION_MODE, "disabled");
         }
+        if (settings.failsAtTruncate()) {
+            forDebezium.put("skipped.operations", "t");
+        }
         if (!plan.leftOut().isEmpty()) {
             List<Table> read = plan.tables().stream()
                     .filter(settings.tableFilter().and(settings.snapshotFilter()))

@@ -148,6 +148,16 @@ class PlanTest {
         assertThat(stored.warnings()).hasSize(1).isEqualTo(created.problems());
     }
 
+    @Test
+    void onlyAnOutboxRouterThatGetsAllRecordsFailsAtTruncate() {
+        String router = "transforms.b.type=io.debezium.transforms.outbox.EventRouter";
+        String none = "skipped.operations=none";
+
+        assertThat(settings(none, router, "transforms=a, b").failsAtTruncate()).isTrue();
+        assertThat(settings(none, router, "transforms=a").failsAtTruncate()).isFalse();
+        assertThat(settings(none, router, "transforms=b", "transforms.b.predicate=p").failsAtTruncate()).isFalse();
+    }
+
     private static Table table(String name, String parent, Trait... traits) {
         return new Table("s", "s." + name, "s." + name, parent, Set.of(traits));
     }
