@@ -88,7 +88,7 @@ public record ConverterCheck(Class<?> converter, String setting, Map<String, ?> 
                     ? Optional.empty()
                     : unsupported("supports only " + whole + "=" + allowed.get(0) + (source ? " in a source" : " in a sink"));
         } else if (converter == SchemaConverter.class) {
-            return obeyed && !ConverterSettings.definition().names().contains(name)
+            return obeyed && !ConverterSettings.definition().names().contains(name) && !isDefault(name, value)
                     ? Optional.of("SchemaConverter does not read " + whole + ". Remove it, or set " + setting
                             + " to AvroConverter or JsonSchemaConverter.")
                     : Optional.empty();
@@ -96,6 +96,10 @@ public record ConverterCheck(Class<?> converter, String setting, Map<String, ?> 
         return obeyed || WITHOUT_EFFECT.contains(name) || (source ? FIXED_IN_SINK : FIXED_IN_SOURCE).containsKey(name)
                 ? Optional.empty()
                 : unsupported("does not support " + whole);
+    }
+
+    private static boolean isDefault(String name, String value) {
+        return value.equalsIgnoreCase(String.valueOf(ConverterSettings.withConfluents().defaultValues().get(name)));
     }
 
     private static Optional<String> unsupported(String problem) {

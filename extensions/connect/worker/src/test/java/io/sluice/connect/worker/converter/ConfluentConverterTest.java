@@ -161,6 +161,8 @@ class ConfluentConverterTest {
         assertThat(registry.schemas).hasSize(1);
         assertThat(new ConverterCheck(SchemaConverter.class, "key.converter", Map.of(REGISTER, "false")).refusals(true))
                 .containsOnlyKeys("key.converter." + REGISTER);
+        assertThat(new ConverterCheck(SchemaConverter.class, "key.converter", Map.of(REGISTER, "true")).refusals(true))
+                .isEmpty();
     }
 
     /** Checks that the values come back, and returns the id of their schema. */
