@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigDef;
@@ -107,6 +108,11 @@ public final class JdbcSinkTask extends RedeliveringTask {
         } catch (SQLException e) {
             throw SqlErrors.failure(e);
         }
+    }
+
+    @Override
+    protected Set<String> mergedTopics() {
+        return tables.mergedTopics();
     }
 
     @Override

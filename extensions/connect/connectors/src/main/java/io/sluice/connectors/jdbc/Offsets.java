@@ -37,6 +37,9 @@ final class Offsets {
     private static final String ID = "#id";
     private static final String ROW = " WHERE connector = ? AND topic = ? AND topic_partition = ?";
 
+    /** The row with the progress of a redelivery. No group has it, so a reset leaves it. */
+    private static final String REDELIVERY = "dead-letters\\.[\\w-]{22}";
+
     /** All tasks lock rows in this order, so they cannot deadlock. */
     private static final Comparator<TopicPartition> ORDER =
             Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition);
@@ -150,7 +153,7 @@ final class Offsets {
                 delete.executeUpdate();
             }
         }
-        boolean noneLeft = read(database).values().stream().allMatch(offset -> offset == 0);
+        boolean noneLeft = read(database).entrySet().stream().allMatch(row -> row.getValue() == 0 || row.getKey().topic().matches(REDELIVERY));
         database.connection().commit();
         return noneLeft;
     }

@@ -54,6 +54,14 @@ final class Routes {
         return select("target = ? AND NOT (connector = ? AND id = ?)", target.toString(), connector, id(source));
     }
 
+    /** The topics of this connector's other routes to the table. */
+    List<String> otherTopics(SourceTable source, TableName target) throws SQLException {
+        return others(source, target).stream()
+                .filter(other -> other.connector().equals(connector))
+                .map(other -> other.source().topic())
+                .toList();
+    }
+
     /** A different source of this table. Another connector may well have the same rows in another topic. */
     Optional<Route> rival(SourceTable source, TableName target) throws SQLException {
         return others(source, target).stream()

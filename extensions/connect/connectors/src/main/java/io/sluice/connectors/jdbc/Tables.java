@@ -52,6 +52,7 @@ final class Tables {
     private final Set<List<Object>> accepted = new HashSet<>();
 
     private final List<Misfit> misfits = new ArrayList<>();
+    private final Set<String> mergedTopics = new HashSet<>();
     private SinkRecord planning;
 
     Tables(Evolution evolution, TopicIds topics) {
@@ -90,6 +91,9 @@ final class Tables {
         Target target = targets.get(source);
         if (target == null || (change.row() != null && !target.takesRows)) {
             target = load(source, change);
+            if (target.table != null) {
+                mergedTopics.addAll(routes.otherTopics(source, target.table.name()));
+            }
             // The database would end a transaction that stays open while the topics are read.
             database.connection().commit();
         }
@@ -105,6 +109,10 @@ final class Tables {
                 target.table.name().toString(),
                 onlyAdds ? null : target.table.keyOf(change),
                 isWhole ? null : Set.copyOf(change.row().keySet()));
+    }
+
+    Set<String> mergedTopics() {
+        return mergedTopics;
     }
 
     /** The record at which {@link #plan(Batch)} has thrown, or null. */

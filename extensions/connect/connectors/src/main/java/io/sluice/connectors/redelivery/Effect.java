@@ -1,14 +1,25 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.connectors.redelivery;
 
+import io.sluice.connectors.Change;
+
 /** What a record would do to the target, with the sink's present settings. */
 sealed interface Effect {
-    record Writes(Row row) implements Effect {}
+    record Writes(Row row, Change.Source source) implements Effect {}
 
-    record Truncates(String table) implements Effect {}
+    record Truncates(String table, Change.Source source) implements Effect {}
 
     /** A transformation or a setting leaves the record out. */
     record Nothing() implements Effect {}
 
     record Unreadable(String reason) implements Effect {}
+
+    static Effect of(Change change, Row row) {
+        if (change.isTruncate()) {
+            return new Truncates(row.table(), change.source());
+        }
+        // An update without its large values replaces no earlier change, even in a sink that writes whole documents.
+        boolean partial = row.fields() == null && !change.unavailable().isEmpty();
+        return new Writes(partial ? new Row(row.table(), row.key(), change.row().keySet()) : row, change.source());
+    }
 }

@@ -57,7 +57,7 @@ final class History {
     private long spareBytes;
 
     /**
-     * @param positions where the sink continues
+     * @param positions where the sink continues; it must be complete before the first {@link #add}
      * @param spareBytes the memory for later partial updates
      */
     History(
@@ -75,6 +75,7 @@ final class History {
             ahead.computeIfAbsent(letter.id().partition(), added -> new PriorityQueue<>(order)).add(letter);
             if (effect instanceof Effect.Writes writes) {
                 last.put(writes.row().table(), Map.of());
+                last.put(truncationOf(writes), Map.of());
                 if (writes.row().key() != null) {
                     last.put(writes.row().whole(), Map.of());
                     last.put(letter.id().key(), Map.of());
@@ -106,6 +107,7 @@ final class History {
             see(writes.row().whole(), id, record.timestamp());
         } else if (effect instanceof Effect.Truncates truncates) {
             see(truncates.table(), id, record.timestamp());
+            see(truncates, id, record.timestamp());
         } else if (effect instanceof Effect.Unreadable && same == null) {
             see(id.key(), id, record.timestamp());
         }
@@ -132,10 +134,11 @@ final class History {
             return new Keep("a late TRUNCATE would delete newer rows of " + truncates.table()
                     + "; remove the older rows yourself, and dismiss it");
         }
-        return effect instanceof Effect.Writes writes ? decide(letter, writes.row(), force) : Drop.SUPERSEDED;
+        return effect instanceof Effect.Writes writes ? decide(letter, writes, force) : Drop.SUPERSEDED;
     }
 
-    private Decision decide(Letter letter, Row row, boolean force) {
+    private Decision decide(Letter letter, Effect.Writes writes, boolean force) {
+        Row row = writes.row();
         List<Letter> changes = row.key() == null
                 ? List.of(letter)
                 : chains.getOrDefault(row.whole(), List.of()).stream()
@@ -143,7 +146,7 @@ final class History {
                         .filter(change -> isNeighbour(change, letter))
                         .dropWhile(change -> !change.equals(letter))
                         .toList();
-        if (changes.isEmpty() || follows(row.table(), letter)) {
+        if (changes.isEmpty() || follows(truncationOf(writes), letter)) {
             return Drop.SUPERSEDED;
         } else if (overflown.contains(row.whole())) {
             return new Keep("the later updates of its row in " + row.table() + " did not fit into memory; try again");
@@ -160,7 +163,9 @@ final class History {
         if (!found.contains(letter)) {
             return "a newer row, because the topic no longer has this record (expired, compacted or created again)";
         } else if (followsElsewhere(row.whole(), letter) || followsElsewhere(row.table(), letter)) {
-            return "a newer row, because another partition has changed it too";
+            return "a newer row, because another partition or topic has changed it too";
+        } else if (follows(row.table(), letter)) {
+            return "been emptied since, by the TRUNCATE of another source table";
         } else if (row.key() != null && follows(letter.id().key(), letter)) {
             return "a newer row, because a later record of its key can't be read";
         } else if (row.key() == null && !letter.stage().equals(Letter.BY_TASK)) {
@@ -230,6 +235,10 @@ final class History {
 
     private boolean isPending(Letter.Id id) {
         return id.offset() >= positions.getOrDefault(id.partition(), 0L);
+    }
+
+    private static Effect.Truncates truncationOf(Effect.Writes writes) {
+        return new Effect.Truncates(writes.row().table(), writes.source());
     }
 
     private static boolean isNeighbour(Letter one, Letter other) {

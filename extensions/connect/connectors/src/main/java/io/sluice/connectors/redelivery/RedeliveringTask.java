@@ -6,6 +6,7 @@ import io.sluice.connectors.Change;
 import io.sluice.connectors.Refusal;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -18,6 +19,11 @@ import org.apache.kafka.connect.sink.SinkRecord;
 public abstract class RedeliveringTask extends BatchSinkTask {
     /** Null if the sink ignores the change. It writes nothing, and may throw a {@link Refusal}. */
     protected abstract Row rowOf(Change change);
+
+    /** The topics that share a table with a change that {@link #rowOf} has seen. They may have newer rows too. */
+    protected Set<String> mergedTopics() {
+        return Set.of();
+    }
 
     /**
      * Writes records that the sink has already passed.

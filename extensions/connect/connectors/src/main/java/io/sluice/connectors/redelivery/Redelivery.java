@@ -80,13 +80,14 @@ final class Redelivery {
             offsets.computeIfAbsent(letter.id().partition(), added -> new LongSummaryStatistics())
                     .accept(letter.original().offset());
         }
+        History history = new History(letters, this::effectOf, positions, ROUND_BYTES);
+        since.values().stream().min(Long::compare).ifPresent(first -> task.mergedTopics().forEach(topic -> since.put(topic, first)));
         List<TopicPartition> partitions = since.keySet().stream()
                 .flatMap(topic -> reader.partitions(topic).stream())
                 .toList();
         List<TopicPartition> unknown = partitions.stream().filter(one -> !positions.containsKey(one)).toList();
         task.open(unknown);
         unknown.forEach(one -> positions.put(one, offsetsInTarget.containsKey(one) ? offsetsInTarget.get(one) : reader.committed(one)));
-        History history = new History(letters, this::effectOf, positions, ROUND_BYTES);
         for (TopicPartition partition : partitions) {
             LongSummaryStatistics own = offsets.getOrDefault(partition, new LongSummaryStatistics());
             long from = Math.min(own.getMin(), reader.firstSince(partition, since.get(partition.topic())));
@@ -106,10 +107,7 @@ final class Redelivery {
         try {
             Change change = record == null ? null : Change.of(record);
             Row row = change == null ? null : task.rowOf(change);
-            if (row == null) {
-                return new Effect.Nothing();
-            }
-            return change.isTruncate() ? new Effect.Truncates(row.table()) : new Effect.Writes(row);
+            return row == null ? new Effect.Nothing() : Effect.of(change, row);
         } catch (Refusal e) {
             return new Effect.Unreadable(e.getMessage());
         }

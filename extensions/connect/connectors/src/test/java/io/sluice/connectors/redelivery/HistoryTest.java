@@ -4,6 +4,7 @@ package io.sluice.connectors.redelivery;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.connectors.Change;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A record is written {@code KEY:FIELDS}, with one letter for each field, and {@code *} for a whole row or a delete. */
 class HistoryTest {
+    private static final Change.Source SOURCE = new Change.Source("", "", "");
     private static final TopicPartition FIRST = new TopicPartition("t", 0);
     private static final TopicPartition SECOND = new TopicPartition("t", 1);
 
@@ -41,6 +43,8 @@ class HistoryTest {
             !:a !:a :a             | 0, 1
             !1:* !:a :truncate !:a | SUPERSEDED, SUPERSEDED, 3
             !:truncate 1:*         | .*late TRUNCATE.*
+            !1:* :truncate-other   | .*TRUNCATE of another source.*
+            !1:* !1:placeholder    | 0 1, 1
             !1:filtered            | SUPERSEDED
             !1:* !1:garbage        | 0, no JSON
             !1:* 1:garbage         | .*later record of its key can't be read.*
@@ -132,11 +136,13 @@ class HistoryTest {
         String key = record.key() == null ? null : new String(record.key(), UTF_8);
         String value = new String(record.value(), UTF_8);
         return switch (value) {
-            case "truncate" -> new Effect.Truncates("stock");
+            case "truncate" -> new Effect.Truncates("stock", SOURCE);
+            case "truncate-other" -> new Effect.Truncates("stock", new Change.Source("shop", "west", "stock"));
+            case "placeholder" -> Effect.of(new Change(null, key, Map.of("a", 1), "", true, List.of("b")), new Row("stock", key, null));
             case "filtered" -> new Effect.Nothing();
             case "garbage" -> new Effect.Unreadable("no JSON");
-            case "*" -> new Effect.Writes(new Row("stock", key, null));
-            default -> new Effect.Writes(new Row("stock", key, Set.copyOf(value.chars().boxed().toList())));
+            case "*" -> new Effect.Writes(new Row("stock", key, null), SOURCE);
+            default -> new Effect.Writes(new Row("stock", key, Set.copyOf(value.chars().boxed().toList())), SOURCE);
         };
     }
 }
