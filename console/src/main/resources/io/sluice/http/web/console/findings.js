@@ -112,10 +112,13 @@ export function connectorFindings({ name, refused, refusals = [], dropped, slot,
 export const refusalLine = ({ topic, records, reason }) =>
   `${plural(records, 'record')}${topic ? ` of ${topic}` : ''}${reason ? `: ${reason}` : ''}`;
 
+/** A source's warnings last as long as its columns, so the verdict would never be healthy. @param {any} connector */
+const withoutAdvice = (connector) => (connector.direction === 'source' ? { ...connector, warnings: [] } : connector);
+
 /** @param {Record<string, any>} facts */
 function copies({ connectors: answer }) {
   /** @type {Finding[]} */
-  const all = answer?.connectors.flatMap(connectorFindings) ?? [];
+  const all = answer?.connectors.map(withoutAdvice).flatMap(connectorFindings) ?? [];
   const mild = all.filter(({ level }) => level !== 'bad');
   const more = mild.length - NAMED_MAX;
   return [
