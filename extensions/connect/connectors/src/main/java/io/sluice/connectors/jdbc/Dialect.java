@@ -63,6 +63,9 @@ sealed interface Dialect permits PostgresDialect, MySqlDialect {
 
     String allowNull(Database database, TableName table, String column) throws SQLException;
 
+    /** The statement that gives a column's enum the label of a refused value. Null if that would not cure the error. */
+    String addLabel(Database database, TableName table, Column column, String value, String error) throws SQLException;
+
     /** Takes a lock of this number, and limits the wait for further locks. */
     void lock(Database database, int number) throws SQLException;
 

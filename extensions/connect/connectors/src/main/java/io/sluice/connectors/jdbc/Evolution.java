@@ -8,6 +8,7 @@ import io.sluice.connectors.SourceTable;
 import io.sluice.connectors.TableProblem;
 import io.sluice.connectors.jdbc.Write.Action;
 import java.sql.SQLException;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -69,6 +70,26 @@ record Evolution(Database database, Options options, Routes routes, Warnings war
                         "The column " + table + "." + column + " is NOT NULL, but the record "
                                 + Change.position(write.change().record()) + " has no value for it",
                         alter(table) + database.dialect().allowNull(database, table, column));
+            }
+        }
+    }
+
+    /** Follows the database's refusal of a value, and waits if the source's enum has got a label. */
+    void explainLabel(Write write, String error) throws SQLException {
+        TableName table = write.shape().table().name();
+        for (int i = 0; options.waitsForValuesOf(write.change()) && i < write.values().size(); i++) {
+            Column column = write.shape().columns().get(i);
+            Object value = write.values().get(i);
+            for (Object item : value instanceof List<?> items ? items : Collections.singletonList(value)) {
+                String statement = column.kind() == Column.Kind.OTHER && item instanceof String label
+                        ? database.dialect().addLabel(database, table, column, label, error)
+                        : null;
+                if (statement != null) {
+                    throw new TableProblem(
+                            "The column " + table + "." + column.name() + " lacks a label of the record "
+                                    + Change.position(write.change().record()) + ". Add or rename it as in the source",
+                            statement);
+                }
             }
         }
     }

@@ -104,6 +104,29 @@ final class MySqlDialect implements Dialect {
         return "MODIFY " + quote(column) + " " + definition.replaceFirst("^((?:[^' ]++|'[^']*+'| )*?) NOT NULL", "$1 NULL");
     }
 
+    @Override
+    public String addLabel(Database database, TableName table, Column column, String value, String error) throws SQLException {
+        String type = withLabels(column.type(), value);
+        if (type == null || !SqlErrors.isAbout(error, column.name())) {
+            return null;
+        }
+        String rest = definition(database, table, column.name()).replaceFirst("^\\w+\\((?:'[^']*+'|,)++\\)", "");
+        return "ALTER TABLE " + table.quoted(this) + " MODIFY " + quote(column.name()) + " " + type + rest;
+    }
+
+    /** Null unless an ENUM or a SET lacks a label. Debezium and the catalog garble some characters, which rules it out. */
+    static String withLabels(String type, String value) {
+        boolean hasLabels = type.startsWith("set(") || (type.startsWith("enum(") && !value.contains(","));
+        if (!hasLabels || type.contains("?") || !value.matches("[^'\"\\\\?]+")) {
+            return null;
+        }
+        String added = Stream.of(value.split(",", -1))
+                .map(label -> "'" + label + "'")
+                .filter(label -> !type.contains(label))
+                .collect(joining(","));
+        return added.isEmpty() ? null : type.substring(0, type.length() - 1) + "," + added + ")";
+    }
+
     /** MODIFY drops every attribute that it does not repeat. */
     private String definition(Database database, TableName table, String column) throws SQLException {
         String start = "  " + quote(column) + " ";

@@ -40,11 +40,18 @@ final class SqlErrors {
     /** MySQL: NULL is not allowed, and there is no default. */
     private static final Set<Integer> NULL_CODES = Set.of(1048, 1364);
 
+    /** MySQL: "Data truncated", which is also its answer to an unknown label. */
+    private static final int TRUNCATED_CODE = 1265;
+
     private SqlErrors() {}
 
     /** PostgreSQL has the same state for policies and sequences, which no right on the table cures. */
     static boolean isDenied(SQLException e) {
         return DENIED_CODES.contains(unwrap(e).getErrorCode()) || reason(e).startsWith("permission denied for table");
+    }
+
+    static boolean mayBeUnknownLabel(SQLException e) {
+        return hasState(unwrap(e), List.of("22P02")) || unwrap(e).getErrorCode() == TRUNCATED_CODE;
     }
 
     static boolean isNullViolation(SQLException e) {

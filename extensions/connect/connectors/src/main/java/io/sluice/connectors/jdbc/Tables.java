@@ -30,6 +30,7 @@ final class Tables {
         private Write.Shape shape;
 
         private Set<String> fields;
+        private Set<?> keyFields;
 
         Target(Table table, boolean takesRows) {
             this.table = table;
@@ -161,13 +162,18 @@ final class Tables {
                 || (accepted.add(List.of(target, List.copyOf(misfits))) && evolution.resolve(target.table, change, misfits));
     }
 
-    /** Returns false if the source's fields have changed, and the table must be read first. */
+    /** Returns false if the source's fields or its key have changed, and the table must be read first. */
     private boolean hasKnownFields(SourceTable source, Target target, Write write) throws SQLException {
-        if (write == null || write.change().isDelete() || write.shape().equals(target.shape)) {
+        if (write == null || write.change().isDelete()) {
+            return true;
+        }
+        Set<?> keyFields = write.change().key() instanceof Map<?, ?> key ? key.keySet() : Set.of();
+        boolean sameKey = keyFields.equals(target.keyFields);
+        if (sameKey && write.shape().equals(target.shape)) {
             return true;
         }
         Set<String> fields = SourceTable.isRelational(write.change()) ? Evolution.fields(write.change()) : null;
-        if (fields != null && !fields.equals(target.fields)) {
+        if (fields != null && !(sameKey && fields.equals(target.fields))) {
             if (!fresh.contains(source)) {
                 return false;
             }
@@ -175,6 +181,7 @@ final class Tables {
             target.fields = fields;
         }
         target.shape = write.shape();
+        target.keyFields = keyFields;
         return true;
     }
 

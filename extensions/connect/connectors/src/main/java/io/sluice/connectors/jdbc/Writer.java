@@ -38,6 +38,8 @@ record Writer(Database database, Batch batch, Evolution evolution) {
             if (writes.size() == 1) {
                 if (SqlErrors.isNullViolation(e)) {
                     evolution.explainNull(writes.get(0), SqlErrors.reason(e));
+                } else if (SqlErrors.mayBeUnknownLabel(e)) {
+                    evolution.explainLabel(writes.get(0), SqlErrors.reason(e));
                 }
                 String table = writes.get(0).shape().table().name().toString();
                 batch.refuse(writes.get(0).change().record(), "table " + table + ": " + SqlErrors.reason(e));
