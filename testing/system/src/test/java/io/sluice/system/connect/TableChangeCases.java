@@ -52,7 +52,6 @@ abstract class TableChangeCases extends JdbcSinkCases {
         expect("SELECT id FROM grows", "3");
     }
 
-    /** Debezium for PostgreSQL reads its offsets when it stops, which waits for the end of the failed transaction. */
     @Test
     @Tag("soak")
     void aSourceSurvivesTruncateInACompactedTopic() throws Exception {
@@ -60,16 +59,30 @@ abstract class TableChangeCases extends JdbcSinkCases {
         sql("shop", "CREATE TABLE packed (id int PRIMARY KEY); INSERT INTO packed VALUES (1)");
         sluice.createTopics(topic);
         compact(topic);
-        sluice.create("packed", "--from", url("shop"), "--tables=packed", "producer.override.transaction.timeout.ms=10000");
+        sluice.create("packed", "--from", url("shop"), "--tables=packed");
         sluice.read(topic, 1);
 
         sql("shop", "TRUNCATE TABLE packed; INSERT INTO packed VALUES (2)");
 
-        sluice.node.awaitTasks("packed", "FAILED");
-        restart("packed");
-        sluice.node.awaitTasks("packed", "RUNNING");
         assertThat(sluice.read(topic, 2).get(1).key()).isEqualTo("{\"id\":2}");
-        expectWarnings("leaves out every TRUNCATE");
+        expectWarnings(topic + " cannot hold a TRUNCATE");
+    }
+
+    @Test
+    void aNewLabelIsWaitedForAndANewKeyIsAnnounced() {
+        sql("copy", isMySql()
+                ? "CREATE TABLE tints (id int PRIMARY KEY, tint enum('red'))"
+                : "CREATE TYPE tint AS ENUM ('red'); CREATE TABLE tints (id int PRIMARY KEY, tint tint)");
+        sluice.createTopics("tints");
+        send("tints", "s.tints", "c", 1, ",'tint':'blue'");
+        createSink("tints", "tints");
+
+        runStatement("tints.tint lacks a label");
+        expect("SELECT * FROM tints", "1|blue");
+
+        String row = "{'id':1,'tint':'red'}";
+        sluice.send("tints", row, "{'op':'c','source':{'connector':'postgresql','schema':'s','table':'tints'},'after':" + row + "}");
+        expectWarnings("tints.tint is in the source's key");
     }
 
     @Test

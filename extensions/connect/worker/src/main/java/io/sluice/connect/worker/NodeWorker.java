@@ -6,6 +6,9 @@ import io.sluice.connect.worker.check.Sources;
 import io.sluice.connect.worker.offset.OffsetsTopicGuard;
 import io.sluice.connect.worker.secret.RedactedDeadLetters;
 import io.sluice.connect.worker.secret.WorkerSecrets;
+import io.sluice.connect.worker.truncate.CleanupPolicies;
+import io.sluice.connect.worker.truncate.CompactedTopics;
+import io.sluice.connect.worker.truncate.TruncateFilter;
 import io.sluice.engine.child.Child;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,7 +70,9 @@ final class NodeWorker {
         String url = server.advertisedUrl().toString();
         DistributedHerder herder = secrets.herder(config, workerId, plugins, policy, url, client);
         Sources sources = ((SourceHost) herder).sources();
-        ((PluginScan.Scanned) plugins).taskFactory = sources::newTask;
+        var truncates = new TruncateFilter(
+                new CleanupPolicies(settings)::isCompacted, new CompactedTopics(herder.connectMetrics().metrics()));
+        ((PluginScan.Scanned) plugins).taskFactory = (type, tasks) -> sources.newTask(type, tasks, truncates);
         new Connect<>(herder, server).start();
         sources.startMonitor();
 

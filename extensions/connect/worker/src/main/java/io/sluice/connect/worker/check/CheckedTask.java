@@ -2,6 +2,7 @@
 package io.sluice.connect.worker.check;
 
 import io.sluice.connect.worker.check.Finding.Refuses;
+import io.sluice.connect.worker.truncate.TruncateFilter;
 import java.sql.SQLException;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -47,6 +48,7 @@ final class CheckedTask extends SourceTask {
     private final SourceTask stream;
     private final CoverageStore store;
     private final SourceMonitor monitor;
+    private final TruncateFilter truncates;
     private final Map<String, String> forDebezium = new HashMap<>();
     private final Set<String> writers = new HashSet<>();
 
@@ -59,11 +61,12 @@ final class CheckedTask extends SourceTask {
     private int failedSnapshots;
     private volatile boolean isStreaming;
 
-    CheckedTask(Supplier<SourceTask> tasks, CoverageStore store, SourceMonitor monitor) {
+    CheckedTask(Supplier<SourceTask> tasks, CoverageStore store, SourceMonitor monitor, TruncateFilter truncates) {
         this.tasks = tasks;
         this.stream = tasks.get();
         this.store = store;
         this.monitor = monitor;
+        this.truncates = truncates;
     }
 
     @Override
@@ -198,7 +201,7 @@ final class CheckedTask extends SourceTask {
             startStream();
         }
         recordSnapshot();
-        return stream.poll();
+        return truncates.apply(forDebezium, stream.poll());
     }
 
     private boolean haveWritersEnded() {

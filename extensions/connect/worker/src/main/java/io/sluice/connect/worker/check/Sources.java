@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.connect.worker.check;
 
+import io.sluice.connect.worker.truncate.TruncateFilter;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -41,9 +42,9 @@ public final class Sources {
     }
 
     /** Returns one of the plugin's own tasks, or a checked one around those of Debezium. */
-    public Task newTask(Class<?> type, Supplier<Task> tasks) {
+    public Task newTask(Class<?> type, Supplier<Task> tasks, TruncateFilter truncates) {
         return TASKS.contains(type.getName())
-                ? new CheckedTask(() -> (SourceTask) tasks.get(), store, monitor)
+                ? new CheckedTask(() -> (SourceTask) tasks.get(), store, monitor, truncates)
                 : tasks.get();
     }
 

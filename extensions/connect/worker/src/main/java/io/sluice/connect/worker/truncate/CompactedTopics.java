@@ -7,13 +7,18 @@ import java.util.regex.Pattern;
 import org.apache.kafka.common.MetricName;
 import org.apache.kafka.common.metrics.Gauge;
 import org.apache.kafka.common.metrics.Metrics;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a source running whose TRUNCATE has met a compacted topic, which refuses a record without a key. The task would
- * fail at it for ever, while its database keeps the log. The worker may not read the settings of topics, so it learns
- * from the first failure. Thread-safe.
+ * fail at it for ever, while its database keeps the log. Where {@link TruncateFilter} cannot see the topic, the worker
+ * learns from the first failure. Thread-safe.
  */
 public final class CompactedTopics {
+    private static final Logger LOG = LoggerFactory.getLogger(CompactedTopics.class);
+    private static final String NOTICES = "sluice-notices";
+    private static final String GROUP = "sluice-truncate";
     private static final String SKIPPED = "skipped.operations";
 
     /** The broker's words, and the producer's for the other records of that batch. */
@@ -30,6 +35,14 @@ public final class CompactedTopics {
         this.metrics = metrics;
     }
 
+    void leftOut(String connector, String topic) {
+        String line = "The compacted topic " + topic + " cannot hold a TRUNCATE, so it and its copies keep the old rows."
+                + " Delete them there. To accept this, set " + SKIPPED + "=t";
+        LOG.warn("{}", line);
+        Gauge<String> warning = (config, now) -> line;
+        metrics.addMetricIfAbsent(metrics.metricName(NOTICES, GROUP, Map.of("connector", connector, "topic", topic)), null, warning);
+    }
+
     /** The settings are null if the connector is gone. */
     public void failed(String connector, Map<String, String> settings, String trace) {
         if (settings != null && sendsTruncate(settings) && REFUSAL.matcher(trace).find()) {
@@ -40,10 +53,12 @@ public final class CompactedTopics {
 
     /** Only a task's settings change, so nothing of this is stored. */
     public Map<String, String> adjust(String connector, Map<String, String> settings) {
-        if (!settings.containsKey("task.class") || metrics.metric(name(connector)) == null) {
+        if (!settings.containsKey("task.class")) {
             return settings;
         } else if (!sendsTruncate(settings)) {
             forget(connector);
+        }
+        if (metrics.metric(name(connector)) == null) {
             return settings;
         }
         Map<String, String> adjusted = new HashMap<>(settings);
@@ -52,7 +67,9 @@ public final class CompactedTopics {
     }
 
     public void forget(String connector) {
-        metrics.removeMetric(name(connector));
+        metrics.metrics().keySet().stream()
+                .filter(name -> name.group().equals(GROUP) && name.tags().get("connector").equals(connector))
+                .forEach(metrics::removeMetric);
     }
 
     private static boolean sendsTruncate(Map<String, String> settings) {
@@ -60,6 +77,6 @@ public final class CompactedTopics {
     }
 
     private MetricName name(String connector) {
-        return metrics.metricName("sluice-notices", "sluice-truncate", Map.of("connector", connector));
+        return metrics.metricName(NOTICES, GROUP, Map.of("connector", connector));
     }
 }
