@@ -3,6 +3,7 @@ package io.sluice.connect.worker.check;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sluice.connect.worker.truncate.TruncateFilter;
 import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.DriverPropertyInfo;
@@ -21,7 +22,7 @@ class CheckedTaskTest {
         // Given: only MySQL's driver can be replaced, and the inner task never starts
         Map<String, String> settings = new HashMap<>(Map.of(
                 "connector.class", "MySql", "database.jdbc.driver", Refusing.class.getName(), "driver.state", "57P03"));
-        var task = new CheckedTask(MirrorHeartbeatTask::new, null, new SourceMonitor(null, null));
+        var task = new CheckedTask(MirrorHeartbeatTask::new, null, new SourceMonitor(null, null), new TruncateFilter(null, null));
 
         // When
         task.start(settings);
