@@ -15,6 +15,7 @@ import java.time.DateTimeException;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * Converts the values of one record for their columns. A result is text that the database parses, a number, bytes, a
@@ -27,6 +28,9 @@ record Conversion(String origin, String target, SourceTypes types) {
     /** Above what either database stores. The text 1e999999999 must not be expanded. */
     private static final int MAX_DIGITS = 150_000;
 
+    /** Debezium sends Java's name for each inner array of a matrix of texts. */
+    private static final Pattern INNER_ARRAY = Pattern.compile("\\[+L(java|org)\\.[\\w.]+;@\\p{XDigit}+");
+
     static Conversion of(Change change, String target) {
         return new Conversion(change.origin(), target, SourceTypes.of(change.record()));
     }
@@ -36,6 +40,9 @@ record Conversion(String origin, String target, SourceTypes types) {
             return null;
         } else if (column.array() && value instanceof List<?> items) {
             return items.stream().map(item -> convert(column, item)).toList();
+        } else if (column.array() && value instanceof String item && INNER_ARRAY.matcher(item).matches()) {
+            throw new Refusal("Debezium has lost the elements of \"" + column.name()
+                    + "\", because the array has several dimensions; store it as jsonb");
         }
         try {
             return switch (column.kind()) {

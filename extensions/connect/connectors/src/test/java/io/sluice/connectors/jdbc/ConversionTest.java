@@ -84,6 +84,7 @@ class ConversionTest {
             int           | '1e999999999'         | a whole number
             decimal(10,2) | 'AMg='                | decimal.handling.mode=string
             point         | {'x':1}               | a geometry
+            text[]        | ['[Ljava.lang.String;@1f'] | several dimensions
             blob          | 'not base64!'         | base64
             date          | '2023-02-29'          | a valid date
             """)

@@ -29,7 +29,7 @@ record MySqlColumn(String base, String declared, String charset, int digits, boo
             WHERE table_schema NOT IN ('information_schema', 'performance_schema', 'mysql', 'sys')
             ORDER BY relation, ordinal_position""";
 
-    private static final Set<String> CHARSETS = Set.of("utf8mb4", "utf8mb3", "utf8", "ascii", "latin1");
+    private static final Set<String> CHARSETS = Set.of("utf8mb4", "utf8mb3", "utf8", "utf16", "ascii", "latin1");
 
     static MySqlColumn of(ResultSet row) throws SQLException {
         return new MySqlColumn(
@@ -47,7 +47,11 @@ record MySqlColumn(String base, String declared, String charset, int digits, boo
 
     private Optional<String> loss(SourceSettings settings) {
         return switch (base) {
-            case "tinyint", "smallint", "mediumint", "int", "double", "bit", "json", "year" -> Optional.empty();
+            case "tinyint", "smallint", "mediumint", "int", "double", "bit" -> Optional.empty();
+            case "year" -> Optional.of("the year 0000 becomes 1900 or 2000; use NULL or SMALLINT for it");
+            case "json" ->
+                Optional.of("inside JSON, a fraction may change in its last digits, and decimals, dates and bytes lose"
+                        + " their types; store such values as strings");
             case "geometry", "point", "linestring", "polygon" -> Optional.empty();
             case "geomcollection", "multipoint", "multilinestring", "multipolygon" -> Optional.empty();
             case "bigint" -> declared.contains("unsigned") ? unsigned(settings) : Optional.empty();
@@ -57,17 +61,12 @@ record MySqlColumn(String base, String declared, String charset, int digits, boo
             case "char", "varchar", "tinytext", "text", "mediumtext", "longtext" ->
                 when(!CHARSETS.contains(charset), "some characters of " + charset + " may not arrive; use utf8mb4");
             case "enum", "set" ->
-                when(hasEscapedLabel(), "a label with a comma, a quote or a backslash may change; use VARCHAR");
+                when(declared.contains("\\"), "a label with a backslash or a line break may change; use VARCHAR");
             case "time" -> settings.times(6);
             case "timestamp" -> settings.times(0).or(this::zeros);
             case "date", "datetime" -> settings.times(digits).or(this::zeros).or(() -> earlyYears(settings));
             default -> SourceSettings.unknown(declared);
         };
-    }
-
-    private boolean hasEscapedLabel() {
-        String labels = declared.substring(declared.indexOf('\'') + 1, declared.lastIndexOf('\'')).replace("','", "");
-        return labels.contains(",") || labels.contains("'") || labels.contains("\\");
     }
 
     /** Without schemas, the user creates the target, and the sink restores the number for an unsigned column. */

@@ -71,6 +71,9 @@ record PostgresColumn(PostgresType type, boolean anyShape, boolean generated, bo
     }
 
     List<Finding> findings(SourceSettings settings) {
+        if (type.base().equals("refcursor") && !type.array()) {
+            return List.of(new Finding("a refcursor makes Debezium repeat the snapshot for ever; " + LEAVE_OUT, true));
+        }
         var findings = new ArrayList<Finding>();
         type.loss(settings).map(Finding::warning).ifPresent(findings::add);
         if (anyShape) {

@@ -48,6 +48,8 @@ record PostgresType(String declared, String base, int modifier, boolean array, b
         if (base.equals("json") && settings.hasSchemas()) {
             return Optional.of("a table that a sink creates has jsonb, which drops spaces, order and repeated keys;"
                     + " create the target yourself to keep them");
+        } else if (hasNegativeScale() && settings.decimalMode().equals("precise")) {
+            return Optional.of("a negative scale stops a source that writes Avro; set decimal.handling.mode=string");
         } else if (PLAIN.contains(base)) {
             return Optional.empty();
         } else if (!array || ELEMENTS.contains(base)) {
@@ -55,7 +57,7 @@ record PostgresType(String declared, String base, int modifier, boolean array, b
         }
         return switch (base) {
             case "numeric" ->
-                settings.decimals().or(() -> Optional.of("an array with NaN or infinity " + failure(settings) + "; avoid these, or use text[]"));
+                settings.decimals().or(() -> Optional.of((losesZeros(settings) ? "trailing zeros are lost, and " : "") + "an array with NaN or infinity " + failure(settings) + "; avoid these, or use text[]"));
             case ENUM -> Optional.of("an array with a NULL " + failure(settings) + "; avoid it, or use text[]");
             default -> SourceSettings.unknown(declared);
         };
@@ -97,10 +99,19 @@ record PostgresType(String declared, String base, int modifier, boolean array, b
 
     /** Amounts with a declared scale are in most tables. They are named only if a NaN would be lost silently. */
     private Optional<String> specialDecimals(SourceSettings settings) {
-        String special = modifier < 0 ? "trailing zeros are lost, and NaN, infinity or an unchanged large value " : "NaN ";
+        String special = losesZeros(settings) ? "trailing zeros are lost, and NaN, infinity or an unchanged large value " : "NaN ";
         return when(
                 settings.decimalMode().equals("precise") && (modifier < 0 || !stops(settings)),
                 special + failure(settings) + "; set decimal.handling.mode=string");
+    }
+
+    /** The modifier is 4 more than a number whose lowest 11 bits are the scale, with its sign. */
+    private boolean hasNegativeScale() {
+        return base.equals("numeric") && modifier >= 0 && ((modifier - 4) & 0x400) != 0;
+    }
+
+    private boolean losesZeros(SourceSettings settings) {
+        return modifier < 0 && settings.decimalMode().equals("precise");
     }
 
     private static Optional<String> asText(SourceSettings settings) {

@@ -42,6 +42,18 @@ class ColumnRulesTest {
     }
 
     @Test
+    void aNegativeScaleIsNamedForAvro() {
+        var type = new PostgresType("numeric(3,-2)", "numeric", (3 << 16) + 2046 + 4, false, false);
+
+        assertThat(type.loss(presetWith(AVRO)).orElseThrow()).contains("negative scale");
+    }
+
+    @Test
+    void aCursorIsRefused() {
+        assertThat(postgres("refcursor", 0, null).findings(presetWith(""))).singleElement().matches(Finding::refuses);
+    }
+
+    @Test
     void anAmountIsNamedIfNanWouldBeLostSilently() {
         SourceSettings settings = presetWith(AVRO + " event.converting.failure.handling.mode=warn");
 
@@ -61,7 +73,7 @@ class ColumnRulesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             vector | vector(3)       | may not arrive
-            enum   | enum('a,b','c') | a comma
+            year   | year            | 0000
             bigint | bigint unsigned | become negative
             date   | date            | enable.time.adjuster=false
             """)
