@@ -36,6 +36,8 @@ BEGIN
         RETURN result;
     ELSIF stored = 'bytea'::regtype THEN
         result = convert_from(result::bytea, 'UTF8');
+    ELSIF stored = 'bytea[]'::regtype THEN
+        result = ARRAY(SELECT convert_from(unnest(result::bytea[]), 'UTF8'));
     ELSIF stored IN ('boolean'::regtype, 'boolean[]'::regtype) THEN
         result = translate(result, 'tf', '10');
     ELSIF stored = 'jsonb'::regtype THEN

@@ -81,11 +81,9 @@ public record Change(
         return new Change(record, ExtendedJson.unwrap(key), plain, origin, update, unavailable);
     }
 
-    /** For a write that cannot keep the values that the target has, and cannot empty it. */
+    /** For a write that cannot keep the values that the target has. */
     public void requireWholeRow() {
-        if (isTruncate()) {
-            throw new Refusal("TRUNCATE has no order among the partitions; empty the target yourself");
-        } else if (!unavailable.isEmpty()) {
+        if (!unavailable.isEmpty()) {
             throw new Refusal(Unavailable.reason(unavailable.get(0)));
         }
     }

@@ -20,7 +20,7 @@ record Announcements(Collection<String> ofSource, Collection<String> ofSink, Map
     /** A warning with one of these phrases is only about the values that match. */
     private static final Map<String, Pattern> ONLY_ABOUT = Map.of(
             "dimensions", Pattern.compile("^(\\{\\{|\\[)"),
-            "an array with NaN", Pattern.compile("NaN|Infinity"),
+            "an array with NaN", Pattern.compile("NaN|Infinity|\\.\\d*00}"),
             "an array with a NULL", Pattern.compile("NULL"),
             "the year 0000", Pattern.compile("^0$"),
             "a fraction may change", Pattern.compile("\\d[.e]\\d|base64:"),
