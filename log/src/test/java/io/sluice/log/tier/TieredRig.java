@@ -121,8 +121,8 @@ final class TieredRig {
             }
             stored = objects.replace(stored, longer);
         }
-        tiered.acknowledge(
-                new TierMark(generation, stored.manifest().endOffset(), stored.manifest().bytes()));
+        tiered.acknowledge(new TierMark(
+                generation, stored.manifest().endOffset(), stored.manifest().bytes()));
     }
 
     private Upload next(PartitionObjects.Stored stored) {

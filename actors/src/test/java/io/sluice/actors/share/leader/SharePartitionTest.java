@@ -257,7 +257,8 @@ class SharePartitionTest {
 
     @Test
     void aStoppingBrokerRefusesPendingAndLaterRequests() {
-        ActorTestKit broker = ActorTestKit.create("stopping", KIT.system().settings().config());
+        ActorTestKit broker =
+                ActorTestKit.create("stopping", KIT.system().settings().config());
         List<CompletableFuture<ShareResponse>> pending;
         try {
             shares = new SharePartitions(

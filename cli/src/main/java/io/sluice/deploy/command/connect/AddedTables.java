@@ -16,7 +16,8 @@ record AddedTables(List<String> names, Map<String, String> changes) {
     static final String LIST = "table.include.list";
 
     static AddedTables of(Map<String, String> settings, List<String> tables) {
-        KnownConnector connector = KnownConnector.of(settings.get(KnownConnector.CLASS).strip()).orElse(null);
+        KnownConnector connector =
+                KnownConnector.of(settings.get(KnownConnector.CLASS).strip()).orElse(null);
         if (connector != KnownConnector.POSTGRES && connector != KnownConnector.MYSQL) {
             throw CommandFailure.usage("--add-tables is for sources that read PostgreSQL or MySQL");
         } else if (connector == KnownConnector.MYSQL && !tables.stream().allMatch(table -> table.contains("."))) {

@@ -56,7 +56,8 @@ final class ConfigureCommand implements Callable<Integer> {
         unset.forEach(key -> changes.put(key, null));
         tables = CreateCommand.split("--add-tables", tables);
         if (changes.isEmpty() && secret == null && tables.isEmpty()) {
-            throw CommandFailure.usage("nothing to change: give KEY=VALUE, --add-tables NAME, --default KEY or --secret KEY");
+            throw CommandFailure.usage(
+                    "nothing to change: give KEY=VALUE, --add-tables NAME, --default KEY or --secret KEY");
         } else if (changes.containsKey("name") || unset.contains(KnownConnector.CLASS)) {
             throw CommandFailure.usage("a connector keeps its name, and needs its connector.class");
         }
@@ -79,7 +80,8 @@ final class ConfigureCommand implements Callable<Integer> {
         if (!validation.report(output)) {
             return CommandFailure.FAILED;
         } else if (!tables.isEmpty() && !validation.hasCheckedDatabase()) {
-            throw CommandFailure.failed("--add-tables: the node has an older build, which takes no snapshot; upgrade it");
+            throw CommandFailure.failed(
+                    "--add-tables: the node has an older build, which takes no snapshot; upgrade it");
         }
         JsonNode before = connector.status();
         JsonNode changed = connector.call("PATCH", "/config", changes);

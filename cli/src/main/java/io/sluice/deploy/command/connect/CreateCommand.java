@@ -124,7 +124,8 @@ final class CreateCommand implements Callable<Integer> {
         String deadLetters = settings.get("errors.deadletterqueue.topic.name");
         if (to != null && !overrides("errors\\.deadletterqueue\\..*")) {
             // If this is refused, the worker creates the topic with the broker's limit.
-            Map<String, String> limits = Map.of("max.message.bytes", Preset.DEAD_LETTER_BYTES_MAX, "retention.ms", "-1", "retention.bytes", "-1");
+            Map<String, String> limits = Map.of(
+                    "max.message.bytes", Preset.DEAD_LETTER_BYTES_MAX, "retention.ms", "-1", "retention.bytes", "-1");
             client.status("POST", "/v1/topics", Map.of("name", deadLetters, "partitions", 1, "configs", limits));
         }
         int tasks;

@@ -44,7 +44,8 @@ final class RedeliverCommand implements Callable<Integer> {
         }
         JsonNode job = whileStopped(connector);
         if (job.has("error")) {
-            throw CommandFailure.failed("the redelivery of " + name + " has failed, and can be repeated: " + job.get("error").asText());
+            throw CommandFailure.failed("the redelivery of " + name + " has failed, and can be repeated: "
+                    + job.get("error").asText());
         }
         output.printedJson(job);
         output.say(summary(job));

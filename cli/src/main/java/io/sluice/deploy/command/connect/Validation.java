@@ -17,7 +17,8 @@ import java.util.stream.Stream;
  * @param tableList the checked tables as a {@code table.include.list}, if the source should store them
  * @param hasCheckedDatabase false for other connectors than Debezium's, and if an older worker was not asked to
  */
-record Validation(List<String> problems, List<String> warnings, Optional<String> tableList, boolean hasCheckedDatabase) {
+record Validation(
+        List<String> problems, List<String> warnings, Optional<String> tableList, boolean hasCheckedDatabase) {
     /** Only for validation: the worker then also refuses a Debezium source that is harmless, but would not work. */
     static final String CHECK = "sluice.check";
 

@@ -40,7 +40,8 @@ record Checkpoint(String group, TopicPartition copy, long sourceOffset, OffsetAn
      * because MirrorMaker places a group one record after the last pair that the group has passed.
      */
     static ProducerRecord<byte[], byte[]> resetSyncs(Mirror mirror, TopicPartition source) {
-        byte[] pair = ByteBuffer.allocate(2 * Long.BYTES).putLong(-1).putLong(-1).array();
+        byte[] pair =
+                ByteBuffer.allocate(2 * Long.BYTES).putLong(-1).putLong(-1).array();
         return new ProducerRecord<>(mirror.offsetSyncsTopic(), 0, key(source.partition(), source.topic()), pair);
     }
 
@@ -61,7 +62,8 @@ record Checkpoint(String group, TopicPartition copy, long sourceOffset, OffsetAn
     }
 
     private static byte[] key(int partition, String... names) {
-        List<byte[]> strings = Stream.of(names).map(name -> name.getBytes(UTF_8)).toList();
+        List<byte[]> strings =
+                Stream.of(names).map(name -> name.getBytes(UTF_8)).toList();
         ByteBuffer key = ByteBuffer.allocate(
                 strings.stream().mapToInt(string -> Short.BYTES + string.length).sum() + Integer.BYTES);
         strings.forEach(string -> key.putShort((short) string.length).put(string));

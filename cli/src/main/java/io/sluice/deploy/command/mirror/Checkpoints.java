@@ -41,7 +41,8 @@ record Checkpoints(Mirror mirror, Cluster here) {
                 .map(TopicPartition::topic)
                 .filter(here.topicNames()::contains)
                 .collect(Collectors.toSet());
-        Set<TopicPartition> existing = Set.copyOf(Topic.partitionsOf(here.topics(topics).values()));
+        Set<TopicPartition> existing =
+                Set.copyOf(Topic.partitionsOf(here.topics(topics).values()));
         Set<String> active = here.activeGroups();
         here.offsets(groups.keySet()).forEach((group, offsets) -> {
             Map<TopicPartition, OffsetAndMetadata> changes = groups.get(group).values().stream()

@@ -205,8 +205,10 @@ final class Cluster implements AutoCloseable {
         // A mirror's position can become visible before the records of the same transaction.
         IsolationLevel isolation = IsolationLevel.READ_UNCOMMITTED;
         Set<TopicPartition> lacking = new HashSet<>(records.keySet());
-        Map<TopicPartition, Long> from =
-                offsets(lacking, partition -> OffsetSpec.forTimestamp(records.get(partition).timestamp()), isolation);
+        Map<TopicPartition, Long> from = offsets(
+                lacking,
+                partition -> OffsetSpec.forTimestamp(records.get(partition).timestamp()),
+                isolation);
         from.values().removeIf(offset -> offset < 0);
         Map<TopicPartition, Long> ends = ends(from.keySet());
         from.replaceAll((partition, offset) -> Math.max(offset, ends.get(partition) - lastOffsets));
@@ -214,7 +216,8 @@ final class Cluster implements AutoCloseable {
         read(isolation, from, ends, record -> {
             TopicPartition partition = partitionOf(record);
             Fingerprint wanted = records.get(partition);
-            if (record.timestamp() == wanted.timestamp() && Fingerprint.of(record, digest).content() == wanted.content()) {
+            if (record.timestamp() == wanted.timestamp()
+                    && Fingerprint.of(record, digest).content() == wanted.content()) {
                 lacking.remove(partition);
             }
             return lacking.contains(partition);
@@ -225,7 +228,8 @@ final class Cluster implements AutoCloseable {
     void write(List<ProducerRecord<byte[], byte[]>> records) {
         call(() -> {
             try (var producer = connection.producer(Map.of())) {
-                for (Future<RecordMetadata> sent : records.stream().map(producer::send).toList()) {
+                for (Future<RecordMetadata> sent :
+                        records.stream().map(producer::send).toList()) {
                     sent.get();
                 }
             }
@@ -259,7 +263,8 @@ final class Cluster implements AutoCloseable {
         public long offsetOf(long timestamp) {
             return timestamp < 0
                     ? start
-                    : cluster.call(() -> cluster.reader(IsolationLevel.READ_COMMITTED).offsetOf(partition, timestamp))
+                    : cluster.call(() -> cluster.reader(IsolationLevel.READ_COMMITTED)
+                                    .offsetOf(partition, timestamp))
                             .orElse(start);
         }
 
@@ -382,7 +387,9 @@ final class Cluster implements AutoCloseable {
     }
 
     private Map<TopicPartition, Long> offsets(
-            Collection<TopicPartition> partitions, Function<TopicPartition, OffsetSpec> spec, IsolationLevel isolation) {
+            Collection<TopicPartition> partitions,
+            Function<TopicPartition, OffsetSpec> spec,
+            IsolationLevel isolation) {
         Map<TopicPartition, Long> offsets = new HashMap<>();
         if (!partitions.isEmpty()) {
             Map<TopicPartition, OffsetSpec> specs = new HashMap<>();

@@ -118,8 +118,10 @@ final class CreateCommand implements Callable<Integer> {
         if (!exists) {
             copies.resetInternalTopics();
         }
-        boolean hasLostCopies = exists && !copies.withDeletedCopy(connectors.positions()).isEmpty();
-        List<String> notes = new ArrayList<>(hasLostCopies ? copyAgain(mirror, here, topics, connectors) : copies.prepare());
+        boolean hasLostCopies =
+                exists && !copies.withDeletedCopy(connectors.positions()).isEmpty();
+        List<String> notes =
+                new ArrayList<>(hasLostCopies ? copyAgain(mirror, here, topics, connectors) : copies.prepare());
         notes.addAll(access.apply(here));
         var settings = new ConnectorSettings(mirror, from.login(), overrides);
         Map<String, String> ofRecords = settings.ofRecords(copies.nodes(), copies.replicas(), copies.largestRecord());
@@ -158,7 +160,8 @@ final class CreateCommand implements Callable<Integer> {
                 new Checkpoints(mirror, here).reset(deleted);
                 connectors.forget(deleted);
                 notes.add("copied again from the beginning: "
-                        + Conditions.some(deleted.stream().map(TopicPartition::topic).collect(Collectors.toSet())));
+                        + Conditions.some(
+                                deleted.stream().map(TopicPartition::topic).collect(Collectors.toSet())));
             }
             return notes;
         } catch (CommandFailure e) {

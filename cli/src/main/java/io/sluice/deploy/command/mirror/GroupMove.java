@@ -50,7 +50,8 @@ record GroupMove(String group, Map<TopicPartition, OffsetAndMetadata> offsets, b
             TopicPartition copy = survey.mirror().copyOf(position.partition());
             OffsetTranslation.Result result = exact.get(position);
             if (result == null) {
-                long kept = checkpoints.containsKey(copy) ? checkpoints.get(copy).cautious(position.offset()) : 0;
+                long kept =
+                        checkpoints.containsKey(copy) ? checkpoints.get(copy).cautious(position.offset()) : 0;
                 result = translations.apply(position.partition()).translate(position.offset(), kept);
             }
             // The leader epoch belongs to the source.

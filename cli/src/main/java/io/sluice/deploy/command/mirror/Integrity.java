@@ -55,7 +55,8 @@ record Integrity(Survey survey) {
     Set<String> unidentified() {
         Set<String> topics = new HashSet<>();
         survey.positions().forEach((partition, position) -> {
-            if (!position.isIdentified() || !survey.topics().get(partition.topic()).hasId()) {
+            if (!position.isIdentified()
+                    || !survey.topics().get(partition.topic()).hasId()) {
                 topics.add(partition.topic());
             }
         });

@@ -50,14 +50,16 @@ record SpotCheck(Survey survey, Cluster source, Cluster here) {
     }
 
     /** @param trimmed the partitions whose copies no longer begin at 0 */
-    private Set<TopicPartition> lacking(Map<TopicPartition, Long> offsets, Set<TopicPartition> trimmed, boolean isLast) {
+    private Set<TopicPartition> lacking(
+            Map<TopicPartition, Long> offsets, Set<TopicPartition> trimmed, boolean isLast) {
         Map<TopicPartition, Long> ends = new HashMap<>(offsets);
         ends.replaceAll((partition, unused) -> survey.progress().get(partition).lastCopied() + 1);
         Map<TopicPartition, Fingerprint> records = source.firstRecords(offsets, ends);
         Map<TopicPartition, Fingerprint> expected = new HashMap<>();
         records.forEach((partition, record) -> {
             Duration age = CLOCK_TOLERANCE.plusMillis(System.currentTimeMillis() - record.timestamp());
-            if (copy(partition).keepsTimestamp(record.timestamp()) && !(trimmed.contains(partition) && copy(partition).mayHaveExpired(age))) {
+            if (copy(partition).keepsTimestamp(record.timestamp())
+                    && !(trimmed.contains(partition) && copy(partition).mayHaveExpired(age))) {
                 expected.put(survey.mirror().copyOf(partition), record);
             }
         });

@@ -15,7 +15,13 @@ import com.fasterxml.jackson.databind.JsonNode;
  * @param isTransformed whether the mirror has transformations, which may send the records to another topic
  */
 record StoredPosition(
-        long lastCopied, String sourceId, String copyId, boolean isIdentified, boolean isRewound, long missed, boolean isTransformed) {
+        long lastCopied,
+        String sourceId,
+        String copyId,
+        boolean isIdentified,
+        boolean isRewound,
+        long missed,
+        boolean isTransformed) {
     static StoredPosition of(JsonNode offset, boolean isTransformed) {
         return new StoredPosition(
                 offset.path("offset").asLong(-1),
@@ -28,7 +34,9 @@ record StoredPosition(
     }
 
     boolean isOfDeletedSource(Topic source) {
-        return sourceId != null && source.hasId() && !sourceId.equals(source.id().toString());
+        return sourceId != null
+                && source.hasId()
+                && !sourceId.equals(source.id().toString());
     }
 
     /** @param copy null if there is none */

@@ -76,7 +76,8 @@ record Survey(
     }
 
     private Survey with(Set<TopicPartition> found) {
-        return new Survey(mirror, allTopics, topics, copies, progress, positions, found, groups, activeHere, acls, users);
+        return new Survey(
+                mirror, allTopics, topics, copies, progress, positions, found, groups, activeHere, acls, users);
     }
 
     static Acls acls(Mirror mirror, Cluster source, Cluster here) {

@@ -120,7 +120,8 @@ final class SwitchCheck {
             if (differences.size() == before) {
                 output.say("verified " + topic.name() + ": " + plural(compared, topic.compacts() ? "key" : "record"));
             } else if (unidentified.contains(topic.name())) {
-                differences.add(topic.name() + " may have been created again; " + integrity.remedy(List.of(topic.name())));
+                differences.add(
+                        topic.name() + " may have been created again; " + integrity.remedy(List.of(topic.name())));
             }
         }
         return differences;

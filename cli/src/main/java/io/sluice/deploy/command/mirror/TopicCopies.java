@@ -37,7 +37,8 @@ final class TopicCopies {
             throw CommandFailure.failed(obstacle);
         }));
         List<TopicPartition> partitions = Topic.partitionsOf(existing.values());
-        Set<TopicPartition> filled = here.firstTimestamps(here.starts(partitions), here.stableEnds(partitions)).keySet();
+        Set<TopicPartition> filled = here.firstTimestamps(here.starts(partitions), here.stableEnds(partitions))
+                .keySet();
         Set<String> used = filled.stream().map(TopicPartition::topic).collect(Collectors.toCollection(HashSet::new));
         Map<TopicPartition, StoredPosition> positions = stored.get();
         Set<TopicPartition> deleted = withDeletedCopy(positions);
@@ -64,7 +65,8 @@ final class TopicCopies {
                 .filter(partition -> topics.containsKey(partition.topic()))
                 .filter(partition -> positions
                         .get(partition)
-                        .isOfDeletedCopy(existing.get(partition.topic()), ends.getOrDefault(mirror.copyOf(partition), 0L)))
+                        .isOfDeletedCopy(
+                                existing.get(partition.topic()), ends.getOrDefault(mirror.copyOf(partition), 0L)))
                 .collect(Collectors.toSet());
     }
 

@@ -16,7 +16,8 @@ class CheckpointTest {
     @Test
     void itLowersAnOffsetOfTheMirrorButNotThatOfAConsumer() {
         assertThat(checkpoint.replaces(new OffsetAndMetadata(200))).isTrue();
-        assertThat(checkpoint.replaces(new OffsetAndMetadata(200, Optional.of(0), ""))).isFalse();
+        assertThat(checkpoint.replaces(new OffsetAndMetadata(200, Optional.of(0), "")))
+                .isFalse();
     }
 
     @Test

@@ -130,14 +130,22 @@ class ConditionsTest {
     void aSourceWasCutAndHasGrownAgain() {
         positions = position(ID, ID, true, 0);
 
-        assertThat(unmet()).singleElement().asString().contains("cut in the source").endsWith(REMEDY);
+        assertThat(unmet())
+                .singleElement()
+                .asString()
+                .contains("cut in the source")
+                .endsWith(REMEDY);
     }
 
     @Test
     void aCopyWasCut() {
         cut = Set.of(PARTITION);
 
-        assertThat(unmet()).singleElement().asString().contains("have lost records").endsWith(REMEDY);
+        assertThat(unmet())
+                .singleElement()
+                .asString()
+                .contains("have lost records")
+                .endsWith(REMEDY);
     }
 
     @Test

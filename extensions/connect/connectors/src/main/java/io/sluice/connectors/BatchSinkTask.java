@@ -68,7 +68,8 @@ public abstract class BatchSinkTask extends SinkTask {
         PluginMetrics metrics = context == null ? null : context.pluginMetrics();
         if (metrics != null) {
             Gauge<String> lines = (config, now) -> String.join("\n", notices.values());
-            metrics.addMetric(metrics.metricName("sluice-notices", "Warnings, one a line.", new LinkedHashMap<>()), lines);
+            metrics.addMetric(
+                    metrics.metricName("sluice-notices", "Warnings, one a line.", new LinkedHashMap<>()), lines);
         }
     }
 

@@ -60,7 +60,9 @@ public record Change(
     public Source source() {
         Object source = origin.isEmpty() ? null : field(record.value(), "source");
         return new Source(
-                text(source, "db"), text(source, "schema"), text(source, origin.equals("mongodb") ? "collection" : "table"));
+                text(source, "db"),
+                text(source, "schema"),
+                text(source, origin.equals("mongodb") ? "collection" : "table"));
     }
 
     /** The key as one value: an object with one field stands for that field. */

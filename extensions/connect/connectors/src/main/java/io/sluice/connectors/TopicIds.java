@@ -18,13 +18,15 @@ public record TopicIds(Settings settings) {
     /** Leaves out topics that are gone or hidden. Empty if the node has added no connection to the settings. */
     public Map<String, Integer> hashes(Collection<String> topics) {
         var hashes = new TreeMap<String, Integer>();
-        describe(topics).forEach(topic -> hashes.put(topic.name(), (int) topic.topicId().getLeastSignificantBits()));
+        describe(topics)
+                .forEach(topic -> hashes.put(topic.name(), (int) topic.topicId().getLeastSignificantBits()));
         return hashes;
     }
 
     /** False if it is not known. */
     public boolean hasOnePartition(String topic) {
-        return describe(List.of(topic)).stream().anyMatch(found -> found.partitions().size() == 1);
+        return describe(List.of(topic)).stream()
+                .anyMatch(found -> found.partitions().size() == 1);
     }
 
     private List<TopicDescription> describe(Collection<String> topics) {
@@ -36,7 +38,10 @@ public record TopicIds(Settings settings) {
         try (Admin admin = Admin.create(connection)) {
             admin.describeTopics(topics).topicNameValues().forEach((topic, description) -> {
                 try {
-                    found.add(description.toCompletionStage().toCompletableFuture().join());
+                    found.add(description
+                            .toCompletionStage()
+                            .toCompletableFuture()
+                            .join());
                 } catch (CompletionException e) {
                     if (!(e.getCause() instanceof UnknownTopicOrPartitionException
                             || e.getCause() instanceof TopicAuthorizationException)) {

@@ -106,7 +106,9 @@ public final class Values {
             // The placeholder for an array of dates would become 28 dates.
             return Unavailable.is(list)
                     ? list
-                    : list.stream().map(item -> decode(schema.valueSchema(), item)).toList();
+                    : list.stream()
+                            .map(item -> decode(schema.valueSchema(), item))
+                            .toList();
         }
         if (value instanceof Struct struct) {
             var fields = new LinkedHashMap<String, Object>();

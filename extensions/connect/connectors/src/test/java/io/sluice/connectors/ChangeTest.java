@@ -73,9 +73,11 @@ class ChangeTest {
     void aPlaceholderDoesNotBecomeDates() {
         Schema days = SchemaBuilder.array(SchemaBuilder.int32().name("io.debezium.time.Date"));
         Schema schema = SchemaBuilder.struct().field("days", days);
-        var row = new Struct(schema).put("days", "__debezium_unavailable_value".chars().boxed().toList());
+        var row = new Struct(schema)
+                .put("days", "__debezium_unavailable_value".chars().boxed().toList());
 
-        assertThat(Change.of(new SinkRecord("t", 0, null, 1, schema, row, 0)).unavailable()).containsExactly("days");
+        assertThat(Change.of(new SinkRecord("t", 0, null, 1, schema, row, 0)).unavailable())
+                .containsExactly("days");
     }
 
     @ParameterizedTest

@@ -45,24 +45,38 @@ abstract class ConnectorFileCases {
         Path in = Files.writeString(folder.resolve("in"), "one\ntwo\n");
         Path out = Files.createFile(folder.resolve("out"));
         sluice.createTopics("lines");
-        node.create("shop", Map.of(
-                "connector.class", "FileStreamSource",
-                "file", in.toString(),
-                "topic", "lines",
-                "value.converter", JSON_SCHEMA));
-        node.create("copy", Map.of(
-                "connector.class", "org.apache.kafka.connect.file.FileStreamSinkConnector",
-                "file", out.toString(),
-                "topics", "lines",
-                "value.converter", AVRO,
-                "value.converter.schema.registry.url", node.http()));
+        node.create(
+                "shop",
+                Map.of(
+                        "connector.class",
+                        "FileStreamSource",
+                        "file",
+                        in.toString(),
+                        "topic",
+                        "lines",
+                        "value.converter",
+                        JSON_SCHEMA));
+        node.create(
+                "copy",
+                Map.of(
+                        "connector.class",
+                        "org.apache.kafka.connect.file.FileStreamSinkConnector",
+                        "file",
+                        out.toString(),
+                        "topics",
+                        "lines",
+                        "value.converter",
+                        AVRO,
+                        "value.converter.schema.registry.url",
+                        node.http()));
         await().until(() -> Files.readAllLines(out).contains("two"));
         ConnectorMove move = new ConnectorMove(folder, node, node);
 
         // When
         move.stopAndSave();
         for (String path : List.of("shop/offsets", "shop", "copy")) {
-            await().untilAsserted(() -> node.send("DELETE", "/connect/connectors/" + path, null).ok());
+            await().untilAsserted(() ->
+                    node.send("DELETE", "/connect/connectors/" + path, null).ok());
         }
         Files.writeString(in, "three\n", StandardOpenOption.APPEND);
         move.start();
@@ -70,7 +84,11 @@ abstract class ConnectorFileCases {
         // Then
         await().until(() -> Files.readAllLines(out).contains("three"));
         assertThat(Files.readAllLines(out)).containsExactly("one", "two", "three");
-        assertThat(node.get("/subjects/lines-value/versions/1").ok().path("schemaType").asText()).isEqualTo("JSON");
+        assertThat(node.get("/subjects/lines-value/versions/1")
+                        .ok()
+                        .path("schemaType")
+                        .asText())
+                .isEqualTo("JSON");
     }
 
     @Test
@@ -79,12 +97,19 @@ abstract class ConnectorFileCases {
         sluice.createTopics("aliased");
         sluice.send("aliased", null, "{'n':1}");
 
-        JsonNode created = node.create("aliased", Map.of(
-                "connector.class", JDBC,
-                "connection.url", "jdbc:postgresql://127.0.0.1:" + postgres.port() + "/postgres",
-                "connection.user", "postgres",
-                "connection.password", OwnConnectors.PASSWORD,
-                "topics", "aliased"));
+        JsonNode created = node.create(
+                "aliased",
+                Map.of(
+                        "connector.class",
+                        JDBC,
+                        "connection.url",
+                        "jdbc:postgresql://127.0.0.1:" + postgres.port() + "/postgres",
+                        "connection.user",
+                        "postgres",
+                        "connection.password",
+                        OwnConnectors.PASSWORD,
+                        "topics",
+                        "aliased"));
 
         assertThat(created.at("/config/connector.class").asText()).isEqualTo(JDBC);
         assertThat(created.at("/config/connection.password").asText()).startsWith("${sluice:");
@@ -104,9 +129,12 @@ abstract class ConnectorFileCases {
                 "transforms", "unwrap",
                 "transforms.unwrap.type", "io.debezium.transforms.ExtractNewRecordState");
 
-        JsonNode result = node.send("PUT", "/connect/connector-plugins/FileStreamSource/config/validate", settings).ok();
+        JsonNode result = node.send("PUT", "/connect/connector-plugins/FileStreamSource/config/validate", settings)
+                .ok();
 
-        assertThat(result.findValues("errors").stream().flatMap(JsonNode::valueStream).map(JsonNode::asText))
+        assertThat(result.findValues("errors").stream()
+                        .flatMap(JsonNode::valueStream)
+                        .map(JsonNode::asText))
                 .hasSize(3)
                 .anyMatch(line -> line.contains("ProtobufConverter. Use SchemaConverter"))
                 .anyMatch(line -> line.contains("does not support value.converter.bearer.auth.client.secret"))
@@ -122,12 +150,13 @@ abstract class ConnectorFileCases {
         Path file = Files.writeString(folder.resolve("missing.properties"), "connector.class=" + type);
 
         var response = await().until(
-                () -> node.send("PUT", "/connect/connectors/missing/config", Map.of("connector.class", type)),
-                answer -> answer.status() != 409);
+                        () -> node.send("PUT", "/connect/connectors/missing/config", Map.of("connector.class", type)),
+                        answer -> answer.status() != 409);
 
         assertThat(response.status()).isEqualTo(400);
         assertThat(response.json().path("message").asText()).isEqualTo(line);
-        assertThat(node.sluice("connect", "create", "missing", "--file", file.toString()).errors())
+        assertThat(node.sluice("connect", "create", "missing", "--file", file.toString())
+                        .errors())
                 .hasLineCount(1)
                 .contains(line);
     }

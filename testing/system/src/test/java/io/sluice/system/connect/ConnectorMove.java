@@ -24,7 +24,8 @@ record ConnectorMove(Path folder, ConnectNode old, ConnectNode target) {
         await().untilAsserted(() -> {
             JsonNode all = ConnectNode.JSON.readTree(run(1));
             for (String name : List.of("shop", "copy")) {
-                assertThat(all.path(name).at("/status/connector/state").asText()).isEqualTo("STOPPED");
+                assertThat(all.path(name).at("/status/connector/state").asText())
+                        .isEqualTo("STOPPED");
                 assertThat(all.path(name).at("/status/tasks")).isEmpty();
             }
         });

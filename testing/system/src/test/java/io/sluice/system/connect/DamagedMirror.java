@@ -17,7 +17,8 @@ import org.apache.kafka.common.TopicPartition;
 record DamagedMirror(String from, MirrorPeer source, ConnectNode node, MirrorPeer target) {
     private static final String CONNECTOR = "/connect/connectors/damaged.records";
     private static final List<String> DAMAGED = List.of("d-longer", "d-shorter", "d-replaced", "d-cut");
-    private static final List<String> TOPICS = Stream.concat(DAMAGED.stream(), Stream.of("d-expired", "d-old")).toList();
+    private static final List<String> TOPICS =
+            Stream.concat(DAMAGED.stream(), Stream.of("d-expired", "d-old")).toList();
 
     void assertEachAccidentIsNamed() throws Exception {
         // Given topics with ten records, of which the mirror has found one by itself
@@ -34,7 +35,8 @@ record DamagedMirror(String from, MirrorPeer source, ConnectNode node, MirrorPee
         damage();
 
         // Then the other topics go on, and no copy mixes two topics
-        await().until(() -> target.read("d-expired").size() == 12 && target.read("d-old").size() == 15);
+        await().until(() ->
+                target.read("d-expired").size() == 12 && target.read("d-old").size() == 15);
         assertThat(refusal("status"))
                 .contains(
                         "created again in the source: d-longer, d-shorter; delete d-longer, d-shorter here, and run",
@@ -100,7 +102,9 @@ record DamagedMirror(String from, MirrorPeer source, ConnectNode node, MirrorPee
         }
         source.commit("slow", "d-cut", 5);
 
-        assertThat(String.join("\n", mirror("finish", "--quiet-for", "0", "--trust-names").run("")))
+        assertThat(String.join(
+                        "\n",
+                        mirror("finish", "--quiet-for", "0", "--trust-names").run("")))
                 .contains("slow has yet to pass 1 aborted record in d-cut-0.", "Copied without topic ids: d-old.")
                 .doesNotContain("reader has yet");
     }
@@ -112,7 +116,8 @@ record DamagedMirror(String from, MirrorPeer source, ConnectNode node, MirrorPee
                 .findFirst()
                 .orElseThrow();
         var body = Map.of("offsets", List.of(Map.of("partition", partition, "offset", Map.of("offset", 9))));
-        await().untilAsserted(() -> node.send("PATCH", CONNECTOR + "/offsets", body).ok());
+        await().untilAsserted(
+                        () -> node.send("PATCH", CONNECTOR + "/offsets", body).ok());
     }
 
     private String refusal(String verb) {
@@ -122,7 +127,8 @@ record DamagedMirror(String from, MirrorPeer source, ConnectNode node, MirrorPee
     }
 
     private Command mirror(String verb, String... options) {
-        return ConnectNode.command("mirror", verb, "damaged", "--bootstrap", node.bootstrap()).with(options);
+        return ConnectNode.command("mirror", verb, "damaged", "--bootstrap", node.bootstrap())
+                .with(options);
     }
 
     private void awaitCopies(List<String> topics) {

@@ -15,40 +15,60 @@ record DocumentSink(OwnConnectors sluice, String name) implements AutoCloseable 
     static final String MONGODB = "io.sluice.connectors.mongodb.MongoSinkConnector";
 
     /** The sink has dead letters. Each further setting is {@code KEY=VALUE}. */
-    static DocumentSink create(OwnConnectors sluice, String name, String type, String url, String topics, String... more) {
+    static DocumentSink create(
+            OwnConnectors sluice, String name, String type, String url, String topics, String... more) {
         var settings = new HashMap<>(Map.of(
-                "connector.class", type,
-                "connection.url", url,
-                "topics", topics,
-                "errors.tolerance", "all",
-                "errors.deadletterqueue.topic.name", name + ".dead-letters",
-                "errors.deadletterqueue.context.headers.enable", "true"));
+                "connector.class",
+                type,
+                "connection.url",
+                url,
+                "topics",
+                topics,
+                "errors.tolerance",
+                "all",
+                "errors.deadletterqueue.topic.name",
+                name + ".dead-letters",
+                "errors.deadletterqueue.context.headers.enable",
+                "true"));
         Stream.of(more).map(setting -> setting.split("=", 2)).forEach(pair -> settings.put(pair[0], pair[1]));
         sluice.createTopics(name + ".dead-letters");
-        sluice.node.send("POST", "/connect/connectors", Map.of("name", name, "config", settings)).ok();
+        sluice.node
+                .send("POST", "/connect/connectors", Map.of("name", name, "config", settings))
+                .ok();
         return new DocumentSink(sluice, name);
     }
 
     /** Debezium's envelope for a table named {@code users}. */
     static String envelope(String operation, String schema, String after) {
-        return "{'op':'%s','source':{'connector':'postgresql','schema':'%s','table':'users'},'after':%s}".formatted(operation, schema, after);
+        return "{'op':'%s','source':{'connector':'postgresql','schema':'%s','table':'users'},'after':%s}"
+                .formatted(operation, schema, after);
     }
 
     void awaitProblem(String... words) {
-        await().untilAsserted(() -> assertThat(sluice.node.get(path() + "/status").body()).contains("TableProblem").contains(words));
+        await().untilAsserted(
+                        () -> assertThat(sluice.node.get(path() + "/status").body())
+                                .contains("TableProblem")
+                                .contains(words));
     }
 
     void awaitWarning(String... words) {
-        await().untilAsserted(() -> assertThat(sluice.node.get("/v1/connectors").json().findValues("warnings").toString()).contains(words));
+        await().untilAsserted(() -> assertThat(sluice.node
+                        .get("/v1/connectors")
+                        .json()
+                        .findValues("warnings")
+                        .toString())
+                .contains(words));
     }
 
     /** Saves the wait for the node's own restart. */
     void restart() {
-        await().until(() -> sluice.node.send("POST", path() + "/tasks/0/restart", null).status() == 204);
+        await().until(() ->
+                sluice.node.send("POST", path() + "/tasks/0/restart", null).status() == 204);
     }
 
     void awaitRunning() {
-        await().untilAsserted(() -> assertThat(sluice.node.get(path() + "/status").body()).doesNotContain("FAILED"));
+        await().untilAsserted(() ->
+                assertThat(sluice.node.get(path() + "/status").body()).doesNotContain("FAILED"));
     }
 
     void redeliver() {

@@ -24,10 +24,12 @@ record DocumentValue(String type, boolean typed) {
         } else if (sent.isNumber() && stored.isNumber()) {
             return sent.decimalValue().compareTo(stored.decimalValue()) == 0;
         } else if (sent.isContainerNode()) {
-            return sent.getNodeType() == stored.getNodeType() && sent.size() == stored.size()
+            return sent.getNodeType() == stored.getNodeType()
+                    && sent.size() == stored.size()
                     && (sent.isArray()
                             ? IntStream.range(0, sent.size()).allMatch(i -> matches(sent.get(i), stored.get(i)))
-                            : sent.properties().stream().allMatch(field -> matches(field.getValue(), stored.path(field.getKey()))));
+                            : sent.properties().stream()
+                                    .allMatch(field -> matches(field.getValue(), stored.path(field.getKey()))));
         }
         try {
             return typed && matchesTyped(sent, stored);
@@ -45,19 +47,28 @@ record DocumentValue(String type, boolean typed) {
             return stored.asText().startsWith("[Ljava.");
         } else if (stored.has("$date")) {
             JsonNode date = stored.get("$date");
-            long millis = date.isTextual() ? Instant.parse(date.asText()).toEpochMilli() : date.get("$numberLong").asLong();
+            long millis = date.isTextual()
+                    ? Instant.parse(date.asText()).toEpochMilli()
+                    : date.get("$numberLong").asLong();
             return instant(sent).toEpochMilli() == millis;
         }
-        String text = (stored.has("$binary") ? stored.at("/$binary/base64") : stored.isObject() ? stored.iterator().next() : stored).asText();
+        String text = (stored.has("$binary")
+                        ? stored.at("/$binary/base64")
+                        : stored.isObject() ? stored.iterator().next() : stored)
+                .asText();
         if (text.equals(sent.asText())) {
             return true;
         } else if (type.startsWith("bit")) {
             BitSet bits = BitSet.valueOf(Base64.getDecoder().decode(sent.asText()));
-            return bits.stream().mapToObj(BigInteger.ONE::shiftLeft).reduce(BigInteger.ZERO, BigInteger::or).equals(new BigInteger(text));
+            return bits.stream()
+                    .mapToObj(BigInteger.ONE::shiftLeft)
+                    .reduce(BigInteger.ZERO, BigInteger::or)
+                    .equals(new BigInteger(text));
         } else if (type.matches("(date|timestamp|moment).*")) {
             return matchesPointInTime(sent, text);
         } else if (type.matches("(time|interval).*")) {
-            return Duration.parse(text.replaceFirst("(\\d+):(\\d+):(.*)", "PT$1H$2M$3S")).equals(Duration.of(sent.asLong(), unit()));
+            return Duration.parse(text.replaceFirst("(\\d+):(\\d+):(.*)", "PT$1H$2M$3S"))
+                    .equals(Duration.of(sent.asLong(), unit()));
         }
         return new BigDecimal(sent.asText()).compareTo(new BigDecimal(text)) == 0;
     }
@@ -77,6 +88,8 @@ record DocumentValue(String type, boolean typed) {
     }
 
     private ChronoUnit unit() {
-        return type.startsWith("date") ? ChronoUnit.DAYS : type.matches(".*\\([03]\\).*|moment.*") ? ChronoUnit.MILLIS : ChronoUnit.MICROS;
+        return type.startsWith("date")
+                ? ChronoUnit.DAYS
+                : type.matches(".*\\([03]\\).*|moment.*") ? ChronoUnit.MILLIS : ChronoUnit.MICROS;
     }
 }

@@ -104,13 +104,25 @@ class ElasticsearchSinkIT {
     void aDataStreamGetsEveryChangeOfAKeyAndRefusesADelete() throws Exception {
         search.call("PUT", "/_index_template/logs", "{\"index_patterns\":[\"logs-*\"],\"data_stream\":{}}");
         try (var sink = sink("stream", "logs-app-prod")) {
-            sluice.send("logs-app-prod", "1", "{'n':1}", "1", "{'n':2,'@timestamp':'2020-01-02'}", "1", null, "2", "{'@timestamp':'never'}");
+            sluice.send(
+                    "logs-app-prod",
+                    "1",
+                    "{'n':1}",
+                    "1",
+                    "{'n':2,'@timestamp':'2020-01-02'}",
+                    "1",
+                    null,
+                    "2",
+                    "{'@timestamp':'never'}");
 
-            assertThat(sluice.deadLetters(sink.name(), 2)).satisfiesExactly(
-                    line -> assertThat(line).contains("@2", "index logs-app-prod", "cannot delete"),
-                    line -> assertThat(line).contains("@3", "@timestamp"));
+            assertThat(sluice.deadLetters(sink.name(), 2))
+                    .satisfiesExactly(
+                            line -> assertThat(line).contains("@2", "index logs-app-prod", "cannot delete"),
+                            line -> assertThat(line).contains("@3", "@timestamp"));
             search.call("POST", "/logs-app-prod/_refresh", "");
-            assertThat(search.call("GET", "/logs-app-prod/_search?sort=@timestamp", "").findValuesAsText("n")).containsExactly("2", "1");
+            assertThat(search.call("GET", "/logs-app-prod/_search?sort=@timestamp", "")
+                            .findValuesAsText("n"))
+                    .containsExactly("2", "1");
         }
     }
 
@@ -135,9 +147,15 @@ class ElasticsearchSinkIT {
             }
             sink.awaitRunning();
             awaitDocuments("narrow", Map.of("1", 1));
-            assertThat(sluice.deadLetters("narrow", 1)).singleElement().asString().contains("narrow-0@1");
+            assertThat(sluice.deadLetters("narrow", 1))
+                    .singleElement()
+                    .asString()
+                    .contains("narrow-0@1");
 
-            search.call("PUT", "/narrow/_mapping", "{\"properties\":{\"a\":{\"type\":\"long\",\"ignore_malformed\":true}}}");
+            search.call(
+                    "PUT",
+                    "/narrow/_mapping",
+                    "{\"properties\":{\"a\":{\"type\":\"long\",\"ignore_malformed\":true}}}");
             sink.redeliver();
 
             awaitDocuments("narrow", Map.of("1", 1, "2", 2));
@@ -147,7 +165,12 @@ class ElasticsearchSinkIT {
     @Test
     void aTruncateIsAnnouncedAndTopicsThatDifferInCaseStayApart() throws Exception {
         try (var sink = sink("cases", "users,Users")) {
-            sluice.send("users", "1", DocumentSink.envelope("c", "eu", "{'n':1}"), null, DocumentSink.envelope("t", "eu", null));
+            sluice.send(
+                    "users",
+                    "1",
+                    DocumentSink.envelope("c", "eu", "{'n':1}"),
+                    null,
+                    DocumentSink.envelope("t", "eu", null));
             awaitDocuments("users", Map.of("1", 1));
             sink.restart();
             sink.awaitWarning("index users", "TRUNCATE");
@@ -156,35 +179,72 @@ class ElasticsearchSinkIT {
 
             sink.awaitProblem("topic users", "topic Users");
             sluice.node.send("PUT", "/connect/connectors/cases/stop", null);
-            await().until(() -> sluice.node.send("DELETE", "/connect/connectors/cases/offsets", null).status() == 200);
-            assertThat(search.call("GET", "/sluice_notes/_count?q=target:users", "").get("count").asInt()).isZero();
+            await().until(() -> sluice.node
+                            .send("DELETE", "/connect/connectors/cases/offsets", null)
+                            .status()
+                    == 200);
+            assertThat(search.call("GET", "/sluice_notes/_count?q=target:users", "")
+                            .get("count")
+                            .asInt())
+                    .isZero();
         }
     }
 
     @Test
     void aFileForConfluentsSinkGetsItsIdsMappingsAndUpserts() throws Exception {
-        String typed = "{'schema':{'type':'struct','fields':[{'field':'%1$s','type':'int16'}]},'payload':{'%1$s':%2$d}}";
+        String typed =
+                "{'schema':{'type':'struct','fields':[{'field':'%1$s','type':'int16'}]},'payload':{'%1$s':%2$d}}";
         sluice.createTopics("events", "parts");
         String urls = "127.0.0.1:" + ReservedPorts.next() + ",127.0.0.1:" + search.port();
-        try (var sink = DocumentSink.create(sluice, "file", "io.confluent.connect.elasticsearch.ElasticsearchSinkConnector", urls, "events,parts",
-                "type.name=_doc", "connection.username=me", "connection.compression=true", "topic.key.ignore=events", "topic.schema.ignore=parts",
-                "write.method=UPSERT", "behavior.on.null.values=delete", "behavior.on.malformed.documents=warn", "drop.invalid.message=true", "errors.tolerance=none",
-                "value.converter=org.apache.kafka.connect.json.JsonConverter", "value.converter.schemas.enable=true")) {
+        try (var sink = DocumentSink.create(
+                sluice,
+                "file",
+                "io.confluent.connect.elasticsearch.ElasticsearchSinkConnector",
+                urls,
+                "events,parts",
+                "type.name=_doc",
+                "connection.username=me",
+                "connection.compression=true",
+                "topic.key.ignore=events",
+                "topic.schema.ignore=parts",
+                "write.method=UPSERT",
+                "behavior.on.null.values=delete",
+                "behavior.on.malformed.documents=warn",
+                "drop.invalid.message=true",
+                "errors.tolerance=none",
+                "value.converter=org.apache.kafka.connect.json.JsonConverter",
+                "value.converter.schemas.enable=true")) {
             sluice.send("events", "1", typed.formatted("n", 1), "1", typed.formatted("n", 2));
-            sluice.send("parts", "1", typed.formatted("n", 1), "1", typed.formatted("other", 2), "2", typed.formatted("n", 2), "2", null, null, typed.formatted("n", 9), "3", typed.formatted("n", 3));
+            sluice.send(
+                    "parts",
+                    "1",
+                    typed.formatted("n", 1),
+                    "1",
+                    typed.formatted("other", 2),
+                    "2",
+                    typed.formatted("n", 2),
+                    "2",
+                    null,
+                    null,
+                    typed.formatted("n", 9),
+                    "3",
+                    typed.formatted("n", 3));
 
             awaitDocuments("events", Map.of("events+0+0", 1, "events+0+1", 2));
             awaitDocuments("parts", Map.of("1", 1, "3", 3));
             JsonNode mappings = search.call("GET", "/events,parts/_mapping", "");
-            assertThat(mappings.at("/events/mappings/properties/n/type").asText()).isEqualTo("short");
-            assertThat(mappings.at("/parts/mappings/properties/n/type").asText()).isEqualTo("long");
+            assertThat(mappings.at("/events/mappings/properties/n/type").asText())
+                    .isEqualTo("short");
+            assertThat(mappings.at("/parts/mappings/properties/n/type").asText())
+                    .isEqualTo("long");
             sink.awaitWarning("index parts", "dropped");
         }
     }
 
     private static DocumentSink sink(String name, String topics) {
         sluice.createTopics(topics.split(",", -1));
-        return DocumentSink.create(sluice, name, DocumentSink.ELASTICSEARCH, "http://127.0.0.1:" + search.port(), topics);
+        return DocumentSink.create(
+                sluice, name, DocumentSink.ELASTICSEARCH, "http://127.0.0.1:" + search.port(), topics);
     }
 
     private static void awaitDocuments(String index, Map<String, Integer> expected) {

@@ -42,14 +42,16 @@ class FilesSinkIT {
     @BeforeAll
     static void start(@TempDir Path data, @TempDir Path storage) throws IOException {
         s3 = new SeaweedFs(storage);
-        node = ConnectNode.start(data, Map.of(
-                "sluice.connect.java.options", ConnectNode.QUICK_JVM + " -Daws.disableEc2Metadata=true",
-                "group.min.session.timeout.ms", "1000",
-                "sluice.connect.worker.scheduled.rebalance.max.delay.ms", "0",
-                "sluice.connect.worker.session.timeout.ms", "4000",
-                "sluice.connect.worker.heartbeat.interval.ms", "500",
-                "sluice.connect.worker.consumer.session.timeout.ms", "4000",
-                "sluice.connect.worker.consumer.heartbeat.interval.ms", "500"));
+        node = ConnectNode.start(
+                data,
+                Map.of(
+                        "sluice.connect.java.options", ConnectNode.QUICK_JVM + " -Daws.disableEc2Metadata=true",
+                        "group.min.session.timeout.ms", "1000",
+                        "sluice.connect.worker.scheduled.rebalance.max.delay.ms", "0",
+                        "sluice.connect.worker.session.timeout.ms", "4000",
+                        "sluice.connect.worker.heartbeat.interval.ms", "500",
+                        "sluice.connect.worker.consumer.session.timeout.ms", "4000",
+                        "sluice.connect.worker.consumer.heartbeat.interval.ms", "500"));
         producer = new KafkaProducer<>(
                 Map.of("bootstrap.servers", node.bootstrap()), new ByteArraySerializer(), new ByteArraySerializer());
     }
@@ -96,7 +98,9 @@ class FilesSinkIT {
         settings.putAll(Map.of("s3.endpoint", s3.endpoint(), "s3.path.style", "true"));
         settings.putAll(Map.of("s3.access.key", SeaweedFs.ACCESS_KEY, "s3.secret.key", "not-the-secret"));
 
-        assertThat(refusal(settings)).contains("Check s3.access.key and s3.secret.key").doesNotContain("not-the-secret");
+        assertThat(refusal(settings))
+                .contains("Check s3.access.key and s3.secret.key")
+                .doesNotContain("not-the-secret");
     }
 
     @Test
@@ -113,8 +117,12 @@ class FilesSinkIT {
         createTopic("stock", 1);
         String schema = """
                 {"type": "record", "name": "Stock", "fields": [{"name": "quantity", "type": "long"}]}""";
-        int id = node.send("POST", "/subjects/stock-value/versions", Map.of("schema", schema)).ok().path("id").asInt();
-        var record = new ProducerRecord<byte[], byte[]>("stock", 0, HOUR_MS, null, new byte[] {0, 0, 0, 0, (byte) id, 18});
+        int id = node.send("POST", "/subjects/stock-value/versions", Map.of("schema", schema))
+                .ok()
+                .path("id")
+                .asInt();
+        var record =
+                new ProducerRecord<byte[], byte[]>("stock", 0, HOUR_MS, null, new byte[] {0, 0, 0, 0, (byte) id, 18});
         record.headers().add("agent", "007".getBytes(UTF_8));
         var unused = producer.send(record);
 
@@ -139,7 +147,8 @@ class FilesSinkIT {
         node.send("DELETE", "/v1/topics/again", null).ok();
         createTopic("again", 1);
 
-        await().untilAsserted(() -> assertThat(node.get("/connect/connectors/again/status").body())
+        await().untilAsserted(() -> assertThat(
+                        node.get("/connect/connectors/again/status").body())
                 .contains("FAILED", "The topic again was created again"));
         delete("again");
     }
@@ -161,11 +170,13 @@ class FilesSinkIT {
     }
 
     private static void delete(String connector) {
-        await().until(() -> node.send("DELETE", "/connect/connectors/" + connector, null).status() == 204);
+        await().until(() ->
+                node.send("DELETE", "/connect/connectors/" + connector, null).status() == 204);
     }
 
     private static void createTopic(String name, int partitions) {
-        node.send("POST", "/v1/topics", Map.of("name", name, "partitions", partitions)).ok();
+        node.send("POST", "/v1/topics", Map.of("name", name, "partitions", partitions))
+                .ok();
     }
 
     private static void sendOrders(int from, int to) {
@@ -178,7 +189,10 @@ class FilesSinkIT {
 
     private static List<Integer> ordersInBucket() {
         List<String> lines = curl("| zcat", filesInBucket());
-        return find("\"value\":\\{\"id\":(\\d+)}", lines).map(Integer::valueOf).sorted().toList();
+        return find("\"value\":\\{\"id\":(\\d+)}", lines)
+                .map(Integer::valueOf)
+                .sorted()
+                .toList();
     }
 
     private static List<String> filesInBucket() {
@@ -188,14 +202,19 @@ class FilesSinkIT {
     }
 
     private static Stream<String> find(String pattern, List<String> lines) {
-        return Pattern.compile(pattern).matcher(String.join("\n", lines)).results().map(match -> match.group(1));
+        return Pattern.compile(pattern)
+                .matcher(String.join("\n", lines))
+                .results()
+                .map(match -> match.group(1));
     }
 
     private static List<String> curl(String pipe, List<String> paths) {
         return Command.of("sh", "-c", "curl \"$@\" " + pipe, "sh", "-fsS", "--noproxy", "127.0.0.1")
                 .with("--aws-sigv4", "aws:amz:us-east-1:s3", "-H", "x-amz-content-sha256: UNSIGNED-PAYLOAD")
                 .with("--user", SeaweedFs.ACCESS_KEY + ":" + SeaweedFs.SECRET_KEY)
-                .with(paths.stream().map(path -> s3.endpoint() + "/" + SeaweedFs.BUCKET + path).toArray(String[]::new))
+                .with(paths.stream()
+                        .map(path -> s3.endpoint() + "/" + SeaweedFs.BUCKET + path)
+                        .toArray(String[]::new))
                 .run("");
     }
 }

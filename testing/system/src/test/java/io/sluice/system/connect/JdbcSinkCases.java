@@ -39,7 +39,8 @@ abstract class JdbcSinkCases {
         }
         String changes = "shop." + schema() + ".types";
         sluice.createTopics(changes, "stock", "events", "retried");
-        sluice.create("copy", "--to", url("copy"), "--topics", changes + ",stock,events,retried", "table.mismatch=refuse");
+        sluice.create(
+                "copy", "--to", url("copy"), "--topics", changes + ",stock,events,retried", "table.mismatch=refuse");
     }
 
     @Test

@@ -126,7 +126,9 @@ final class Migration implements AutoCloseable {
                 type(guide.command("mirror finish").with("--quiet-for", "0")).run("");
 
         // Then
-        assertThat(status).endsWith("safe to switch").noneMatch(line -> line.matches(".*(without their ids|Deleted).*"));
+        assertThat(status)
+                .endsWith("safe to switch")
+                .noneMatch(line -> line.matches(".*(without their ids|Deleted).*"));
         assertThat(finish)
                 .contains("verified orders: 2,001 records")
                 .filteredOn(line -> line.endsWith("exactly"))

@@ -154,14 +154,19 @@ class MongoConnectorsIT {
         hard.insertOne(bson("""
                 {_id: 'other', v: [{'$undefined': true}, {'$code': 'f()', '$scope': {a: 1}}, /a.c/im, [[]], 1.0, 1e22,
                  NumberDecimal('NaN'), NumberDecimal('-0.00'), {'': 1, 'a.b': 2}, {$ref: 'c', $id: 1, $db: 'd'},
-                 {'$dbPointer': {'$ref': 'c', '$id': {'$oid': '65a1b2c3d4e5f60718293a4b'}}}]}""")
-                .append("w", new BsonTimestamp(-1L)));
+                 {'$dbPointer': {'$ref': 'c', '$id': {'$oid': '65a1b2c3d4e5f60718293a4b'}}}]}""").append("w", new BsonTimestamp(-1L)));
         try (var sink = sink("hard-copy", "hard")) {
             sluice.create("hard", "--from", url("shop"), "--collection=hard", "topic=hard");
-            sluice.awaiting().until(() -> documents(collection("copy", "hard")).size() + sluice.deadLetters(sink.name(), 0).size() > ids.size());
+            sluice.awaiting()
+                    .until(() -> documents(collection("copy", "hard")).size()
+                                    + sluice.deadLetters(sink.name(), 0).size()
+                            > ids.size());
             assertThat(sluice.deadLetters(sink.name(), 0)).isEmpty();
             // Unlike the documents, their texts differ if the order of fields does.
-            assertThat(documents(collection("copy", "hard"))).map(BsonDocument::toJson).containsExactlyElementsOf(documents(hard).stream().map(BsonDocument::toJson).toList());
+            assertThat(documents(collection("copy", "hard")))
+                    .map(BsonDocument::toJson)
+                    .containsExactlyElementsOf(
+                            documents(hard).stream().map(BsonDocument::toJson).toList());
 
             hard.deleteMany(bson("{}"));
 
@@ -191,7 +196,8 @@ class MongoConnectorsIT {
             sluice.send("a.users", "1", DocumentSink.envelope("c", "a", "{}"));
             awaitDocuments("merged", List.of(bson("{_id:1}")));
 
-            sluice.send("b.users", null, DocumentSink.envelope("t", "b", null), "2", DocumentSink.envelope("c", "b", "{}"));
+            sluice.send(
+                    "b.users", null, DocumentSink.envelope("t", "b", null), "2", DocumentSink.envelope("c", "b", "{}"));
 
             awaitDocuments("merged", List.of(bson("{_id:1}"), bson("{_id:2}")));
             sink.awaitWarning("collection merged", "TRUNCATE", "another source");
@@ -227,7 +233,8 @@ class MongoConnectorsIT {
 
     private static DocumentSink sink(String name, String topics, String... settings) {
         sluice.createTopics(topics.split(",", -1));
-        return DocumentSink.create(sluice, name, DocumentSink.MONGODB, "mongodb://127.0.0.1:" + mongo.port() + "/copy", topics, settings);
+        return DocumentSink.create(
+                sluice, name, DocumentSink.MONGODB, "mongodb://127.0.0.1:" + mongo.port() + "/copy", topics, settings);
     }
 
     private static void awaitDocuments(String collection, List<BsonDocument> expected) {

@@ -29,7 +29,8 @@ class MovingConnectorsIT {
     @Test
     void eachChangeArrivesOnce(@TempDir Path database, @TempDir Path folder) throws IOException {
         try (Postgres postgres = new Postgres(database);
-                var old = new OwnConnectors(folder.resolve("old"), "postgres io.debezium:debezium-connector-jdbc:3.2.0.Final");
+                var old = new OwnConnectors(
+                        folder.resolve("old"), "postgres io.debezium:debezium-connector-jdbc:3.2.0.Final");
                 var target = new OwnConnectors(folder.resolve("new"), "postgres jdbc")) {
             // Given
             postgres.sql("postgres", """
@@ -40,15 +41,20 @@ class MovingConnectorsIT {
             Callable<List<String>> journal = () -> postgres.sql("postgres", "SELECT id FROM journal ORDER BY id");
             old.createTopics(TOPIC);
             old.node.create("shop", source(postgres));
-            old.node.create("copy", sink(postgres, "io.debezium.connector.jdbc.JdbcSinkConnector", "connection.username"));
+            old.node.create(
+                    "copy", sink(postgres, "io.debezium.connector.jdbc.JdbcSinkConnector", "connection.username"));
             old.awaiting().until(journal, rows -> rows.contains("2"));
             postgres.sql("postgres", "INSERT INTO stock VALUES (3)");
             old.awaiting().until(journal, rows -> rows.contains("3"));
             // This sink does not commit when it stops, which is why the guide waits.
             long last = old.read(TOPIC, 3).get(2).offset();
-            old.awaiting().until(
-                    () -> old.node.get("/connect/connectors/copy/offsets").json(),
-                    offsets -> offsets.at("/offsets/0/offset/kafka_offset").asLong() > last);
+            old.awaiting()
+                    .until(
+                            () -> old.node
+                                    .get("/connect/connectors/copy/offsets")
+                                    .json(),
+                            offsets ->
+                                    offsets.at("/offsets/0/offset/kafka_offset").asLong() > last);
             ConnectorMove move = new ConnectorMove(folder, old.node, target.node);
 
             // When
@@ -62,14 +68,22 @@ class MovingConnectorsIT {
             move.start();
 
             // Then
-            assertThat(target.awaiting().until(journal, rows -> rows.contains("4"))).containsExactly("1", "2", "3", "4");
-            assertThat(target.node.get("/connect/connectors/copy/config").ok().path("connection.password").asText())
+            assertThat(target.awaiting().until(journal, rows -> rows.contains("4")))
+                    .containsExactly("1", "2", "3", "4");
+            assertThat(target.node
+                            .get("/connect/connectors/copy/config")
+                            .ok()
+                            .path("connection.password")
+                            .asText())
                     .startsWith("${sluice:");
         }
     }
 
     private static void mirror(OwnConnectors target, String... words) {
-        Command.Result result = ConnectNode.command("mirror").with(words).with("--bootstrap", target.node.bootstrap()).tryRun("");
+        Command.Result result = ConnectNode.command("mirror")
+                .with(words)
+                .with("--bootstrap", target.node.bootstrap())
+                .tryRun("");
         assertThat(result.exitCode()).as("%s", result).isZero();
     }
 
@@ -89,15 +103,24 @@ class MovingConnectorsIT {
 
     private static Map<String, String> sink(Postgres postgres, String type, String userSetting) {
         return withSchemas(Map.of(
-                "connector.class", type,
-                "connection.url", "jdbc:postgresql://127.0.0.1:" + postgres.port() + "/postgres",
-                userSetting, "postgres",
-                "connection.password", OwnConnectors.PASSWORD,
-                "topics", TOPIC,
-                "transforms", "route",
-                "transforms.route.type", "org.apache.kafka.connect.transforms.RegexRouter",
-                "transforms.route.regex", ".*",
-                "transforms.route.replacement", "journal"));
+                "connector.class",
+                type,
+                "connection.url",
+                "jdbc:postgresql://127.0.0.1:" + postgres.port() + "/postgres",
+                userSetting,
+                "postgres",
+                "connection.password",
+                OwnConnectors.PASSWORD,
+                "topics",
+                TOPIC,
+                "transforms",
+                "route",
+                "transforms.route.type",
+                "org.apache.kafka.connect.transforms.RegexRouter",
+                "transforms.route.regex",
+                ".*",
+                "transforms.route.replacement",
+                "journal"));
     }
 
     private static Map<String, String> withSchemas(Map<String, String> settings) {

@@ -70,7 +70,10 @@ class MySqlCheckIT {
         Command.Result added = sluice.node.sluice("connect", "configure", "shop", "--add-tables", "other.later");
         assertThat(added.errors()).contains("other.later has no primary key");
         sluice.read("shop.other.later", 2);
-        assertThat(sluice.node.sluice("connect", "configure", "shop", "--add-tables", "shop.blank").errors()).isEmpty();
+        assertThat(sluice.node
+                        .sluice("connect", "configure", "shop", "--add-tables", "shop.blank")
+                        .errors())
+                .isEmpty();
         mysql.sql("shop", "UPDATE stock SET price = 2; INSERT INTO other.later VALUES (2)");
 
         // Then
@@ -82,7 +85,8 @@ class MySqlCheckIT {
 
     private static void assertOperations(String topic, String... operations) {
         assertThat(sluice.read(topic, operations.length))
-                .extracting(record -> ConnectNode.JSON.readTree(record.value()).path("op").asText())
+                .extracting(record ->
+                        ConnectNode.JSON.readTree(record.value()).path("op").asText())
                 .containsExactly(operations);
     }
 

@@ -21,7 +21,9 @@ import java.nio.file.Path;
 public final class OpenSearch implements AutoCloseable {
     /** It keeps every digit of a number. */
     static final ObjectMapper JSON = new ObjectMapper(JsonFactory.builder()
-                    .streamReadConstraints(StreamReadConstraints.builder().maxNumberLength(Integer.MAX_VALUE).build())
+                    .streamReadConstraints(StreamReadConstraints.builder()
+                            .maxNumberLength(Integer.MAX_VALUE)
+                            .build())
                     .build())
             .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
 
@@ -48,8 +50,8 @@ public final class OpenSearch implements AutoCloseable {
                 .header("Content-Type", "application/json")
                 .timeout(Patience.WITHIN)
                 .build();
-        return JSON.readTree(client.send(request, HttpResponse.BodyHandlers.ofString())
-                        .body());
+        return JSON.readTree(
+                client.send(request, HttpResponse.BodyHandlers.ofString()).body());
     }
 
     @Override

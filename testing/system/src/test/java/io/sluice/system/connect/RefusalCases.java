@@ -31,10 +31,13 @@ abstract class RefusalCases {
     @Test
     void aRedeliveryNeitherOverwritesNorRevivesRows() {
         // Given
-        startSink("prices", "id int PRIMARY KEY, n int CHECK (n < 100) CONSTRAINT small CHECK (n < 10), note text", Map.of(
-                "transforms", "rename",
-                "transforms.rename.type", "org.apache.kafka.connect.transforms.ReplaceField$Value",
-                "transforms.rename.renames", "price:n"));
+        startSink(
+                "prices",
+                "id int PRIMARY KEY, n int CHECK (n < 100) CONSTRAINT small CHECK (n < 10), note text",
+                Map.of(
+                        "transforms", "rename",
+                        "transforms.rename.type", "org.apache.kafka.connect.transforms.ReplaceField$Value",
+                        "transforms.rename.renames", "price:n"));
         sluice.send("prices", new String[] {
             "1", "{'price':11}",
             "2", "{'price':12}",
@@ -47,14 +50,16 @@ abstract class RefusalCases {
             "6", "{'price':600}"
         });
         awaitMetric("refused_records{connector=\"prices\"", 6);
-        assertThat(entry("prices").at("/refusals/0/reason").asText()).contains("prices-0@8", "table ", "check constraint");
+        assertThat(entry("prices").at("/refusals/0/reason").asText())
+                .contains("prices-0@8", "table ", "check constraint");
         sql("ALTER TABLE prices DROP CONSTRAINT small");
 
         // When
         Command.Result result = node.sluice("connect", "redeliver", "prices");
 
         // Then
-        assertThat(result.lines()).as("%s", result)
+        assertThat(result.lines())
+                .as("%s", result)
                 .containsExactly("delivered 2 records, 2 superseded by later changes, 2 still refused");
         assertThat(result.exitCode()).isOne();
         assertThat(sql("SELECT * FROM prices ORDER BY id")).containsExactly("1|11|", "2|2|", "4|14|new");
@@ -102,13 +107,21 @@ abstract class RefusalCases {
         stopAfter("aged", 1);
         sql("ALTER TABLE aged DROP CONSTRAINT never");
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", node.bootstrap()))) {
-            admin.deleteRecords(Map.of(new TopicPartition("aged", 0), RecordsToDelete.beforeOffset(1))).all().get();
+            admin.deleteRecords(Map.of(new TopicPartition("aged", 0), RecordsToDelete.beforeOffset(1)))
+                    .all()
+                    .get();
             var letters = new ConfigResource(ConfigResource.Type.TOPIC, "aged.dead-letters");
-            ConfigEntry retention = admin.describeConfigs(List.of(letters)).all().get().get(letters).get("retention.ms");
+            ConfigEntry retention = admin.describeConfigs(List.of(letters))
+                    .all()
+                    .get()
+                    .get(letters)
+                    .get("retention.ms");
             assertThat(retention.value() + " " + retention.source()).isEqualTo("-1 DYNAMIC_TOPIC_CONFIG");
         }
         JsonNode careful = redeliver("aged", "");
-        assertThat(entry("aged").at("/refusals/0/reason").asText()).as("%s", careful).contains("expired", "--force");
+        assertThat(entry("aged").at("/refusals/0/reason").asText())
+                .as("%s", careful)
+                .contains("expired", "--force");
 
         // When
         JsonNode forced = redeliver("aged", "?force=true");
@@ -119,7 +132,10 @@ abstract class RefusalCases {
 
     @Test
     void recordsThatAreSkippedWithoutADeadLetterCount() {
-        startSink("lossy", "n int CHECK (n < 0)", Map.of("errors.deadletterqueue.topic.name", "", "errors.log.enable", "true"));
+        startSink(
+                "lossy",
+                "n int CHECK (n < 0)",
+                Map.of("errors.deadletterqueue.topic.name", "", "errors.log.enable", "true"));
 
         sluice.send("lossy", null, "no JSON", null, "{'n':1}");
 
@@ -131,12 +147,20 @@ abstract class RefusalCases {
     @Tag("soak")
     void theChangesOfASourceCatchUpThroughAvro() {
         // Given a truncated row, a deleted row, and a large value that its last update has left out
-        sql("CREATE DATABASE library; CREATE TABLE books (id int PRIMARY KEY, n int CONSTRAINT never CHECK (n < 0), body text)");
+        sql(
+                "CREATE DATABASE library; CREATE TABLE books (id int PRIMARY KEY, n int CONSTRAINT never CHECK (n < 0), body text)");
         shared.sql("library", """
                 CREATE TABLE books (id int PRIMARY KEY, n int, body text);
                 ALTER TABLE books ALTER body SET STORAGE EXTERNAL;
                 INSERT INTO books VALUES (1, 1, '');""");
-        sluice.create("library", "--from", shared.url("library"), "--tables=books", "--format=avro", "skipped.operations=none", "slot.drop.on.stop=true");
+        sluice.create(
+                "library",
+                "--from",
+                shared.url("library"),
+                "--tables=books",
+                "--format=avro",
+                "skipped.operations=none",
+                "slot.drop.on.stop=true");
         sluice.create("books", "--to", shared.url("postgres"), "--topics=library.public.books", "--format=avro");
         awaitMetric("refused_records{connector=\"books\"", 1);
         shared.sql("library", """
@@ -155,7 +179,8 @@ abstract class RefusalCases {
         assertThat(entry("books").path("refused").asLong(-1)).isZero();
         sluice.awaiting().untilAsserted(() -> {
             assertThat(entry("library").at("/slot/state").asText()).isEqualTo("ok");
-            assertThat(node.metric("sluice_connector_slot_retained_bytes{connector=\"library\"")).isNotNegative();
+            assertThat(node.metric("sluice_connector_slot_retained_bytes{connector=\"library\""))
+                    .isNotNegative();
         });
         call("DELETE", "library");
     }
@@ -165,7 +190,8 @@ abstract class RefusalCases {
         sluice.createTopics(name);
         Map<String, String> settings = new HashMap<>(Map.of(
                 "connector.class", "io.sluice.connectors.jdbc.JdbcSinkConnector",
-                "connection.url", "jdbc:postgresql://127.0.0.1:" + shared.postgres().port() + "/postgres",
+                "connection.url",
+                        "jdbc:postgresql://127.0.0.1:" + shared.postgres().port() + "/postgres",
                 "connection.user", "postgres",
                 "connection.password", OwnConnectors.PASSWORD,
                 "topics", name,
@@ -178,14 +204,21 @@ abstract class RefusalCases {
     }
 
     private void stopAfter(String name, int refused) {
-        sluice.awaiting().until(() -> entry(name), entry -> entry.path("refused").asInt() == refused);
+        sluice.awaiting()
+                .until(() -> entry(name), entry -> entry.path("refused").asInt() == refused);
         call("PUT", name + "/stop");
-        sluice.awaiting().until(() -> entry(name), entry -> entry.path("state").asText().equals("STOPPED") && entry.path("tasks").isEmpty());
+        sluice.awaiting()
+                .until(
+                        () -> entry(name),
+                        entry -> entry.path("state").asText().equals("STOPPED")
+                                && entry.path("tasks").isEmpty());
     }
 
     private JsonNode redeliver(String name, String query) {
         call("POST", name + "/refused/redelivery" + query);
-        return sluice.awaiting().until(() -> call("GET", name + "/refused/redelivery"), job -> !job.path("state").asText().equals("RUNNING"));
+        return sluice.awaiting().until(() -> call("GET", name + "/refused/redelivery"), job -> !job.path("state")
+                .asText()
+                .equals("RUNNING"));
     }
 
     private JsonNode call(String method, String path) {
@@ -195,11 +228,15 @@ abstract class RefusalCases {
     }
 
     private void awaitMetric(String series, double value) {
-        sluice.awaiting().untilAsserted(() -> assertThat(node.metric("sluice_connector_" + series)).isEqualTo(value));
+        sluice.awaiting().untilAsserted(() -> assertThat(node.metric("sluice_connector_" + series))
+                .isEqualTo(value));
     }
 
     private JsonNode entry(String name) {
-        return node.get("/v1/connectors").ok().path("connectors").valueStream()
+        return node.get("/v1/connectors")
+                .ok()
+                .path("connectors")
+                .valueStream()
                 .filter(entry -> entry.path("name").asText().equals(name))
                 .findFirst()
                 .orElseThrow();

@@ -80,9 +80,11 @@ abstract class SourceCheckCases {
                 INSERT INTO parted VALUES (1);""");
         sluice.node.create(name, settings("sluice.check.interval.ms", "500"));
         awaitChanges("leaf", "r1");
-        sql("CREATE TABLE keyless AS SELECT 1 id; CREATE TABLE later (id int PRIMARY KEY); INSERT INTO later VALUES (1)");
-        sluice.awaiting().untilAsserted(() -> assertThat(overview().path("warnings").toString())
-                .contains("public.keyless has no primary key", "has not copied public.later"));
+        sql(
+                "CREATE TABLE keyless AS SELECT 1 id; CREATE TABLE later (id int PRIMARY KEY); INSERT INTO later VALUES (1)");
+        sluice.awaiting()
+                .untilAsserted(() -> assertThat(overview().path("warnings").toString())
+                        .contains("public.keyless has no primary key", "has not copied public.later"));
 
         // When
         restart();
@@ -93,8 +95,10 @@ abstract class SourceCheckCases {
         awaitChanges("later", "r1", "c2");
         awaitChanges("leaf", "r1", "c2");
         assertThat(sql(PUBLISHED)).containsExactly("later", "leaf");
-        assertThat(sluice.node.get("/v1/topics/unlisted.public.parted").status()).isEqualTo(404);
-        sluice.awaiting().untilAsserted(() -> assertThat(sluice.node.metric("sluice_connector_slot_retained_bytes")).isNotNegative());
+        assertThat(sluice.node.get("/v1/topics/unlisted.public.parted").status())
+                .isEqualTo(404);
+        sluice.awaiting().untilAsserted(() -> assertThat(sluice.node.metric("sluice_connector_slot_retained_bytes"))
+                .isNotNegative());
     }
 
     @Test
@@ -102,17 +106,25 @@ abstract class SourceCheckCases {
     void aSnapshotThatCannotSucceedFailsItsTaskWhoseSlotIsStillMeasured() {
         database("failing", "CREATE TABLE t (id int PRIMARY KEY); INSERT INTO t VALUES (0)");
 
-        sluice.node.send("PUT", CONNECTORS + name + "/config", settings(
-                "snapshot.select.statement.overrides", "public.t",
-                "snapshot.select.statement.overrides.public.t", "SELECT 1 / id AS id FROM t",
-                "retriable.restart.connector.wait.ms", "50",
-                "sluice.check.interval.ms", "500")).ok();
+        sluice.node
+                .send(
+                        "PUT",
+                        CONNECTORS + name + "/config",
+                        settings(
+                                "snapshot.select.statement.overrides", "public.t",
+                                "snapshot.select.statement.overrides.public.t", "SELECT 1 / id AS id FROM t",
+                                "retriable.restart.connector.wait.ms", "50",
+                                "sluice.check.interval.ms", "500"))
+                .ok();
 
-        await().untilAsserted(() -> assertThat(overview().path("error").asText()).contains("division by zero"));
-        await().until(() -> sluice.node.send("PUT", CONNECTORS + name + "/stop", null).status() < 300);
+        await().untilAsserted(
+                        () -> assertThat(overview().path("error").asText()).contains("division by zero"));
+        await().until(() ->
+                sluice.node.send("PUT", CONNECTORS + name + "/stop", null).status() < 300);
         await().until(() -> overview().path("state").asText().equals("STOPPED"));
         sql("SELECT pg_logical_emit_message(true, 'filler', repeat('x', 9000000))");
-        await().untilAsserted(() -> assertThat(overview().findPath("retainedBytes").asLong()).isGreaterThan(8_000_000));
+        await().untilAsserted(() ->
+                assertThat(overview().findPath("retainedBytes").asLong()).isGreaterThan(8_000_000));
     }
 
     @Test
@@ -135,14 +147,17 @@ abstract class SourceCheckCases {
         sluice.create(name, "--from", shared.url(name));
         awaitChanges("parted", "r1");
         sql("CREATE TABLE gate (id int); CREATE TABLE later (id int PRIMARY KEY); INSERT INTO later VALUES (1)");
-        assertThat(sluice.node.send("PATCH", CONNECTORS + name + "/config", Map.of("table.include.list", ".*")).body())
+        assertThat(sluice.node
+                        .send("PATCH", CONNECTORS + name + "/config", Map.of("table.include.list", ".*"))
+                        .body())
                 .contains("public.gate has no primary key");
         var writer = CompletableFuture.runAsync(() -> sql("""
                 DO $$ BEGIN
                     INSERT INTO later VALUES (2);
                     WHILE NOT EXISTS (SELECT FROM gate) LOOP PERFORM pg_sleep(0.05); END LOOP;
                 END $$"""), OwnThread::start);
-        sluice.awaiting().until(() -> !sql("SELECT 1 FROM pg_locks WHERE relation = 'later'::regclass").isEmpty());
+        sluice.awaiting().until(() -> !sql("SELECT 1 FROM pg_locks WHERE relation = 'later'::regclass")
+                .isEmpty());
 
         // When
         var added = sluice.node.sluice("connect", "configure", name, "--add-tables", "later");
@@ -171,16 +186,26 @@ abstract class SourceCheckCases {
 
     private Map<String, String> settings(String... keysAndValues) {
         Map<String, String> settings = new HashMap<>(Map.of(
-                "connector.class", "io.debezium.connector.postgresql.PostgresConnector",
-                "database.hostname", "127.0.0.1",
-                "database.port", shared.postgres().port(),
-                "database.user", "postgres",
-                "database.password", OwnConnectors.PASSWORD,
-                "database.dbname", name,
-                "plugin.name", "pgoutput",
-                "publication.autocreate.mode", "filtered",
-                "slot.name", name,
-                "topic.prefix", name));
+                "connector.class",
+                "io.debezium.connector.postgresql.PostgresConnector",
+                "database.hostname",
+                "127.0.0.1",
+                "database.port",
+                shared.postgres().port(),
+                "database.user",
+                "postgres",
+                "database.password",
+                OwnConnectors.PASSWORD,
+                "database.dbname",
+                name,
+                "plugin.name",
+                "pgoutput",
+                "publication.autocreate.mode",
+                "filtered",
+                "slot.name",
+                name,
+                "topic.prefix",
+                name));
         for (int i = 0; i < keysAndValues.length; i += 2) {
             settings.put(keysAndValues[i], keysAndValues[i + 1]);
         }
@@ -194,11 +219,19 @@ abstract class SourceCheckCases {
     }
 
     private void restart() {
-        sluice.awaiting().until(() -> sluice.node.send("POST", CONNECTORS + name + "/tasks/0/restart", null).status() == 204);
+        sluice.awaiting()
+                .until(() -> sluice.node
+                                .send("POST", CONNECTORS + name + "/tasks/0/restart", null)
+                                .status()
+                        == 204);
     }
 
     private JsonNode overview() {
-        return sluice.node.get("/v1/connectors").json().path("connectors").valueStream()
+        return sluice.node
+                .get("/v1/connectors")
+                .json()
+                .path("connectors")
+                .valueStream()
                 .filter(connector -> connector.path("name").asText().equals(name))
                 .findFirst()
                 .orElseGet(ConnectNode.JSON::missingNode);

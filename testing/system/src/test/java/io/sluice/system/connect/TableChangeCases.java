@@ -26,8 +26,12 @@ abstract class TableChangeCases extends JdbcSinkCases {
     @AfterEach
     void deleteSink() {
         if (sink != null) {
-            await().until(() -> sluice.node.send("DELETE", "/connect/connectors/" + sink, null).status() == 204);
-            await().until(() -> !sluice.node.get("/connect/connectors?expand=status").body().contains("\"FAILED\""));
+            await().until(() -> sluice.node
+                            .send("DELETE", "/connect/connectors/" + sink, null)
+                            .status()
+                    == 204);
+            await().until(() ->
+                    !sluice.node.get("/connect/connectors?expand=status").body().contains("\"FAILED\""));
             sink = null;
         }
     }
@@ -42,8 +46,10 @@ abstract class TableChangeCases extends JdbcSinkCases {
         createSink("follows", topic, "key.converter", avro, "value.converter", avro);
         expect("SELECT * FROM grows", "1|1|1");
 
-        sql("shop", "ALTER TABLE grows ADD added int DEFAULT 7, DROP old, " + (isMySql() ? "MODIFY n" : "ALTER n TYPE")
-                + " bigint; INSERT INTO grows VALUES (2, 5000000000, 8)");
+        sql(
+                "shop",
+                "ALTER TABLE grows ADD added int DEFAULT 7, DROP old, " + (isMySql() ? "MODIFY n" : "ALTER n TYPE")
+                        + " bigint; INSERT INTO grows VALUES (2, 5000000000, 8)");
         expect("SELECT id, n, coalesce(added, -1) FROM grows ORDER BY id", "1|1|-1", "2|5000000000|8");
         restart(sink);
         expectWarnings("grows.added was added", "grows.old keeps old values");
@@ -70,9 +76,11 @@ abstract class TableChangeCases extends JdbcSinkCases {
 
     @Test
     void aNewLabelIsWaitedForAndANewKeyIsAnnounced() {
-        sql("copy", isMySql()
-                ? "CREATE TABLE tints (id int PRIMARY KEY, tint enum('red'))"
-                : "CREATE TYPE tint AS ENUM ('red'); CREATE TABLE tints (id int PRIMARY KEY, tint tint)");
+        sql(
+                "copy",
+                isMySql()
+                        ? "CREATE TABLE tints (id int PRIMARY KEY, tint enum('red'))"
+                        : "CREATE TYPE tint AS ENUM ('red'); CREATE TABLE tints (id int PRIMARY KEY, tint tint)");
         sluice.createTopics("tints");
         send("tints", "s.tints", "c", 1, ",'tint':'blue'");
         createSink("tints", "tints");
@@ -81,7 +89,10 @@ abstract class TableChangeCases extends JdbcSinkCases {
         expect("SELECT * FROM tints", "1|blue");
 
         String row = "{'id':1,'tint':'red'}";
-        sluice.send("tints", row, "{'op':'c','source':{'connector':'postgresql','schema':'s','table':'tints'},'after':" + row + "}");
+        sluice.send(
+                "tints",
+                row,
+                "{'op':'c','source':{'connector':'postgresql','schema':'s','table':'tints'},'after':" + row + "}");
         expectWarnings("tints.tint is in the source's key");
     }
 
@@ -101,7 +112,8 @@ abstract class TableChangeCases extends JdbcSinkCases {
         runStatement("waits.word is too narrow");
         runStatement("waits.gone is NOT NULL");
         expect("SELECT * FROM waits", "1|1|1.505|abc|new");
-        assertThat(sql("copy", "INSERT INTO waits (id) VALUES (2); SELECT word FROM waits WHERE id = 2")).containsExactly("a");
+        assertThat(sql("copy", "INSERT INTO waits (id) VALUES (2); SELECT word FROM waits WHERE id = 2"))
+                .containsExactly("a");
     }
 
     @Test
@@ -125,7 +137,9 @@ abstract class TableChangeCases extends JdbcSinkCases {
 
         assertThat(awaitProblem("overwrite each other")).contains("a.users", "b.users");
         if (!isMySql()) {
-            sql("copy", "CREATE SCHEMA a CREATE TABLE users (id int); CREATE SCHEMA b CREATE TABLE users (id int PRIMARY KEY)");
+            sql(
+                    "copy",
+                    "CREATE SCHEMA a CREATE TABLE users (id int); CREATE SCHEMA b CREATE TABLE users (id int PRIMARY KEY)");
             restart(sink);
             send("m.a.users", "a.users", "c", 3, "");
             expect("SELECT * FROM b.users, users a WHERE a.id = 3", "2|3");
@@ -136,7 +150,9 @@ abstract class TableChangeCases extends JdbcSinkCases {
     @Test
     void whatTheSinkCannotCopyBecomesAWarning() {
         sql("copy", "CREATE TABLE warns (id int PRIMARY KEY, price decimal(4, 2))");
-        sluice.node.send("POST", "/v1/topics", Map.of("name", "warns", "partitions", 2)).ok();
+        sluice.node
+                .send("POST", "/v1/topics", Map.of("name", "warns", "partitions", 2))
+                .ok();
         sluice.send("warns", "1", "{'price':'1.004'}");
         createSink("warns", "warns");
         expect("SELECT * FROM warns", "1|1.00");
@@ -152,7 +168,8 @@ abstract class TableChangeCases extends JdbcSinkCases {
         String row = "{'schema':{'type':'struct','fields':[{'field':'%1$s','type':'int32'},"
                 + "{'field':'secret','type':'int32'}]},'payload':{'%1$s':%2$d,'secret':0}}";
         sluice.createTopics("filed");
-        sluice.send("filed", "1", row.formatted("a", 1), "2", row.formatted("a", 2), "2", null, "1", row.formatted("b", 3));
+        sluice.send(
+                "filed", "1", row.formatted("a", 1), "2", row.formatted("a", 2), "2", null, "1", row.formatted("b", 3));
 
         createSink("filed", "filed", new String[] {
             "connector.class", "io.confluent.connect.jdbc.JdbcSinkConnector",
@@ -174,8 +191,10 @@ abstract class TableChangeCases extends JdbcSinkCases {
 
     @Test
     void aMissingRightIsNamed() {
-        sql("copy", "CREATE TABLE locked (n int); CREATE USER weak " + (isMySql() ? "IDENTIFIED BY '" : "PASSWORD '")
-                + OwnConnectors.PASSWORD + "'; GRANT SELECT ON locked TO weak");
+        sql(
+                "copy",
+                "CREATE TABLE locked (n int); CREATE USER weak " + (isMySql() ? "IDENTIFIED BY '" : "PASSWORD '")
+                        + OwnConnectors.PASSWORD + "'; GRANT SELECT ON locked TO weak");
         for (String table : List.of("sluice_offsets", "sluice_tables", "sluice_warnings")) {
             expect("GRANT ALL ON " + table + " TO weak");
         }
@@ -192,7 +211,9 @@ abstract class TableChangeCases extends JdbcSinkCases {
         var change = new AlterConfigOp(new ConfigEntry("cleanup.policy", "compact"), AlterConfigOp.OpType.SET);
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", sluice.node.bootstrap()))) {
             var resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
-            admin.incrementalAlterConfigs(Map.of(resource, List.of(change))).all().get();
+            admin.incrementalAlterConfigs(Map.of(resource, List.of(change)))
+                    .all()
+                    .get();
         }
     }
 
@@ -204,14 +225,22 @@ abstract class TableChangeCases extends JdbcSinkCases {
     private void createSink(String name, String topics, String... namesAndValues) {
         URI url = URI.create(url("copy"));
         var settings = new HashMap<>(Map.of(
-                "connector.class", "io.sluice.connectors.jdbc.JdbcSinkConnector",
-                "connection.url", (isMySql() ? "jdbc:mysql" : "jdbc:postgresql") + "://127.0.0.1:" + url.getPort() + "/copy",
-                "connection.user", url.getUserInfo(),
-                "connection.password", OwnConnectors.PASSWORD,
-                "topics", topics,
-                "consumer.override.fetch.max.wait.ms", "50",
-                "errors.tolerance", "all",
-                "errors.log.enable", "true"));
+                "connector.class",
+                "io.sluice.connectors.jdbc.JdbcSinkConnector",
+                "connection.url",
+                (isMySql() ? "jdbc:mysql" : "jdbc:postgresql") + "://127.0.0.1:" + url.getPort() + "/copy",
+                "connection.user",
+                url.getUserInfo(),
+                "connection.password",
+                OwnConnectors.PASSWORD,
+                "topics",
+                topics,
+                "consumer.override.fetch.max.wait.ms",
+                "50",
+                "errors.tolerance",
+                "all",
+                "errors.log.enable",
+                "true"));
         for (int i = 0; i < namesAndValues.length; i += 2) {
             settings.put(namesAndValues[i], namesAndValues[i + 1]);
         }
@@ -221,12 +250,17 @@ abstract class TableChangeCases extends JdbcSinkCases {
 
     private void send(String topic, String table, String operation, int id, String fields) {
         String source = "{'connector':'postgresql','schema':'" + table.replace(".", "','table':'") + "'}";
-        String value = "{'op':'%s','ts_us':%d,'source':%s,'after':{'id':%d%s}}".formatted(operation, ++clock, source, id, fields);
+        String value = "{'op':'%s','ts_us':%d,'source':%s,'after':{'id':%d%s}}"
+                .formatted(operation, ++clock, source, id, fields);
         sluice.send(topic, "{'id':" + id + "}", value);
     }
 
     private String trace() {
-        return sluice.node.get("/connect/connectors/" + sink + "/status").json().at("/tasks/0/trace").asText();
+        return sluice.node
+                .get("/connect/connectors/" + sink + "/status")
+                .json()
+                .at("/tasks/0/trace")
+                .asText();
     }
 
     private String awaitProblem(String words) {
@@ -246,15 +280,25 @@ abstract class TableChangeCases extends JdbcSinkCases {
 
     /** The node would do this after ten seconds. */
     private void restart(String connector) {
-        await().until(() -> sluice.node.send("POST", "/connect/connectors/" + connector + "/tasks/0/restart", null).status() == 204);
+        await().until(() -> sluice.node
+                        .send("POST", "/connect/connectors/" + connector + "/tasks/0/restart", null)
+                        .status()
+                == 204);
     }
 
     /** The table may not exist yet. */
     private void expect(String query, String... rows) {
-        await().ignoreExceptions().untilAsserted(() -> assertThat(sql("copy", query)).as(this::trace).containsExactly(rows));
+        await().ignoreExceptions()
+                .untilAsserted(
+                        () -> assertThat(sql("copy", query)).as(this::trace).containsExactly(rows));
     }
 
     private void expectWarnings(String... words) {
-        await().untilAsserted(() -> assertThat(sluice.node.get("/v1/connectors").json().findValues("warnings").toString()).contains(words));
+        await().untilAsserted(() -> assertThat(sluice.node
+                        .get("/v1/connectors")
+                        .json()
+                        .findValues("warnings")
+                        .toString())
+                .contains(words));
     }
 }

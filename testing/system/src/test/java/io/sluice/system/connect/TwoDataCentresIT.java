@@ -143,7 +143,8 @@ class TwoDataCentresIT {
     @Order(5)
     void forceFollowsAGroupThatWasRewoundInALostCluster() throws Exception {
         await().until(() -> west.offsets("billing").containsKey(new TopicPartition("east.orders", 0)));
-        await().ignoreExceptions().until(() -> west.unread("east.orders", "audit").size() < 450);
+        await().ignoreExceptions()
+                .until(() -> west.unread("east.orders", "audit").size() < 450);
         east.admin()
                 .alterConsumerGroupOffsets(
                         "audit", Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(50, "rewound")))

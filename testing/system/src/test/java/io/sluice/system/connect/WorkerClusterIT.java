@@ -63,7 +63,8 @@ class WorkerClusterIT {
         await().until(() -> workersOfRunningTasks(survivor), all -> all.size() == 3 && all.contains(address(victim)));
         // Only the worker that has the connector gives this answer.
         for (ConnectNode node : nodes) {
-            await().untilAsserted(() -> assertThat(send(node, "DELETE", "/connect/connectors/s1/refused", "").body())
+            await().untilAsserted(() -> assertThat(send(node, "DELETE", "/connect/connectors/s1/refused", "")
+                            .body())
                     .contains("has no dead-letter topic"));
         }
         ProcessHandle orphan = victim.worker().orElseThrow();

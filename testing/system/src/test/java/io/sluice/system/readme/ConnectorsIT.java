@@ -142,7 +142,8 @@ class ConnectorsIT {
         // Then
         user.terminal("connect delete").screen().lines().skip(2).forEach(ConnectorsIT::sql);
         assertThat(sql("SELECT slot_name FROM pg_replication_slots")).isEqualTo("audit\n");
-        user.follow(new Step("psql -At reports -c 'SELECT * FROM stock ORDER BY 1'", false, "apples|9\npears|20\nplums|3\n"));
+        user.follow(new Step(
+                "psql -At reports -c 'SELECT * FROM stock ORDER BY 1'", false, "apples|9\npears|20\nplums|3\n"));
     }
 
     @Test

@@ -23,7 +23,8 @@ final class HealthMembers {
     HealthMembers(Collection<JsonNode> nodeReports, long slotLimitBytes, boolean showsErrors) {
         this.byConnector = nodeReports.stream()
                 .flatMap(report -> report.path("health").valueStream())
-                .collect(Collectors.groupingBy(report -> report.path("connector").asText()));
+                .collect(
+                        Collectors.groupingBy(report -> report.path("connector").asText()));
         this.slotLimitBytes = slotLimitBytes;
         this.showsErrors = showsErrors;
     }
@@ -44,7 +45,9 @@ final class HealthMembers {
                     .put("records", one.records())
                     .put("reason", one.reason()));
         }
-        entry.put("dropped", reports.stream().mapToLong(one -> one.path("dropped").asLong()).sum());
+        entry.put(
+                "dropped",
+                reports.stream().mapToLong(one -> one.path("dropped").asLong()).sum());
         entry.putNull("slot");
         reports.stream()
                 .flatMap(report -> Slot.of(report, slotLimitBytes).stream())

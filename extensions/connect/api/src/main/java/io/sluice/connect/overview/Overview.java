@@ -156,7 +156,8 @@ public final class Overview {
             Caller caller, Collection<StoredConnector> stored, Map<Integer, JsonNode> reports) {
         boolean showsErrors = caller.may(Operation.DESCRIBE_CONFIGS, Resource.CLUSTER);
         ConnectorList list = new ConnectorList(reports, connect::nodeOf, showsErrors);
-        HealthMembers health = new HealthMembers(reports.values(), node.settings().longValue(Slot.LIMIT), showsErrors);
+        HealthMembers health =
+                new HealthMembers(reports.values(), node.settings().longValue(Slot.LIMIT), showsErrors);
         DeadLetterTopics deadLetters = connect.health().deadLetters();
         List<ObjectNode> entries = new ArrayList<>();
         List<CompletableFuture<?>> lags = new ArrayList<>();

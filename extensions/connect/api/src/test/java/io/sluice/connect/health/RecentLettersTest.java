@@ -40,9 +40,10 @@ class RecentLettersTest {
     }
 
     private void add(long offset, String connector, String topic, String reason) {
-        List<Record.Header> headers =
-                List.of(header("connector.name", connector), header("topic", topic), header("exception.message", reason));
-        letters.add(new SubscriptionEvent.Records("dead", 0, List.of(new Record(offset, 0, null, null, headers)), offset + 1));
+        List<Record.Header> headers = List.of(
+                header("connector.name", connector), header("topic", topic), header("exception.message", reason));
+        letters.add(new SubscriptionEvent.Records(
+                "dead", 0, List.of(new Record(offset, 0, null, null, headers)), offset + 1));
     }
 
     private static Record.Header header(String name, String value) {

@@ -20,8 +20,20 @@ public abstract class DocumentSinkConnector extends BatchSinkConnector {
 
     protected static ConfigDef define(ConfigDef connection) {
         return connection
-                .define(MERGE, ConfigDef.Type.BOOLEAN, false, new ConfigDef.NonNullValidator(), ConfigDef.Importance.LOW, "Whether different tables or topics may share a target of the same name.")
-                .define(MISMATCH, ConfigDef.Type.STRING, "wait", ConfigDef.ValidString.in("wait", "refuse"), ConfigDef.Importance.LOW, "If the target does not take the fields of records: wait until it does, or refuse them.");
+                .define(
+                        MERGE,
+                        ConfigDef.Type.BOOLEAN,
+                        false,
+                        new ConfigDef.NonNullValidator(),
+                        ConfigDef.Importance.LOW,
+                        "Whether different tables or topics may share a target of the same name.")
+                .define(
+                        MISMATCH,
+                        ConfigDef.Type.STRING,
+                        "wait",
+                        ConfigDef.ValidString.in("wait", "refuse"),
+                        ConfigDef.Importance.LOW,
+                        "If the target does not take the fields of records: wait until it does, or refuse them.");
     }
 
     protected abstract void removeNotes(Settings settings, Map<String, String> values);

@@ -48,8 +48,9 @@ public abstract class DocumentSinkTask extends RedeliveringTask {
     /** Returns only if the user prefers to refuse the records that the target's definition does not allow. */
     protected final void waitForMismatch(String target, SinkRecord record, String reason) {
         if (waits) {
-            throw new TableProblem("Change the " + target + ", or set table.mismatch=refuse. It does not take the record "
-                    + Change.position(record) + ": " + reason);
+            throw new TableProblem(
+                    "Change the " + target + ", or set table.mismatch=refuse. It does not take the record "
+                            + Change.position(record) + ": " + reason);
         }
     }
 

@@ -12,7 +12,19 @@ import java.util.UUID;
 /** What a sink remembers in its target: a source of an index or a collection, or a warning. */
 public record Note(Map<String, ?> fields) {
     static Note ofSource(String connector, SourceTable source, String target) {
-        return new Note(Map.of("kind", "source", "connector", connector, "target", target, "topic", source.topic(), "schema", source.schema(), "table", source.table()));
+        return new Note(Map.of(
+                "kind",
+                "source",
+                "connector",
+                connector,
+                "target",
+                target,
+                "topic",
+                source.topic(),
+                "schema",
+                source.schema(),
+                "table",
+                source.table()));
     }
 
     static Note ofWarning(String connector, String message) {

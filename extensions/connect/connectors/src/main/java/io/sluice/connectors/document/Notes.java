@@ -73,8 +73,10 @@ public final class Notes {
         if (!store.add(own) || (alone && !sources(own, remedy).contains(own))) {
             unstored.computeIfAbsent(target, first -> new HashSet<>()).add(own);
             if (alone) {
-                notices.accept(NoteStore.NAME, "The sink may not create, read or write " + NoteStore.NAME
-                        + ", so it can miss sources that overwrite each other. Allow it and restart the sink, or set merge.enabled=true");
+                notices.accept(
+                        NoteStore.NAME,
+                        "The sink may not create, read or write " + NoteStore.NAME
+                                + ", so it can miss sources that overwrite each other. Allow it and restart the sink, or set merge.enabled=true");
             }
         }
         claimed.add(source);
@@ -84,13 +86,14 @@ public final class Notes {
     public boolean isOnlySource(SourceTable source, String target) {
         Note own = Note.ofSource(connector, source, target);
         List<Note> all = store.find(Map.of("target", target));
-        return all.contains(own) && all.stream().allMatch(other -> other.shares("connector", own) && !other.isRivalOf(own));
+        return all.contains(own)
+                && all.stream().allMatch(other -> other.shares("connector", own) && !other.isRivalOf(own));
     }
 
     /** Announces a TRUNCATE that is not applied. If no warning can outlast the task, a {@link Refusal} does. */
     public void keepRows(SourceTable source, String target, String obstacle) {
-        String line = Messages.oneLine("The " + target + " keeps the documents that a TRUNCATE has removed from " + source
-                + ", because " + obstacle + ". Delete them");
+        String line = Messages.oneLine("The " + target + " keeps the documents that a TRUNCATE has removed from "
+                + source + ", because " + obstacle + ". Delete them");
         if (!store.add(Note.ofWarning(connector, line))) {
             throw new Refusal(line);
         }
@@ -125,7 +128,10 @@ public final class Notes {
         var all = new ArrayList<>(store.find(Map.of("target", target)));
         all.addAll(unstored.getOrDefault(target, Set.of()));
         all.stream().filter(own::isRivalOf).findFirst().ifPresent(rival -> {
-            String both = Stream.of(rival, own).map(note -> note.source().toString()).sorted().collect(joining(" and "));
+            String both = Stream.of(rival, own)
+                    .map(note -> note.source().toString())
+                    .sorted()
+                    .collect(joining(" and "));
             String line = "Both " + both + " lead to " + target + ", where their documents can overwrite each other. "
                     + (rival.shares("topic", own) ? "Give each its own topic" : remedy) + ", or set merge.enabled=true";
             if (!legacy) {

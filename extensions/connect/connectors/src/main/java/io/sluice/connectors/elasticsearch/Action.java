@@ -94,7 +94,10 @@ record Action(SinkRecord record, String index, byte[] lines) {
 
     private static Map<?, ?> withTimestamp(Map<?, ?> document, SinkRecord record, List<String> fields) {
         var stamped = new HashMap<Object, Object>(document);
-        fields.stream().filter(field -> document.get(field) != null).findFirst().ifPresent(field -> stamped.put(TIMESTAMP, document.get(field)));
+        fields.stream()
+                .filter(field -> document.get(field) != null)
+                .findFirst()
+                .ifPresent(field -> stamped.put(TIMESTAMP, document.get(field)));
         if (stamped.get(TIMESTAMP) == null) {
             if (record.timestamp() == null) {
                 throw new Refusal("it has neither a timestamp nor a field " + TIMESTAMP);

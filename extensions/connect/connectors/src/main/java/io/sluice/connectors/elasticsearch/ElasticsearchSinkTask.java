@@ -52,8 +52,10 @@ public final class ElasticsearchSinkTask extends DocumentSinkTask {
         verbatim = new Verbatim(options);
         server = new Server(settings);
         if (!options.ignored.isEmpty()) {
-            notice("ignored", "The sink ignores " + String.join(", ", options.ignored) + ", as when it was created."
-                    + " Remove these settings, or create the sink again");
+            notice(
+                    "ignored",
+                    "The sink ignores " + String.join(", ", options.ignored) + ", as when it was created."
+                            + " Remove these settings, or create the sink again");
         }
         return new NoteIndex(server);
     }
@@ -63,8 +65,10 @@ public final class ElasticsearchSinkTask extends DocumentSinkTask {
         Batch batch = batch(records);
         List<Action> forStreams = send(plan(records, batch), batch);
         forStreams.forEach(action -> addStream(action.index()));
-        if (!send(plan(forStreams.stream().map(Action::record).toList(), batch), batch).isEmpty()) {
-            throw new TableProblem("The data stream " + forStreams.get(0).index() + " does not even take new documents");
+        if (!send(plan(forStreams.stream().map(Action::record).toList(), batch), batch)
+                .isEmpty()) {
+            throw new TableProblem(
+                    "The data stream " + forStreams.get(0).index() + " does not even take new documents");
         }
         batch.reportRefusals();
     }
@@ -79,7 +83,10 @@ public final class ElasticsearchSinkTask extends DocumentSinkTask {
         // In a data stream, a later record of the same key does not supersede a refused one.
         boolean stream = isStream(index) || (!options.upserts && streams.computeIfAbsent(index, server::isDataStream));
         String id = change.isTruncate() ? null : Action.id(change, stream, options);
-        return new Row(index, id, options.upserts && change.row() != null ? change.row().keySet() : null);
+        return new Row(
+                index,
+                id,
+                options.upserts && change.row() != null ? change.row().keySet() : null);
     }
 
     @Override
@@ -95,7 +102,8 @@ public final class ElasticsearchSinkTask extends DocumentSinkTask {
 
     private void addStream(String index) {
         if (options.upserts || !options.versionHeader.isEmpty()) {
-            throw new TableProblem("The data stream " + index + " only adds documents. Remove write.method and external.version.header");
+            throw new TableProblem("The data stream " + index
+                    + " only adds documents. Remove write.method and external.version.header");
         }
         streams.put(index, true);
     }
@@ -113,7 +121,8 @@ public final class ElasticsearchSinkTask extends DocumentSinkTask {
         var actions = new ArrayList<Action>(records.size());
         for (SinkRecord record : records) {
             if (record.value() == null && options.onNull.equals("fail")) {
-                throw new ConnectException("The record " + Change.position(record) + " has no value. To go on, set " + Options.ON_NULL + " to delete or ignore");
+                throw new ConnectException("The record " + Change.position(record) + " has no value. To go on, set "
+                        + Options.ON_NULL + " to delete or ignore");
             }
             String index = index(record);
             try {
@@ -134,7 +143,11 @@ public final class ElasticsearchSinkTask extends DocumentSinkTask {
     private void prepare(String index, Change change) {
         SinkRecord record = change.record();
         if (!options.names.isChosen(record.topic()) && !options.ignoresKey(record)) {
-            notes().claim(SourceTable.of(change), index, false, "Give each its own index, as with topic.index.map=TOPIC:INDEX");
+            notes().claim(
+                            SourceTable.of(change),
+                            index,
+                            false,
+                            "Give each its own index, as with topic.index.map=TOPIC:INDEX");
         }
         if (options.usesSchema(record) && !change.isDelete() && !isStream(index) && !mapped.contains(index)) {
             server.provideMapping(index, verbatim.mapping(record.valueSchema()));
@@ -180,7 +193,9 @@ public final class ElasticsearchSinkTask extends DocumentSinkTask {
                     refuseMalformed(action, reason, batch);
                 }
                 case RETRIABLE -> throw new RetriableException("Elasticsearch cannot write now: " + reason);
-                case FATAL -> throw new TableProblem("The sink waits until it can write the index " + action.index() + ": " + reason);
+                case FATAL ->
+                    throw new TableProblem(
+                            "The sink waits until it can write the index " + action.index() + ": " + reason);
             }
         }
         if (outdated > 0) {
@@ -194,7 +209,8 @@ public final class ElasticsearchSinkTask extends DocumentSinkTask {
         if (options.upserts) {
             throw new RetriableException("Elasticsearch cannot write now: " + reason);
         } else if (options.confluent && isStream(action.index()) && !options.ignoresKey(action.record())) {
-            notes().warn("The data stream " + action.index() + " keeps only the first record of each key. Accept this, or set key.ignore=true");
+            notes().warn("The data stream " + action.index()
+                    + " keeps only the first record of each key. Accept this, or set key.ignore=true");
         }
     }
 
@@ -209,7 +225,8 @@ public final class ElasticsearchSinkTask extends DocumentSinkTask {
             case REFUSE -> batch.refuse(record, cause);
             case FAIL -> throw new ConnectException(line + ". To skip such records, set " + remedy);
             case DROP -> {
-                notes().warn("The index " + index(record) + " lacks records that the sink has dropped. The worker's log names them");
+                notes().warn("The index " + index(record)
+                        + " lacks records that the sink has dropped. The worker's log names them");
                 LOG.warn("{}", line);
             }
         }

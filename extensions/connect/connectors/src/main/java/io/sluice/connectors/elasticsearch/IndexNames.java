@@ -76,7 +76,8 @@ final class IndexNames {
         if (type.isEmpty() && dataset.isEmpty() && namespace.equals(TOPIC)) {
             return "";
         } else if (type.isEmpty() || dataset.isEmpty()) {
-            throw new WrongSetting(DATASET, "Set both data.stream.type and " + DATASET + ", or remove them and " + NAMESPACE);
+            throw new WrongSetting(
+                    DATASET, "Set both data.stream.type and " + DATASET + ", or remove them and " + NAMESPACE);
         }
         return String.join("-", type, dataset, namespace).toLowerCase(Locale.ROOT);
     }
@@ -84,7 +85,8 @@ final class IndexNames {
     private static String valid(String setting, String name) {
         if (!isValid(name)) {
             throw new WrongSetting(
-                    setting, "The name of an index has no capitals, spaces or \\/*?\"<>|,#: and does not begin with -_+");
+                    setting,
+                    "The name of an index has no capitals, spaces or \\/*?\"<>|,#: and does not begin with -_+");
         }
         return name;
     }

@@ -23,7 +23,8 @@ record NoteIndex(Server server) implements NoteStore {
     @Override
     public boolean add(Note note) {
         server.call("PUT", PATH, DEFINITION); // This fails if the index exists.
-        return server.call("PUT", PATH + "/_doc/" + note.id() + "?refresh=true", Json.write(note.fields())).isOk();
+        return server.call("PUT", PATH + "/_doc/" + note.id() + "?refresh=true", Json.write(note.fields()))
+                .isOk();
     }
 
     @Override
@@ -37,14 +38,20 @@ record NoteIndex(Server server) implements NoteStore {
             String deletes = hits.stream()
                     .map(hit -> Json.write(Map.of("delete", Map.of("_id", ((Map<?, ?>) hit).get("_id")))) + "\n")
                     .collect(joining());
-            if (!Objects.equals(server.call("POST", PATH + "/_bulk?refresh=true", deletes).body().get("errors"), false)) {
+            if (!Objects.equals(
+                    server.call("POST", PATH + "/_bulk?refresh=true", deletes)
+                            .body()
+                            .get("errors"),
+                    false)) {
                 throw new ConnectException("Elasticsearch does not let the sink delete them");
             }
         }
     }
 
     private List<?> hits(Map<String, String> values) {
-        List<?> terms = values.entrySet().stream().map(value -> Map.of("term", Map.ofEntries(value))).toList();
+        List<?> terms = values.entrySet().stream()
+                .map(value -> Map.of("term", Map.ofEntries(value)))
+                .toList();
         String query = Json.write(Map.of("size", MAX_FOUND, "query", Map.of("bool", Map.of("filter", terms))));
         return server.call("POST", PATH + "/_search", query).body().get("hits") instanceof Map<?, ?> found
                         && found.get("hits") instanceof List<?> hits

@@ -25,7 +25,8 @@ final class Options {
             new Limit("proxy.port", "8080", "the sink uses the proxy of the worker's JVM"),
             new Limit("proxy.", "", "the sink uses the proxy of the worker's JVM"),
             new Limit("kerberos.", "", "the sink logs in with connection.user and connection.password"),
-            new Limit("elastic.https.ssl.endpoint.identification.algorithm", "https", "the sink checks the host's name"),
+            new Limit(
+                    "elastic.https.ssl.endpoint.identification.algorithm", "https", "the sink checks the host's name"),
             new Limit("elastic.https.", "", "the sink uses the TLS settings and the trust store of the worker's JVM"));
 
     /** What becomes of a record that cannot be written. */
@@ -57,7 +58,10 @@ final class Options {
     /** Throws {@link WrongSetting}. */
     Options(Settings settings) {
         var given = new ForeignSettings(settings);
-        given.refuseUnsupported(settings.originals().keySet().stream().sorted().flatMap(Options::limit).toList());
+        given.refuseUnsupported(settings.originals().keySet().stream()
+                .sorted()
+                .flatMap(Options::limit)
+                .toList());
         confluent = given.isConfluent();
         names = new IndexNames(settings, given);
         ignoresKey = topics(given, "key.ignore", false);
@@ -69,7 +73,8 @@ final class Options {
         timestampFields = given.list("data.stream.timestamp.field");
         onNull = given.choice("ignore|delete|fail", confluent ? "fail" : "delete", ON_NULL);
         onInvalid = reaction(settings, given.choice("true|false", confluent ? "false" : "", "drop.invalid.message"));
-        onMalformed = reaction(settings, given.choice("ignore|warn|fail", confluent ? "fail" : "", "behavior.on.malformed.documents"));
+        onMalformed = reaction(
+                settings, given.choice("ignore|warn|fail", confluent ? "fail" : "", "behavior.on.malformed.documents"));
         batchSize = given.number(confluent ? 2_000 : Integer.MAX_VALUE, "batch.size");
         requestBytes = given.text("bulk.size.bytes").equals("-1")
                 ? Integer.MAX_VALUE
@@ -89,15 +94,21 @@ final class Options {
 
     private void refuseContradictions(ForeignSettings given) {
         if (!confluent) {
-            String reason = "the sink creates mappings and lists of entries only under the class name of Confluent's sink";
-            given.refuseUnsupported(List.of(new Limit("schema.ignore", "true", reason), new Limit("compact.map.entries", "true", reason)));
+            String reason =
+                    "the sink creates mappings and lists of entries only under the class name of Confluent's sink";
+            given.refuseUnsupported(List.of(
+                    new Limit("schema.ignore", "true", reason), new Limit("compact.map.entries", "true", reason)));
         }
         if (names.areStreams || generatesIds) {
             String reason = "with a data stream or generated ids, the sink only adds documents";
-            given.refuseUnsupported(List.of(new Limit("write.method", "insert", reason), new Limit(ON_NULL, "ignore|fail", reason)));
+            given.refuseUnsupported(
+                    List.of(new Limit("write.method", "insert", reason), new Limit(ON_NULL, "ignore|fail", reason)));
         }
         if (names.areStreams || generatesIds || upserts) {
-            given.refuseUnsupported(List.of(new Limit("external.version.header", "", "data streams, generated ids and upserts have no external versions")));
+            given.refuseUnsupported(List.of(new Limit(
+                    "external.version.header",
+                    "",
+                    "data streams, generated ids and upserts have no external versions")));
         }
     }
 
@@ -117,8 +128,10 @@ final class Options {
     /** A record that may be dropped still goes to the dead letters, if the connector has them. */
     private static Reaction reaction(Settings settings, String choice) {
         Map<String, Object> values = settings.originals();
-        boolean deadLetters = String.valueOf(values.get("errors.tolerance")).strip().equalsIgnoreCase("all")
-                && !Objects.toString(values.get("errors.deadletterqueue.topic.name"), "").isBlank();
+        boolean deadLetters =
+                String.valueOf(values.get("errors.tolerance")).strip().equalsIgnoreCase("all")
+                        && !Objects.toString(values.get("errors.deadletterqueue.topic.name"), "")
+                                .isBlank();
         return switch (choice) {
             case "" -> Reaction.REFUSE;
             case "false", "fail" -> Reaction.FAIL;
@@ -128,9 +141,11 @@ final class Options {
 
     /** Confluent's sink counts attempts and doubles their delay. This one measures their time. */
     private static long retryTimeoutMs(Settings settings, ForeignSettings given) {
-        boolean counted = !given.text("max.retries").isEmpty() || !given.text("retry.backoff.ms").isEmpty();
+        boolean counted = !given.text("max.retries").isEmpty()
+                || !given.text("retry.backoff.ms").isEmpty();
         return counted && !settings.originals().containsKey(Settings.RETRY_TIMEOUT)
-                ? given.number(100, "retry.backoff.ms") * ((1L << Math.min(given.number(5, "max.retries"), MAX_DOUBLINGS)) - 1)
+                ? given.number(100, "retry.backoff.ms")
+                        * ((1L << Math.min(given.number(5, "max.retries"), MAX_DOUBLINGS)) - 1)
                 : settings.getLong(Settings.RETRY_TIMEOUT);
     }
 }

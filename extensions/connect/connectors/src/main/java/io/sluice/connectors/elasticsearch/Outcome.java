@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
 /** What became of one action of a bulk request. */
 record Outcome(Kind kind, String reason) {
     /** These have the status 400, but no document is to blame. The patterns match a {@link #reason}. */
-    private static final Pattern ABOUT_THE_INDEX = Pattern.compile(
-            "\\((index_closed|invalid_index_name|validation|routing_missing)_exception\\)$"
+    private static final Pattern ABOUT_THE_INDEX =
+            Pattern.compile("\\((index_closed|invalid_index_name|validation|routing_missing)_exception\\)$"
                     + "|^(no write index|pipeline with id|Failed to parse mapping)");
 
     /** These look like the fault of one document, but all that follow it would fail too. */
@@ -18,8 +18,8 @@ record Outcome(Kind kind, String reason) {
                     + "|documents must contain a single-valued timestamp field '(?!@timestamp'))");
 
     /** The server has one type for many causes, so only known reasons count against a document. */
-    private static final Pattern ABOUT_THE_DOCUMENT = Pattern.compile(
-            "\\((mapper_parsing|document_parsing|mapper|x_content_parse)_exception\\)$"
+    private static final Pattern ABOUT_THE_DOCUMENT =
+            Pattern.compile("\\((mapper_parsing|document_parsing|mapper|x_content_parse)_exception\\)$"
                     + "|^(mapper \\[|can't merge|Document contains|DocValuesField|Limit of mapping depth|Field name \\["
                     + "|startOffset|name cannot be empty|the document timestamp)");
 
@@ -52,8 +52,10 @@ record Outcome(Kind kind, String reason) {
         } else if (reason.startsWith("only write ops with an op_type of create")) {
             kind = Kind.DATA_STREAM;
         } else if (status == 400 && !ABOUT_THE_INDEX.matcher(reason).find()) {
-            boolean ofProcessor = error.get("header") instanceof Map<?, ?> header && header.containsKey("processor_type");
-            boolean ofDocument = ofProcessor || ABOUT_THE_DOCUMENT.matcher(reason).find();
+            boolean ofProcessor =
+                    error.get("header") instanceof Map<?, ?> header && header.containsKey("processor_type");
+            boolean ofDocument =
+                    ofProcessor || ABOUT_THE_DOCUMENT.matcher(reason).find();
             kind = ofDocument && !ABOUT_THE_MAPPING.matcher(reason).find() ? Kind.REFUSED : Kind.MISMATCH;
         }
         return new Outcome(kind, reason);
@@ -65,6 +67,7 @@ record Outcome(Kind kind, String reason) {
 
     static String reason(Map<?, ?> error) {
         String cause = error.get("caused_by") instanceof Map<?, ?> inner ? ": " + inner.get("reason") : "";
-        return Messages.oneLine(error.get("reason") + cause) + " (" + Messages.oneLine(String.valueOf(error.get("type"))) + ")";
+        return Messages.oneLine(error.get("reason") + cause) + " ("
+                + Messages.oneLine(String.valueOf(error.get("type"))) + ")";
     }
 }

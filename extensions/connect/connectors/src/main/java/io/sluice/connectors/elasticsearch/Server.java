@@ -53,7 +53,9 @@ final class Server {
 
     Server(Settings settings) {
         var given = new ForeignSettings(settings);
-        boolean tls = given.choice("plaintext|ssl", "", "elastic.security.protocol").equals("ssl") || settings.url().contains("https://");
+        boolean tls =
+                given.choice("plaintext|ssl", "", "elastic.security.protocol").equals("ssl")
+                        || settings.url().contains("https://");
         addresses = Stream.of(settings.url().split(",", -1))
                 .map(String::strip)
                 .map(url -> given.isConfluent() && !url.contains("://") ? "http://" + url : url)
@@ -76,7 +78,8 @@ final class Server {
         HttpResponse<String> response = null;
         for (int attempt = 1; response == null; attempt++) {
             try {
-                response = send(HttpRequest.newBuilder(URI.create(address + "/")).timeout(CONNECT_TIMEOUT));
+                response =
+                        send(HttpRequest.newBuilder(URI.create(address + "/")).timeout(CONNECT_TIMEOUT));
             } catch (RetriableException e) {
                 if (attempt == addresses.size()) {
                     throw new WrongSetting(Settings.URL, e.getMessage());
@@ -121,7 +124,8 @@ final class Server {
         if (Outcome.isRetriable(response.statusCode())) {
             throw new RetriableException(unexpected(response));
         }
-        return new Answer(response.statusCode(), Json.read(response.body()) instanceof Map<?, ?> body ? body : Map.of());
+        return new Answer(
+                response.statusCode(), Json.read(response.body()) instanceof Map<?, ?> body ? body : Map.of());
     }
 
     /** Leaves a mapping of the user or of a template alone. If the index cannot be created, the next write says why. */
@@ -133,13 +137,15 @@ final class Server {
             answer = call("PUT", path + "/_mapping", Json.write(mapping));
         }
         if (answer.status() != 404 && answer.body().get("error") instanceof Map<?, ?> error && !answer.isOk()) {
-            throw new TableProblem("Give the index " + index + " a mapping, or set schema.ignore=true. The sink cannot: " + Outcome.reason(error));
+            throw new TableProblem("Give the index " + index
+                    + " a mapping, or set schema.ignore=true. The sink cannot: " + Outcome.reason(error));
         }
     }
 
     /** False also if the user may not ask. */
     boolean isDataStream(String index) {
-        return call("GET", "/_data_stream" + path(index), "").body().get("data_streams") instanceof List<?> found && !found.isEmpty();
+        return call("GET", "/_data_stream" + path(index), "").body().get("data_streams") instanceof List<?> found
+                && !found.isEmpty();
     }
 
     /** A name such as {@code _all} would mean something else in a path. */

@@ -30,7 +30,8 @@ record Verbatim(Options options) {
         Object value = plain(record.valueSchema(), record.value());
         if (value != null && key == null && !options.ignoresKey(record)) {
             throw new Refusal("it has no key for the document's id; set key.ignore=true");
-        } else if (value instanceof Map<?, ?> fields && (key == null || (fields.containsKey("op") && fields.get("source") instanceof Map))) {
+        } else if (value instanceof Map<?, ?> fields
+                && (key == null || (fields.containsKey("op") && fields.get("source") instanceof Map))) {
             return new Change(record, key, fields, "", false, List.of());
         }
         // This finds the placeholders that would replace a stored value.
@@ -50,7 +51,12 @@ record Verbatim(Options options) {
             case BYTES -> type(Decimal.LOGICAL_NAME.equals(schema.name()) ? "double" : "binary");
             case STRING -> TEXT;
             case ARRAY -> mapping(schema.valueSchema());
-            case MAP -> Map.of("properties", isCompact(schema) ? Map.of() : Map.of("key", mapping(schema.keySchema()), "value", mapping(schema.valueSchema())));
+            case MAP ->
+                Map.of(
+                        "properties",
+                        isCompact(schema)
+                                ? Map.of()
+                                : Map.of("key", mapping(schema.keySchema()), "value", mapping(schema.valueSchema())));
             case STRUCT -> {
                 var properties = new HashMap<String, Object>();
                 schema.fields().forEach(field -> properties.put(field.name(), mapping(field.schema())));
@@ -64,7 +70,9 @@ record Verbatim(Options options) {
             return value;
         } else if (value instanceof Struct struct) {
             var fields = new HashMap<String, Object>();
-            schema.fields().forEach(field -> fields.put(field.name(), plain(field.schema(), struct.getWithoutDefault(field.name()))));
+            schema.fields()
+                    .forEach(field ->
+                            fields.put(field.name(), plain(field.schema(), struct.getWithoutDefault(field.name()))));
             return fields;
         } else if (value instanceof List<?> items) {
             return items.stream().map(item -> plain(schema.valueSchema(), item)).toList();
@@ -72,7 +80,9 @@ record Verbatim(Options options) {
             return plainMap(schema, entries);
         } else if (value instanceof Date date) {
             long millis = date.toInstant().toEpochMilli();
-            return "org.apache.kafka.connect.data.Date".equals(schema.name()) ? Duration.ofMillis(millis).toDays() : millis;
+            return "org.apache.kafka.connect.data.Date".equals(schema.name())
+                    ? Duration.ofMillis(millis).toDays()
+                    : millis;
         }
         return schema.type() == Schema.Type.BYTES ? Values.decode(Schema.BYTES_SCHEMA, value) : value;
     }

@@ -89,7 +89,9 @@ final class Capacity {
         } else if (field instanceof Double || field instanceof Float) {
             return wider("double precision", "double", false);
         }
-        return field instanceof String || field instanceof BigDecimal ? wider("numeric", "decimal(65,30)", false) : null;
+        return field instanceof String || field instanceof BigDecimal
+                ? wider("numeric", "decimal(65,30)", false)
+                : null;
     }
 
     private Narrow whole(boolean negative, int bits) {
@@ -121,7 +123,10 @@ final class Capacity {
         boolean fits = Double.compare(single, exact) == 0 || Double.parseDouble(Float.toString(single)) == exact;
         if (!fits && Float.isFinite(single)) {
             var given = new BigDecimal(text).stripTrailingZeros();
-            fits = new BigDecimal(single).round(new MathContext(given.precision())).compareTo(given) == 0;
+            fits = new BigDecimal(single)
+                            .round(new MathContext(given.precision()))
+                            .compareTo(given)
+                    == 0;
         }
         return fits ? null : wider("double precision", "double", Float.isFinite(single));
     }

@@ -40,7 +40,9 @@ record Conversion(String origin, String target, SourceTypes types) {
             return null;
         } else if (column.array() && value instanceof List<?> items) {
             return items.stream().map(item -> convert(column, item)).toList();
-        } else if (column.array() && value instanceof String item && INNER_ARRAY.matcher(item).matches()) {
+        } else if (column.array()
+                && value instanceof String item
+                && INNER_ARRAY.matcher(item).matches()) {
             throw new Refusal("Debezium has lost the elements of \"" + column.name()
                     + "\", because the array has several dimensions; store it as jsonb");
         }
@@ -167,7 +169,9 @@ record Conversion(String origin, String target, SourceTypes types) {
     }
 
     private static String quoted(Object item) {
-        return item == null ? "NULL" : '"' + Json.text(item).replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+        return item == null
+                ? "NULL"
+                : '"' + Json.text(item).replace("\\", "\\\\").replace("\"", "\\\"") + '"';
     }
 
     /** Debezium sends JSON inside a string. A string from elsewhere is JSON only if it holds an object or an array. */

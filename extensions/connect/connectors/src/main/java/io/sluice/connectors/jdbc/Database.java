@@ -131,7 +131,9 @@ record Database(Connection connection, Dialect dialect) implements AutoCloseable
     /** The full name of a table as the catalog has it, or null if there is no such table. */
     TableName resolve(TableName name) throws SQLException {
         List<List<String>> rows = query(dialect.tableQuery(), name.schema(), name.table());
-        return rows.isEmpty() ? null : new TableName(rows.get(0).get(0), rows.get(0).get(1));
+        return rows.isEmpty()
+                ? null
+                : new TableName(rows.get(0).get(0), rows.get(0).get(1));
     }
 
     boolean wasCreatedBySink(TableName name) throws SQLException {
@@ -214,7 +216,8 @@ record Database(Connection connection, Dialect dialect) implements AutoCloseable
         connection.rollback();
         return new TableProblem(
                 "The sink may not write the table " + name + ": " + SqlErrors.reason(e),
-                "GRANT SELECT, INSERT, UPDATE, DELETE ON " + name.quoted(dialect) + " TO " + query(dialect.userQuery()).get(0).get(0));
+                "GRANT SELECT, INSERT, UPDATE, DELETE ON " + name.quoted(dialect) + " TO "
+                        + query(dialect.userQuery()).get(0).get(0));
     }
 
     /** Does nothing if the table has changed since it was read: the statement could undo another task's widening. */

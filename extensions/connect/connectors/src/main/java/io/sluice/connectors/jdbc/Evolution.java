@@ -34,7 +34,8 @@ record Evolution(Database database, Options options, Routes routes, Warnings war
 
     /** Warns of dropped columns. Partitions have no common order, so the change may be older than the stored fields. */
     void compareFields(SourceTable source, Table table, Change change) throws SQLException {
-        var seen = new Routes.Fields(fields(change), readAtMicros(change.record().value()));
+        var seen =
+                new Routes.Fields(fields(change), readAtMicros(change.record().value()));
         Routes.Fields stored = routes.fields(source).orElse(new Routes.Fields(Set.of(), Long.MIN_VALUE));
         boolean isNewer = seen.micros() >= stored.micros();
         for (String field : (isNewer ? stored : seen).names()) {
@@ -58,7 +59,8 @@ record Evolution(Database database, Options options, Routes routes, Warnings war
     /** Only the database knows whether a trigger fills a column, so this follows its refusal of a NULL. */
     void explainNull(Write write, String error) throws SQLException {
         TableName table = write.shape().table().name();
-        List<String> written = write.shape().columns().stream().map(Column::name).toList();
+        List<String> written =
+                write.shape().columns().stream().map(Column::name).toList();
         for (List<String> row : database.query(database.dialect().notNullQuery(), table.schema(), table.table())) {
             String column = row.get(0);
             int index = written.indexOf(column);
@@ -77,7 +79,9 @@ record Evolution(Database database, Options options, Routes routes, Warnings war
     /** Follows the database's refusal of a value, and waits if the source's enum has got a label. */
     void explainLabel(Write write, String error) throws SQLException {
         TableName table = write.shape().table().name();
-        for (int i = 0; options.waitsForValuesOf(write.change()) && i < write.values().size(); i++) {
+        for (int i = 0;
+                options.waitsForValuesOf(write.change()) && i < write.values().size();
+                i++) {
             Column column = write.shape().columns().get(i);
             Object value = write.values().get(i);
             for (Object item : value instanceof List<?> items ? items : Collections.singletonList(value)) {
@@ -116,7 +120,10 @@ record Evolution(Database database, Options options, Routes routes, Warnings war
             throw new TableProblem(
                     column + " is missing. Give it the source's default"
                             + (schema == null ? " and type; the records have no schema, so this type is a guess" : "")
-                            + (unused.isEmpty() ? "" : ". If it is a new name for " + String.join(" or ", unused) + ", rename that instead"),
+                            + (unused.isEmpty()
+                                    ? ""
+                                    : ". If it is a new name for " + String.join(" or ", unused)
+                                            + ", rename that instead"),
                     statement);
         }
         // A schema's default does not say what existing rows got: it may be newer than the column, or stand for now().
@@ -131,13 +138,16 @@ record Evolution(Database database, Options options, Routes routes, Warnings war
         String name = "The column " + table.name() + "." + column.name();
         String reason = name + " is too narrow as " + column.type();
         boolean widens = Projection.rowSchema(change) != null && isOwn(table);
-        if (narrow.type() == null || narrow.type().equals(column.type()) || !(widens || options.waitsForValuesOf(change))) {
+        if (narrow.type() == null
+                || narrow.type().equals(column.type())
+                || !(widens || options.waitsForValuesOf(change))) {
             if (narrow.rounds()) {
                 warnings.add(reason + ", so values were rounded or cut. Change its type, and write these rows again");
             }
             return false;
         }
-        String statement = alter(table.name()) + database.dialect().retype(database, table.name(), column, narrow.type());
+        String statement =
+                alter(table.name()) + database.dialect().retype(database, table.name(), column, narrow.type());
         if (!widens) {
             throw new TableProblem(reason + " for the record " + Change.position(change.record()), statement);
         } else if (column.kind() == Column.Kind.FLOAT) {

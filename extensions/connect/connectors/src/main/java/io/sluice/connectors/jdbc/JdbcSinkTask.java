@@ -46,8 +46,10 @@ public final class JdbcSinkTask extends RedeliveringTask {
         options = new Options(settings);
         warnings = new Warnings(offsets.connector(), this::notice);
         if (!options.ignored.isEmpty()) {
-            notice("ignored", "The sink ignores " + String.join(", ", options.ignored) + ", as when it was created."
-                    + " Remove these settings, or create the sink again");
+            notice(
+                    "ignored",
+                    "The sink ignores " + String.join(", ", options.ignored) + ", as when it was created."
+                            + " Remove these settings, or create the sink again");
         }
     }
 
@@ -119,7 +121,8 @@ public final class JdbcSinkTask extends RedeliveringTask {
     protected void rewrite(List<SinkRecord> records, Map<TopicPartition, Long> next) {
         // Offsets move behind records, so an empty one stands for each of them.
         List<SinkRecord> marks = new ArrayList<>();
-        next.forEach((at, offset) -> marks.add(new SinkRecord(at.topic(), at.partition(), null, null, null, null, offset - 1)));
+        next.forEach((at, offset) ->
+                marks.add(new SinkRecord(at.topic(), at.partition(), null, null, null, null, offset - 1)));
         try {
             connect();
             Batch batch = batch(records);
@@ -184,8 +187,12 @@ public final class JdbcSinkTask extends RedeliveringTask {
             database = Database.connect(settings);
             warnings.open(database, options.legacy);
             var routes = new Routes(database, offsets.connector(), options.legacy);
-            notice("routes", routes.isAvailable() ? null : "The sink may not create or write the table sluice_tables,"
-                    + " so it notices neither merged tables nor dropped columns. Grant it this right, and restart it");
+            notice(
+                    "routes",
+                    routes.isAvailable()
+                            ? null
+                            : "The sink may not create or write the table sluice_tables,"
+                                    + " so it notices neither merged tables nor dropped columns. Grant it this right, and restart it");
             evolution = new Evolution(database, options, routes, warnings);
             tables = new Tables(evolution, new TopicIds(settings));
         }

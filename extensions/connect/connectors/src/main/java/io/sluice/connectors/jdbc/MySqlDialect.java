@@ -95,17 +95,21 @@ final class MySqlDialect implements Dialect {
                 .replaceFirst("^\\S+( unsigned)?( zerofill)?", "")
                 .replaceAll("(DEFAULT|ON UPDATE) CURRENT_TIMESTAMP(\\(\\d\\))?", "$1 CURRENT_TIMESTAMP(6)");
         return "MODIFY " + quote(column.name()) + " " + type
-                + (type.startsWith("long") ? rest.replaceFirst("DEFAULT ((?:'[^']*+')++|0x\\w+)", "DEFAULT ($1)") : rest);
+                + (type.startsWith("long")
+                        ? rest.replaceFirst("DEFAULT ((?:'[^']*+')++|0x\\w+)", "DEFAULT ($1)")
+                        : rest);
     }
 
     @Override
     public String allowNull(Database database, TableName table, String column) throws SQLException {
         String definition = definition(database, table, column);
-        return "MODIFY " + quote(column) + " " + definition.replaceFirst("^((?:[^' ]++|'[^']*+'| )*?) NOT NULL", "$1 NULL");
+        return "MODIFY " + quote(column) + " "
+                + definition.replaceFirst("^((?:[^' ]++|'[^']*+'| )*?) NOT NULL", "$1 NULL");
     }
 
     @Override
-    public String addLabel(Database database, TableName table, Column column, String value, String error) throws SQLException {
+    public String addLabel(Database database, TableName table, Column column, String value, String error)
+            throws SQLException {
         String type = withLabels(column.type(), value);
         if (type == null || !SqlErrors.isAbout(error, column.name())) {
             return null;
@@ -130,17 +134,24 @@ final class MySqlDialect implements Dialect {
     /** MODIFY drops every attribute that it does not repeat. */
     private String definition(Database database, TableName table, String column) throws SQLException {
         String start = "  " + quote(column) + " ";
-        return database.query("SHOW CREATE TABLE " + table.quoted(this)).get(0).get(1).lines()
+        return database.query("SHOW CREATE TABLE " + table.quoted(this))
+                .get(0)
+                .get(1)
+                .lines()
                 .filter(line -> line.startsWith(start))
                 .map(line -> line.substring(start.length()).replaceFirst(",$", ""))
                 .findFirst()
-                .orElseThrow(() -> new TableProblem("Give the column " + table + "." + column + " the definition that it has in the source"));
+                .orElseThrow(() -> new TableProblem(
+                        "Give the column " + table + "." + column + " the definition that it has in the source"));
     }
 
     @Override
     public void lock(Database database, int number) throws SQLException {
         database.execute("SET lock_wait_timeout = " + LOCK_SECONDS);
-        if (!"1".equals(database.query("SELECT GET_LOCK(?, ?)", "sluice" + number, LOCK_SECONDS).get(0).get(0))) {
+        if (!"1"
+                .equals(database.query("SELECT GET_LOCK(?, ?)", "sluice" + number, LOCK_SECONDS)
+                        .get(0)
+                        .get(0))) {
             throw new RetriableException("Another task is altering the table");
         }
     }

@@ -153,7 +153,8 @@ final class Offsets {
                 delete.executeUpdate();
             }
         }
-        boolean noneLeft = read(database).entrySet().stream().allMatch(row -> row.getValue() == 0 || row.getKey().topic().matches(REDELIVERY));
+        boolean noneLeft = read(database).entrySet().stream()
+                .allMatch(row -> row.getValue() == 0 || row.getKey().topic().matches(REDELIVERY));
         database.connection().commit();
         return noneLeft;
     }

@@ -44,7 +44,8 @@ final class Options {
         mode = Action.valueOf(given.choice("insert|upsert|update", confluent ? "insert" : "upsert", "insert.mode")
                 .toUpperCase(Locale.ROOT));
         if (mode != Action.INSERT && !given.text("insert.mode").isEmpty() && !projection.hasKey()) {
-            throw new WrongSetting("pk.mode", "This insert.mode needs a key; set pk.mode to record_key or record_value");
+            throw new WrongSetting(
+                    "pk.mode", "This insert.mode needs a key; set pk.mode to record_key or record_value");
         }
         String evolution = given.choice("none|basic", "", "schema.evolution");
         boolean evolves = evolution.isEmpty() ? !confluent : evolution.equals("basic");
@@ -66,8 +67,13 @@ final class Options {
 
     /** The other sinks count attempts, and this one measures their time. */
     private static long retryTimeoutMs(Settings settings, ForeignSettings given) {
-        long writes = time(given.number(-1, "max.retries", "flush.max.retries"), 10, given.number(-1, "retry.backoff.ms", "flush.retry.delay.ms"), 3_000);
-        long logins = time(given.number(-1, "connection.attempts"), 3, given.number(-1, "connection.backoff.ms"), 10_000);
+        long writes = time(
+                given.number(-1, "max.retries", "flush.max.retries"),
+                10,
+                given.number(-1, "retry.backoff.ms", "flush.retry.delay.ms"),
+                3_000);
+        long logins =
+                time(given.number(-1, "connection.attempts"), 3, given.number(-1, "connection.backoff.ms"), 10_000);
         return Math.max(writes, logins) < 0 || settings.originals().containsKey(Settings.RETRY_TIMEOUT)
                 ? settings.getLong(Settings.RETRY_TIMEOUT)
                 : Math.max(writes, logins);
@@ -75,6 +81,8 @@ final class Options {
 
     /** Negative if neither is set. */
     private static long time(long attempts, long defaultAttempts, long delayMs, long defaultDelayMs) {
-        return attempts < 0 && delayMs < 0 ? -1 : (attempts < 0 ? defaultAttempts : attempts) * (delayMs < 0 ? defaultDelayMs : delayMs);
+        return attempts < 0 && delayMs < 0
+                ? -1
+                : (attempts < 0 ? defaultAttempts : attempts) * (delayMs < 0 ? defaultDelayMs : delayMs);
     }
 }

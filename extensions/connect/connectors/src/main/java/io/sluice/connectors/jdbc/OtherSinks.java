@@ -27,7 +27,8 @@ final class OtherSinks {
             new Limit("jdbc.credentials.provider.class", ".*\\.Default\\w+", "use connection.password"),
             new Limit("connection.provider", "", "each task has one connection"),
             new Limit("use.reduction.buffer", "false", "the sink writes every change"),
-            new Limit("column.naming.strategy", ".*\\.Default\\w+", "rename fields with the transformation ReplaceField"),
+            new Limit(
+                    "column.naming.strategy", ".*\\.Default\\w+", "rename fields with the transformation ReplaceField"),
             new Limit("table.naming.strategy", "", "use table.name.format"),
             new Limit("collection.naming.strategy", "", "use table.name.format"),
             new Limit("dialect.postgres.postgis.schema", "public", "the sink creates no columns of PostGIS"));

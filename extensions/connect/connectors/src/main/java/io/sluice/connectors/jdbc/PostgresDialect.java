@@ -103,14 +103,17 @@ final class PostgresDialect implements Dialect {
     }
 
     @Override
-    public String addLabel(Database database, TableName table, Column column, String value, String error) throws SQLException {
+    public String addLabel(Database database, TableName table, Column column, String value, String error)
+            throws SQLException {
         String sql = """
                 SELECT format('ALTER TYPE %s ADD VALUE %L', enumtypid::regtype, given)
                 FROM pg_enum, CAST(? AS text) given
                 WHERE enumtypid = to_regtype(?) AND given = given::name::text
                 GROUP BY enumtypid, given HAVING NOT bool_or(enumlabel::text = given)""";
         // The query itself would fail at a zero byte.
-        List<List<String>> rows = value.contains("\0") ? List.of() : database.query(sql, value, column.type().replaceFirst("\\[]$", ""));
+        List<List<String>> rows = value.contains("\0")
+                ? List.of()
+                : database.query(sql, value, column.type().replaceFirst("\\[]$", ""));
         return rows.isEmpty() ? null : rows.get(0).get(0);
     }
 

@@ -79,8 +79,9 @@ final class Projection {
         }
         Object key = key(change);
         String topic = change.record().topic();
-        List<String> unavailable =
-                change.unavailable().stream().filter(field -> includes(topic, field)).toList();
+        List<String> unavailable = change.unavailable().stream()
+                .filter(field -> includes(topic, field))
+                .toList();
         Map<?, ?> row = change.isDelete() ? null : row(change, key);
         return new Change(change.record(), key, row, change.origin(), change.update() && hasKey(), unavailable);
     }
@@ -152,12 +153,15 @@ final class Projection {
     private Map<?, ?> select(Map<?, ?> fields, Schema schema, String part) {
         for (String name : keyFields) {
             if (schema != null && !fields.containsKey(name)) {
-                throw new TableProblem("The schema of the " + part + "s has no field \"" + name + "\". Correct pk.fields");
+                throw new TableProblem(
+                        "The schema of the " + part + "s has no field \"" + name + "\". Correct pk.fields");
             } else if (fields.get(name) == null) {
                 throw new Refusal("its " + part + " lacks the field \"" + name + "\" of pk.fields");
             }
         }
-        return keyFields.isEmpty() ? fields : named(keyFields.stream().map(fields::get).toList());
+        return keyFields.isEmpty()
+                ? fields
+                : named(keyFields.stream().map(fields::get).toList());
     }
 
     private Map<?, ?> named(List<?> values) {

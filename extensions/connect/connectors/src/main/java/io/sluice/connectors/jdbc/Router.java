@@ -21,13 +21,16 @@ record Router(Database database, Options options, Routes routes, Warnings warnin
         List<Route> known = routes.from(source.topic());
         boolean tombstone = change.isDelete() && !source.isNamed();
         List<Route> own = known.stream()
-                .filter(route -> tombstone ? route.source().routed().equals(source.routed()) : route.source().equals(source))
+                .filter(route -> tombstone
+                        ? route.source().routed().equals(source.routed())
+                        : route.source().equals(source))
                 .toList();
         if (own.stream().map(Route::target).distinct().count() > 1) {
             return null; // The envelope before this tombstone has named the table, and deleted the row.
         }
         SourceTable named = own.isEmpty() ? source : own.get(0).source();
-        List<TableName> names = options.names.candidates(named, database.connection().getCatalog());
+        List<TableName> names =
+                options.names.candidates(named, database.connection().getCatalog());
         for (int i = 0; !own.isEmpty() && i < names.size(); i++) {
             TableName table = database.resolve(names.get(i));
             if (table != null && table.toString().equals(own.get(0).target())) {
@@ -39,7 +42,11 @@ record Router(Database database, Options options, Routes routes, Warnings warnin
         if (table == null && change.row() == null) {
             return null;
         } else if (tombstone) {
-            return options.names.merges() || options.legacy || routes.rival(named, table).isEmpty() ? table : null;
+            return options.names.merges()
+                            || options.legacy
+                            || routes.rival(named, table).isEmpty()
+                    ? table
+                    : null;
         }
         return claim(source, table == null ? create(name, change) : table);
     }
@@ -47,7 +54,8 @@ record Router(Database database, Options options, Routes routes, Warnings warnin
     private TableName choose(SourceTable source, Change change, TableName qualified, TableName plain)
             throws SQLException {
         if (database.resolve(qualified) != null) {
-            return database.query(CAPTURED, change.source().database(), qualified.schema(), qualified.table()).isEmpty()
+            return database.query(CAPTURED, change.source().database(), qualified.schema(), qualified.table())
+                            .isEmpty()
                     ? qualified
                     : plain;
         }
@@ -79,8 +87,9 @@ record Router(Database database, Options options, Routes routes, Warnings warnin
     private TableName create(TableName name, Change change) throws SQLException {
         String missing = "The table " + name + " does not exist";
         if (Projection.rowSchema(change) == null) {
-            throw new TableProblem(missing + ", and the records of " + change.record().topic()
-                    + " have no schema. Create it, or name another one in the setting \"table\"");
+            throw new TableProblem(
+                    missing + ", and the records of " + change.record().topic()
+                            + " have no schema. Create it, or name another one in the setting \"table\"");
         }
         String definition = new TableDefinition(database.dialect()).of(change, options);
         if (!options.creates) {

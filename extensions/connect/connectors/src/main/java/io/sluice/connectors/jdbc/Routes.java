@@ -66,7 +66,8 @@ final class Routes {
     Optional<Route> rival(SourceTable source, TableName target) throws SQLException {
         return others(source, target).stream()
                 .filter(other -> other.source().differsFrom(source)
-                        || (other.connector().equals(connector) && !other.source().topic().equals(source.topic())))
+                        || (other.connector().equals(connector)
+                                && !other.source().topic().equals(source.topic())))
                 .findFirst();
     }
 
@@ -75,7 +76,13 @@ final class Routes {
                 "INSERT INTO sluice_tables (connector, topic, id, routed_topic, source_schema, source_table, target)"
                         + " VALUES (?, ?, ?, ?, ?, ?, ?)"
                         + database.dialect().onConflict(List.of("connector", "topic", "id"), List.of("target")),
-                connector, source.topic(), id(source), source.routed(), source.schema(), source.table(), target.toString());
+                connector,
+                source.topic(),
+                id(source),
+                source.routed(),
+                source.schema(),
+                source.table(),
+                target.toString());
     }
 
     Optional<Fields> fields(SourceTable source) throws SQLException {
@@ -99,7 +106,8 @@ final class Routes {
     private List<Route> select(String condition, Object... values) throws SQLException {
         String sql = "SELECT connector, topic, routed_topic, source_schema, source_table, target FROM sluice_tables";
         return query(sql + " WHERE " + condition, values)
-                .map(row -> new Route(row.get(0), new SourceTable(row.get(1), row.get(2), row.get(3), row.get(4)), row.get(5)))
+                .map(row -> new Route(
+                        row.get(0), new SourceTable(row.get(1), row.get(2), row.get(3), row.get(4)), row.get(5)))
                 .toList();
     }
 

@@ -46,11 +46,13 @@ record SourceTypes(Set<String> headers, Schema schema) {
         if (field == null) {
             return has("json", column);
         }
-        Schema item = field.schema().type() == Schema.Type.ARRAY ? field.schema().valueSchema() : field.schema();
+        Schema item =
+                field.schema().type() == Schema.Type.ARRAY ? field.schema().valueSchema() : field.schema();
         return "io.debezium.data.Json".equals(item.name());
     }
 
     private boolean has(String type, Column column) {
-        return !headers.isEmpty() && headers.contains("sluice." + type + "." + column.name().toLowerCase(Locale.ROOT));
+        return !headers.isEmpty()
+                && headers.contains("sluice." + type + "." + column.name().toLowerCase(Locale.ROOT));
     }
 }

@@ -55,13 +55,15 @@ final class SqlErrors {
     }
 
     static boolean isNullViolation(SQLException e) {
-        return hasState(unwrap(e), List.of("23502")) || NULL_CODES.contains(unwrap(e).getErrorCode());
+        return hasState(unwrap(e), List.of("23502"))
+                || NULL_CODES.contains(unwrap(e).getErrorCode());
     }
 
     /** Whether the column is the first name in an error's reason. Each language has its own quotation marks. */
     static boolean isAbout(String reason, String column) {
         String quotes = "\"'\\p{Pi}\\p{Pf}";
-        return reason.matches("[^%1$s]*[%1$s] ?%2$s ?[%1$s].*".formatted(quotes, Pattern.quote(Messages.oneLine(column))));
+        return reason.matches(
+                "[^%1$s]*[%1$s] ?%2$s ?[%1$s].*".formatted(quotes, Pattern.quote(Messages.oneLine(column))));
     }
 
     static boolean isRefusal(SQLException e) {
@@ -93,7 +95,9 @@ final class SqlErrors {
         if (hasState(error, RETRIABLE_STATES) || RETRIABLE_CODES.contains(error.getErrorCode())) {
             return new RetriableException(message);
         }
-        return hasState(error, TABLE_STATES) || isDenied(error) ? new TableProblem(message) : new ConnectException(message);
+        return hasState(error, TABLE_STATES) || isDenied(error)
+                ? new TableProblem(message)
+                : new ConnectException(message);
     }
 
     /** For a statement that creates or alters a table. A user with more rights may be able to run it. */

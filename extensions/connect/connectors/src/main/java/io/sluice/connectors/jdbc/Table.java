@@ -33,7 +33,9 @@ final class Table {
         this.dialect = dialect;
         this.columns =
                 columns.stream().sorted(Comparator.comparing(Column::key)).toList();
-        capacities = this.columns.stream().map(column -> new Capacity(column, dialect)).toList();
+        capacities = this.columns.stream()
+                .map(column -> new Capacity(column, dialect))
+                .toList();
         firstKey = (int) columns.stream().filter(column -> !column.key()).count();
         for (int i = 0; i < columns.size(); i++) {
             String column = this.columns.get(i).name();
@@ -133,7 +135,9 @@ final class Table {
         placeKey(fields, change.key());
         List<Object> key = fields.subList(firstKey, fields.size());
         // A key may have as text what a value has as a number.
-        return key.contains(ABSENT) ? null : Json.write(key.stream().map(Json::text).toList());
+        return key.contains(ABSENT)
+                ? null
+                : Json.write(key.stream().map(Json::text).toList());
     }
 
     String sql(Write.Shape shape) {
@@ -201,13 +205,18 @@ final class Table {
     private static Refusal ambiguous(Change change, String column, List<Misfit> misfits) {
         change.row().keySet().stream()
                 .map(Object::toString)
-                .filter(field -> SourceTable.isRelational(change) && field.equalsIgnoreCase(column) && !field.equals(column))
+                .filter(field ->
+                        SourceTable.isRelational(change) && field.equalsIgnoreCase(column) && !field.equals(column))
                 .forEach(field -> misfits.add(new Misfit.MissingColumn(field)));
         return new Refusal("two fields belong to the column \"" + column + "\"");
     }
 
     private List<Column> columnsOf(Collection<String> fields) {
-        return fields.stream().filter(this::has).map(this::position).map(columns::get).toList();
+        return fields.stream()
+                .filter(this::has)
+                .map(this::position)
+                .map(columns::get)
+                .toList();
     }
 
     /** The key fills the columns of the primary key that the value lacks. */

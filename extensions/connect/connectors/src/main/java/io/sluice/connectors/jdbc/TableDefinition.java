@@ -42,19 +42,26 @@ record TableDefinition(Dialect dialect) {
     String of(Change change, Options options) {
         List<String> keys = keys(change);
         Set<String> fields = Evolution.fields(change);
-        Stream<String> ofRow = Projection.rowSchema(change).fields().stream().map(Field::name).filter(fields::contains);
+        Stream<String> ofRow =
+                Projection.rowSchema(change).fields().stream().map(Field::name).filter(fields::contains);
         String columns = Stream.concat(ofRow, keys.stream())
                 .distinct()
-                .map(field -> name(options.names.fold(field)) + " " + type(options.projection.schema(change, field), keys.contains(field)))
+                .map(field -> name(options.names.fold(field)) + " "
+                        + type(options.projection.schema(change, field), keys.contains(field)))
                 .collect(joining(", "));
         return keys.isEmpty()
                 ? columns
-                : columns + keys.stream().map(options.names::fold).map(this::name).collect(joining(", ", ", PRIMARY KEY (", ")"));
+                : columns
+                        + keys.stream()
+                                .map(options.names::fold)
+                                .map(this::name)
+                                .collect(joining(", ", ", PRIMARY KEY (", ")"));
     }
 
     /** Quotes the name of a new column. PostgreSQL would shorten a long one without an error. */
     String name(String field) {
-        if (field.isEmpty() || (dialect instanceof PostgresDialect && field.getBytes(UTF_8).length > POSTGRES_NAME_BYTES)) {
+        if (field.isEmpty()
+                || (dialect instanceof PostgresDialect && field.getBytes(UTF_8).length > POSTGRES_NAME_BYTES)) {
             throw new TableProblem("No column can have the name \"" + field + "\". Rename the field, or remove it");
         }
         return dialect.quote(field);
@@ -121,7 +128,8 @@ record TableDefinition(Dialect dialect) {
             return Integer.parseInt(
                     schema.parameters() == null ? "" : schema.parameters().get(name));
         } catch (NumberFormatException e) {
-            throw new TableProblem("The parameter \"" + name + "\" of the schema " + schema.name() + " is not a number");
+            throw new TableProblem(
+                    "The parameter \"" + name + "\" of the schema " + schema.name() + " is not a number");
         }
     }
 }

@@ -36,7 +36,8 @@ final class TableNames {
         merges = !table.isEmpty() || (!format.isEmpty() && !format.contains("${"));
         underscores = !given.text("collection.name.format").isEmpty();
         boolean postgres = settings.url().startsWith("jdbc:postgresql:");
-        boolean quotes = given.choice("always|never", "always", "quote.sql.identifiers").equals("always");
+        boolean quotes =
+                given.choice("always|never", "always", "quote.sql.identifiers").equals("always");
         lowerCase = !given.flag("quote.identifiers", quotes) && postgres;
         legacy = given.isLegacy();
         // In MySQL the source's schema is a database, and on the same server that would be the source itself.
@@ -75,7 +76,8 @@ final class TableNames {
     }
 
     private TableName formatted(Map<String, String> values, String catalog) {
-        String name = PLACEHOLDER.matcher(format).replaceAll(found -> Matcher.quoteReplacement(values.get(found.group(1))));
+        String name =
+                PLACEHOLDER.matcher(format).replaceAll(found -> Matcher.quoteReplacement(values.get(found.group(1))));
         TableName parsed = TableName.parse(fold(name));
         return !legacy && catalog.equals(parsed.schema()) && parsed.table().contains(".")
                 ? TableName.parse(parsed.table())
@@ -85,7 +87,9 @@ final class TableNames {
     /** Otherwise a transformation has named the topic, and with it the table. */
     private static boolean endsWith(String topic, String name) {
         var end = new StringBuilder(".");
-        name.chars().forEach(c -> end.append(c < 128 && (Character.isLetterOrDigit(c) || c == '.' || c == '-') ? (char) c : '_'));
+        name.chars()
+                .forEach(c ->
+                        end.append(c < 128 && (Character.isLetterOrDigit(c) || c == '.' || c == '-') ? (char) c : '_'));
         return ("." + topic).endsWith(end.toString());
     }
 }

@@ -105,7 +105,8 @@ final class Tables {
             return null;
         }
         boolean onlyAdds = options.mode == Action.INSERT && !options.projection.deletes();
-        boolean isWhole = change.row() == null || (SourceTable.isRelational(change) && change.unavailable().isEmpty());
+        boolean isWhole = change.row() == null
+                || (SourceTable.isRelational(change) && change.unavailable().isEmpty());
         return new Row(
                 target.table.name().toString(),
                 onlyAdds ? null : target.table.keyOf(change),
@@ -128,7 +129,8 @@ final class Tables {
 
     private Write plan(SourceTable source, Change change) throws SQLException {
         Target target = targets.get(source);
-        if (target == null || (change.row() != null ? !target.takesRows : target.table == null && !fresh.contains(source))) {
+        if (target == null
+                || (change.row() != null ? !target.takesRows : target.table == null && !fresh.contains(source))) {
             target = load(source, change);
         }
         if (target.table == null) {
@@ -141,7 +143,8 @@ final class Tables {
             misfits.clear();
             try {
                 Write write = target.table.plan(change, options.mode, misfits);
-                if ((misfits.isEmpty() || !mayHaveChanged(source, target, change)) && hasKnownFields(source, target, write)) {
+                if ((misfits.isEmpty() || !mayHaveChanged(source, target, change))
+                        && hasKnownFields(source, target, write)) {
                     return write;
                 }
             } catch (Refusal e) {
@@ -159,7 +162,8 @@ final class Tables {
     /** Nothing is decided on a remembered table, which somebody may have altered meanwhile. */
     private boolean mayHaveChanged(SourceTable source, Target target, Change change) throws SQLException {
         return !fresh.contains(source)
-                || (accepted.add(List.of(target, List.copyOf(misfits))) && evolution.resolve(target.table, change, misfits));
+                || (accepted.add(List.of(target, List.copyOf(misfits)))
+                        && evolution.resolve(target.table, change, misfits));
     }
 
     /** Returns false if the source's fields or its key have changed, and the table must be read first. */

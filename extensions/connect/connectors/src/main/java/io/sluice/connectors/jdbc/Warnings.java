@@ -60,7 +60,11 @@ final class Warnings {
         if (available) {
             String sql = "INSERT INTO sluice_warnings (connector, id, message) VALUES (?, ?, ?)"
                     + database.dialect().onConflict(List.of("connector", "id"), List.of());
-            database.update(sql, connector, UUID.nameUUIDFromBytes(message.getBytes(UTF_8)).toString(), message);
+            database.update(
+                    sql,
+                    connector,
+                    UUID.nameUUIDFromBytes(message.getBytes(UTF_8)).toString(),
+                    message);
             database.connection().commit();
         }
         show(message);

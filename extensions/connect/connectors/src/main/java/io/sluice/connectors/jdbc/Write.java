@@ -24,7 +24,9 @@ record Write(Change change, Shape shape, List<Object> values) {
 
     /** Empty unless the statement names a key. */
     List<Object> key() {
-        int keys = shape.action() == Action.INSERT || values.isEmpty() ? 0 : shape.table().keySize();
+        int keys = shape.action() == Action.INSERT || values.isEmpty()
+                ? 0
+                : shape.table().keySize();
         return values.subList(values.size() - keys, values.size());
     }
 }

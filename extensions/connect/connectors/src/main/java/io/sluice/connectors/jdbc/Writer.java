@@ -31,7 +31,9 @@ record Writer(Database database, Batch batch, Evolution evolution) {
             return true;
         } catch (SQLException e) {
             if (!SqlErrors.isRefusal(e)) {
-                throw start < writes.size() ? database.failure(e, writes.get(start).shape().table().name()) : SqlErrors.failure(e);
+                throw start < writes.size()
+                        ? database.failure(e, writes.get(start).shape().table().name())
+                        : SqlErrors.failure(e);
             }
             connection.rollback(before);
             connection.releaseSavepoint(before);

@@ -79,7 +79,8 @@ final class Documents {
         if (value == null) {
             return BsonNull.VALUE;
         } else if (value instanceof Map<?, ?> fields) {
-            boolean typed = fields.size() == 1 ? TYPES.containsAll(fields.keySet()) : CODE_WITH_SCOPE.equals(fields.keySet());
+            boolean typed =
+                    fields.size() == 1 ? TYPES.containsAll(fields.keySet()) : CODE_WITH_SCOPE.equals(fields.keySet());
             return typed ? extended(fields) : toDocument(fields);
         } else if (value instanceof List<?> items) {
             return new BsonArray(items.stream().map(Documents::toBson).toList());
@@ -102,7 +103,9 @@ final class Documents {
         if (value instanceof Instant instant) {
             return instant.getNano() % 1_000_000 != 0;
         }
-        Collection<?> parts = value instanceof Map<?, ?> fields ? fields.values() : value instanceof List<?> items ? items : List.of();
+        Collection<?> parts = value instanceof Map<?, ?> fields
+                ? fields.values()
+                : value instanceof List<?> items ? items : List.of();
         for (Object part : parts) {
             if (losesPrecision(part)) {
                 return true;
@@ -138,8 +141,11 @@ final class Documents {
 
     private static BsonValue extended(Map<?, ?> fields) {
         // The driver writes the two parts without a sign, but reads only those below 2^31.
-        if (fields.get("$timestamp") instanceof Map<?, ?> parts && parts.size() == 2
-                && parts.get("t") instanceof Long time && parts.get("i") instanceof Long count && (time | count) >>> 32 == 0) {
+        if (fields.get("$timestamp") instanceof Map<?, ?> parts
+                && parts.size() == 2
+                && parts.get("t") instanceof Long time
+                && parts.get("i") instanceof Long count
+                && (time | count) >>> 32 == 0) {
             return new BsonTimestamp(time.intValue(), count.intValue());
         }
         try {

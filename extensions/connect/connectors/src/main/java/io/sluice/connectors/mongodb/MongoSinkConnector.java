@@ -19,7 +19,12 @@ public final class MongoSinkConnector extends DocumentSinkConnector {
                         "",
                         ConfigDef.Importance.HIGH,
                         "The collection, which may contain ${topic}. The default is the part of the topic's name after its last dot.")
-                .define(TRUNCATE, ConfigDef.Type.BOOLEAN, null, ConfigDef.Importance.LOW, "Whether a TRUNCATE empties the collection. The default for a new connector is true.");
+                .define(
+                        TRUNCATE,
+                        ConfigDef.Type.BOOLEAN,
+                        null,
+                        ConfigDef.Importance.LOW,
+                        "Whether a TRUNCATE empties the collection. The default for a new connector is true.");
     }
 
     @Override

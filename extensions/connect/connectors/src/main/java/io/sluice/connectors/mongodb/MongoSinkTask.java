@@ -61,7 +61,8 @@ public final class MongoSinkTask extends DocumentSinkTask {
     protected NoteStore connect(Settings settings) {
         this.settings = settings;
         legacy = new ForeignSettings(settings).isLegacy();
-        merges = !settings.text(Mongo.COLLECTION).isEmpty() && !settings.text(Mongo.COLLECTION).contains(TOPIC);
+        merges = !settings.text(Mongo.COLLECTION).isEmpty()
+                && !settings.text(Mongo.COLLECTION).contains(TOPIC);
         truncates = Objects.requireNonNullElse(settings.getBoolean(MongoSinkConnector.TRUNCATE), !legacy);
         mongo = Mongo.open(settings);
         return new NoteCollection(mongo);
@@ -93,7 +94,8 @@ public final class MongoSinkTask extends DocumentSinkTask {
         return collections.computeIfAbsent(record.topic(), topic -> {
             String name = settings.nameOrEndOfTopic(Mongo.COLLECTION, topic).replace(TOPIC, topic);
             if (name.isEmpty() || name.equals(NoteStore.NAME)) {
-                throw new TableProblem("The topic " + topic + " cannot go to a collection \"" + name + "\". Set \"collection\"");
+                throw new TableProblem(
+                        "The topic " + topic + " cannot go to a collection \"" + name + "\". Set \"collection\"");
             }
             return name;
         });
@@ -109,7 +111,8 @@ public final class MongoSinkTask extends DocumentSinkTask {
         if (change.row() != null && change.record().valueSchema() != null) {
             change.row().forEach((field, value) -> {
                 if (Documents.losesPrecision(value)) {
-                    notes().warn("The field " + field + " of the collection " + collection + " loses microseconds, which"
+                    notes().warn("The field " + field + " of the collection " + collection
+                            + " loses microseconds, which"
                             + " MongoDB's dates lack. Accept this, or send the times as text");
                 }
             });
@@ -125,7 +128,13 @@ public final class MongoSinkTask extends DocumentSinkTask {
     private Change withExactKey(Change change) {
         return legacy || !Documents.losesPrecision(change.key())
                 ? change
-                : new Change(change.record(), Documents.exact(change.key()), change.row(), change.origin(), change.update(), change.unavailable());
+                : new Change(
+                        change.record(),
+                        Documents.exact(change.key()),
+                        change.row(),
+                        change.origin(),
+                        change.update(),
+                        change.unavailable());
     }
 
     private Write truncate(SourceTable source, String collection, Change change) {

@@ -22,7 +22,8 @@ record NoteCollection(Mongo mongo) implements NoteStore {
     @Override
     public boolean add(Note note) {
         return ifAllowed(false, notes -> {
-            notes.replaceOne(new Document(Write.ID, note.id()), new Document(note.fields()), new ReplaceOptions().upsert(true));
+            notes.replaceOne(
+                    new Document(Write.ID, note.id()), new Document(note.fields()), new ReplaceOptions().upsert(true));
             return true;
         });
     }

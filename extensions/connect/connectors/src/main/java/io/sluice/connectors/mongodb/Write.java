@@ -56,7 +56,9 @@ record Write(SinkRecord record, WriteModel<RawBsonDocument> model) {
         if (change.id() != null) {
             return Documents.toBson(change.id());
         } else if (!change.isDelete()) {
-            return change.row().containsKey(ID) ? Documents.toBson(change.row().get(ID)) : new BsonString(Change.position(change.record()));
+            return change.row().containsKey(ID)
+                    ? Documents.toBson(change.row().get(ID))
+                    : new BsonString(Change.position(change.record()));
         } else if (change.key() instanceof Map<?, ?> key && key.containsKey(ID)) {
             return BsonNull.VALUE;
         }

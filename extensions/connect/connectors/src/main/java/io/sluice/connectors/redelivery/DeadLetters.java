@@ -41,7 +41,8 @@ final class DeadLetters implements AutoCloseable {
             TopicReader reader,
             Function<String, Map<String, Object>> clients,
             UnaryOperator<String> redaction) {
-        this.partition = new TopicPartition(settings.get("errors.deadletterqueue.topic.name").strip(), 0);
+        this.partition = new TopicPartition(
+                settings.get("errors.deadletterqueue.topic.name").strip(), 0);
         this.connector = settings.get("name");
         this.reader = reader;
         this.redaction = redaction;
@@ -53,10 +54,11 @@ final class DeadLetters implements AutoCloseable {
 
     /** Checks the topic and the right to delete. Returns the name under which a target may store its progress. */
     TopicPartition open() {
-        var topic = await(admin.describeTopics(List.of(partition.topic())).allTopicNames()).get(partition.topic());
+        var topic = await(admin.describeTopics(List.of(partition.topic())).allTopicNames())
+                .get(partition.topic());
         if (topic.partitions().size() > 1) {
-            throw new ConnectException("A redelivery needs a dead-letter topic with one partition, and "
-                    + topic.name() + " has " + topic.partitions().size());
+            throw new ConnectException("A redelivery needs a dead-letter topic with one partition, and " + topic.name()
+                    + " has " + topic.partitions().size());
         }
         deleteBefore(0);
         return new TopicPartition("dead-letters." + topic.topicId(), 0);
@@ -84,18 +86,20 @@ final class DeadLetters implements AutoCloseable {
 
     CompletableFuture<Void> append(Letter letter, String reason) {
         CompletableFuture<Void> stored = new CompletableFuture<>();
-        var unused = producer.send(letter.write(partition.topic(), connector, redaction.apply(reason)), (where, failure) -> {
-            if (failure == null) {
-                stored.complete(null);
-            } else {
-                stored.completeExceptionally(failure);
-            }
-        });
+        var unused =
+                producer.send(letter.write(partition.topic(), connector, redaction.apply(reason)), (where, failure) -> {
+                    if (failure == null) {
+                        stored.complete(null);
+                    } else {
+                        stored.completeExceptionally(failure);
+                    }
+                });
         return stored;
     }
 
     void deleteBefore(long offset) {
-        await(admin.deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(offset))).all());
+        await(admin.deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(offset)))
+                .all());
     }
 
     @Override

@@ -68,11 +68,13 @@ final class History {
         this.effectOf = effectOf;
         this.positions = positions;
         this.spareBytes = spareBytes;
-        Comparator<Letter> order = Comparator.comparingLong(letter -> letter.original().offset());
+        Comparator<Letter> order =
+                Comparator.comparingLong(letter -> letter.original().offset());
         for (Letter letter : letters) {
             Effect effect = effectOf.apply(letter.original());
             effects.put(letter, effect);
-            ahead.computeIfAbsent(letter.id().partition(), added -> new PriorityQueue<>(order)).add(letter);
+            ahead.computeIfAbsent(letter.id().partition(), added -> new PriorityQueue<>(order))
+                    .add(letter);
             if (effect instanceof Effect.Writes writes) {
                 last.put(writes.row().table(), Map.of());
                 last.put(truncationOf(writes), Map.of());
@@ -89,7 +91,9 @@ final class History {
         Letter.Id id = Letter.Id.of(record);
         Letter same = null;
         Queue<Letter> letters = ahead.get(id.partition());
-        while (letters != null && !letters.isEmpty() && letters.peek().original().offset() <= record.offset()) {
+        while (letters != null
+                && !letters.isEmpty()
+                && letters.peek().original().offset() <= record.offset()) {
             Letter letter = letters.remove();
             if (letter.id().equals(id)) {
                 same = letter;
@@ -176,7 +180,8 @@ final class History {
     }
 
     private void link(Letter change, Effect effect) {
-        if (!(effect instanceof Effect.Writes writes) || !last.containsKey(writes.row().whole())) {
+        if (!(effect instanceof Effect.Writes writes)
+                || !last.containsKey(writes.row().whole())) {
             return;
         }
         Row row = writes.row();

@@ -70,7 +70,8 @@ record Letter(long offset, ConsumerRecord<byte[], byte[]> original, String stage
 
     ProducerRecord<byte[], byte[]> write(String topic, String connector, String reason) {
         Headers headers = new RecordHeaders(original.headers().toArray());
-        BiConsumer<String, Object> add = (name, value) -> headers.add(PREFIX + name, value.toString().getBytes(UTF_8));
+        BiConsumer<String, Object> add =
+                (name, value) -> headers.add(PREFIX + name, value.toString().getBytes(UTF_8));
         add.accept("topic", original.topic());
         add.accept("partition", original.partition());
         add.accept("offset", original.offset());

@@ -19,6 +19,7 @@ final class Progress {
 
     /** Throws if the connector is no longer stopped. */
     void report() {
-        checkpoint.accept(Map.of("delivered", delivered, "superseded", superseded, "pending", pending, "refused", refused));
+        checkpoint.accept(
+                Map.of("delivered", delivered, "superseded", superseded, "pending", pending, "refused", refused));
     }
 }

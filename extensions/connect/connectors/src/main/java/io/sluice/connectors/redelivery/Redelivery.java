@@ -81,13 +81,16 @@ final class Redelivery {
                     .accept(letter.original().offset());
         }
         History history = new History(letters, this::effectOf, positions, ROUND_BYTES);
-        since.values().stream().min(Long::compare).ifPresent(first -> task.mergedTopics().forEach(topic -> since.put(topic, first)));
+        since.values().stream().min(Long::compare).ifPresent(first -> task.mergedTopics()
+                .forEach(topic -> since.put(topic, first)));
         List<TopicPartition> partitions = since.keySet().stream()
                 .flatMap(topic -> reader.partitions(topic).stream())
                 .toList();
-        List<TopicPartition> unknown = partitions.stream().filter(one -> !positions.containsKey(one)).toList();
+        List<TopicPartition> unknown =
+                partitions.stream().filter(one -> !positions.containsKey(one)).toList();
         task.open(unknown);
-        unknown.forEach(one -> positions.put(one, offsetsInTarget.containsKey(one) ? offsetsInTarget.get(one) : reader.committed(one)));
+        unknown.forEach(one -> positions.put(
+                one, offsetsInTarget.containsKey(one) ? offsetsInTarget.get(one) : reader.committed(one)));
         for (TopicPartition partition : partitions) {
             LongSummaryStatistics own = offsets.getOrDefault(partition, new LongSummaryStatistics());
             long from = Math.min(own.getMin(), reader.firstSince(partition, since.get(partition.topic())));
@@ -144,7 +147,8 @@ final class Redelivery {
         if (!changes.isEmpty()) {
             write(changes, next);
         }
-        progress.delivered += tried.stream().filter(letter -> !returned.containsKey(letter)).count();
+        progress.delivered +=
+                tried.stream().filter(letter -> !returned.containsKey(letter)).count();
     }
 
     private void write(Collection<Letter> changes, long nextLetter) {

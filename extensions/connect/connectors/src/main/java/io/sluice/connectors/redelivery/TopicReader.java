@@ -55,14 +55,17 @@ final class TopicReader implements AutoCloseable {
 
     long firstSince(TopicPartition partition, long timestamp) {
         consumer.assign(List.of(partition));
-        var first = consumer.offsetsForTimes(Map.of(partition, Math.max(0, timestamp))).get(partition);
+        var first = consumer.offsetsForTimes(Map.of(partition, Math.max(0, timestamp)))
+                .get(partition);
         return first == null ? Long.MAX_VALUE : first.offset();
     }
 
     /** Passes on what the partition has of a range. */
     void read(TopicPartition partition, long from, long to, Consumer<ConsumerRecord<byte[], byte[]>> action) {
         consumer.assign(List.of(partition));
-        consumer.seek(partition, Math.max(from, consumer.beginningOffsets(List.of(partition)).get(partition)));
+        consumer.seek(
+                partition,
+                Math.max(from, consumer.beginningOffsets(List.of(partition)).get(partition)));
         long end = Math.min(to, end(partition));
         int idlePolls = 0;
         while (consumer.position(partition) < end) {

@@ -28,8 +28,11 @@ class NotesTest {
     void aSecondSourceWaitsAlsoInAnotherTaskAndLeavesTheFirstAlone() {
         claim(task(), EU);
 
-        assertThatThrownBy(() -> claim(task(), US)).isInstanceOf(TableProblem.class).hasMessageContainingAll("eu.users", "us.users");
-        assertThatThrownBy(() -> claim(task(), new SourceTable(EU.topic(), EU.topic(), "eu", "other"))).hasMessageContaining("own topic");
+        assertThatThrownBy(() -> claim(task(), US))
+                .isInstanceOf(TableProblem.class)
+                .hasMessageContainingAll("eu.users", "us.users");
+        assertThatThrownBy(() -> claim(task(), new SourceTable(EU.topic(), EU.topic(), "eu", "other")))
+                .hasMessageContaining("own topic");
         assertThat(task().isOnlySource(EU, "users")).isTrue();
     }
 
@@ -79,7 +82,10 @@ class NotesTest {
         var values = new HashMap<String, String>();
         Stream.of(flags).forEach(flag -> values.put(flag, "true"));
         shown.clear();
-        return new Notes(store, new Settings(DocumentSinkConnector.define(new ConfigDef()), values), (subject, line) -> shown.compute(subject, (same, earlier) -> line));
+        return new Notes(
+                store,
+                new Settings(DocumentSinkConnector.define(new ConfigDef()), values),
+                (subject, line) -> shown.compute(subject, (same, earlier) -> line));
     }
 
     private static void claim(Notes task, SourceTable source) {
@@ -100,7 +106,10 @@ class NotesTest {
 
         @Override
         public List<Note> find(Map<String, String> values) {
-            return notes.stream().filter(note -> values.keySet().stream().allMatch(name -> note.text(name).equals(values.get(name)))).toList();
+            return notes.stream()
+                    .filter(note -> values.keySet().stream()
+                            .allMatch(name -> note.text(name).equals(values.get(name))))
+                    .toList();
         }
 
         @Override

@@ -71,7 +71,16 @@ class ActionTest {
     }
 
     private static List<String> lines(Change change) {
-        return new String(Action.of(change, "stock", false, new Options(new Settings(ElasticsearchSinkConnector.definition(), Map.of(Settings.URL, "http://127.0.0.1")))).lines(), UTF_8)
+        return new String(
+                        Action.of(
+                                        change,
+                                        "stock",
+                                        false,
+                                        new Options(new Settings(
+                                                ElasticsearchSinkConnector.definition(),
+                                                Map.of(Settings.URL, "http://127.0.0.1"))))
+                                .lines(),
+                        UTF_8)
                 .replace('"', '\'')
                 .lines()
                 .toList();

@@ -53,6 +53,8 @@ class CapacityTest {
             assertThat(wider).as(e.getMessage()).isNotNull();
         }
 
-        assertThat(misfits).map(misfit -> ((Misfit.Narrow) misfit).type()).isEqualTo(Stream.ofNullable(wider).toList());
+        assertThat(misfits)
+                .map(misfit -> ((Misfit.Narrow) misfit).type())
+                .isEqualTo(Stream.ofNullable(wider).toList());
     }
 }

@@ -27,7 +27,10 @@ class OptionsTest {
 
     private static Map<String, String> values(String settings) {
         var values = new HashMap<>(Map.of(Settings.URL, "jdbc:postgresql://127.0.0.1/copy"));
-        Pattern.compile("(\\S+?)=(\\S+)").matcher(settings).results().forEach(one -> values.put(one.group(1), one.group(2)));
+        Pattern.compile("(\\S+?)=(\\S+)")
+                .matcher(settings)
+                .results()
+                .forEach(one -> values.put(one.group(1), one.group(2)));
         return values;
     }
 
@@ -64,7 +67,8 @@ class OptionsTest {
     })
     void whatTheSinkCannotObeyIsRefusedByName(String settings, String name) {
         assertThatThrownBy(() -> options(settings))
-                .isInstanceOfSatisfying(WrongSetting.class, wrong -> assertThat(wrong.setting()).isEqualTo(name));
+                .isInstanceOfSatisfying(
+                        WrongSetting.class, wrong -> assertThat(wrong.setting()).isEqualTo(name));
     }
 
     @Test
@@ -72,7 +76,8 @@ class OptionsTest {
         Options options = options(CONFLUENT);
 
         assertThat(options.mode).isEqualTo(Action.INSERT);
-        assertThat(List.of(options.creates, options.altersOwnTables, options.truncates)).containsOnly(false);
+        assertThat(List.of(options.creates, options.altersOwnTables, options.truncates))
+                .containsOnly(false);
         assertThat(options.projection.apply(change("1", "{'a':1}")).key()).isNull();
         assertThatThrownBy(() -> options.projection.apply(change("1", null))).hasMessageContaining("delete.enabled");
     }
@@ -104,7 +109,8 @@ class OptionsTest {
 
     @Test
     void deletesCanBeSkipped() {
-        assertThat(options("delete.enabled=false").projection.apply(change("1", null))).isNull();
+        assertThat(options("delete.enabled=false").projection.apply(change("1", null)))
+                .isNull();
     }
 
     @Test

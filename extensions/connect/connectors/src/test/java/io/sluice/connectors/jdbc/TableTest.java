@@ -71,7 +71,8 @@ class TableTest {
                 new Table(TableName.parse("s.t"), List.of(Column.of("a", "text", false, false)), new PostgresDialect());
         Change update = envelope("postgresql", "u", "{'id':'k'}", "{'a':'x'}");
 
-        assertThatThrownBy(() -> keyless.plan(update, Action.UPSERT, misfits)).hasMessageContaining("needs a primary key");
+        assertThatThrownBy(() -> keyless.plan(update, Action.UPSERT, misfits))
+                .hasMessageContaining("needs a primary key");
     }
 
     @Test
@@ -98,7 +99,8 @@ class TableTest {
 
         assertThat(new TableDefinition(new PostgresDialect()).of(change, OptionsTest.options("")))
                 .isEqualTo("\"a\"\"`); --\" integer, \"record_key\" bigint, PRIMARY KEY (\"record_key\")");
-        assertThat(new TableDefinition(new MySqlDialect()).of(change, OptionsTest.options(""))).startsWith("`a\"``); --` integer,");
+        assertThat(new TableDefinition(new MySqlDialect()).of(change, OptionsTest.options("")))
+                .startsWith("`a\"``); --` integer,");
     }
 
     @Test

@@ -67,7 +67,8 @@ class WriteTest {
     void keysWithinOneMillisecondStayDifferent() {
         Object key = Documents.exact(Map.of("a", Instant.EPOCH, "b", Instant.EPOCH.plusNanos(1_000)));
 
-        assertThat(Documents.toBson(key)).isEqualTo(BsonDocument.parse("{a:{$date:0}, b:'1970-01-01T00:00:00.000001Z'}"));
+        assertThat(Documents.toBson(key))
+                .isEqualTo(BsonDocument.parse("{a:{$date:0}, b:'1970-01-01T00:00:00.000001Z'}"));
     }
 
     @Test

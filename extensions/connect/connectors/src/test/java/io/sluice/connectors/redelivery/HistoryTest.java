@@ -113,7 +113,9 @@ class HistoryTest {
         var history = new History(letters, HistoryTest::effect, Map.of(FIRST, position, SECOND, position), spareBytes);
         topic.forEach(history::add);
         history.end();
-        return letters.stream().map(letter -> text(history.decide(letter, force))).collect(Collectors.joining(", "));
+        return letters.stream()
+                .map(letter -> text(history.decide(letter, force)))
+                .collect(Collectors.joining(", "));
     }
 
     private static String text(History.Decision decision) {
@@ -129,7 +131,18 @@ class HistoryTest {
         String[] parts = text.split(":", -1);
         byte[] key = parts[0].isEmpty() ? null : parts[0].getBytes(UTF_8);
         long timestamp = 1000 + offset;
-        return new ConsumerRecord<>("t", partition, offset, timestamp, TimestampType.CREATE_TIME, 1, 1, key, parts[1].getBytes(UTF_8), new RecordHeaders(), Optional.empty());
+        return new ConsumerRecord<>(
+                "t",
+                partition,
+                offset,
+                timestamp,
+                TimestampType.CREATE_TIME,
+                1,
+                1,
+                key,
+                parts[1].getBytes(UTF_8),
+                new RecordHeaders(),
+                Optional.empty());
     }
 
     private static Effect effect(ConsumerRecord<byte[], byte[]> record) {
@@ -138,11 +151,14 @@ class HistoryTest {
         return switch (value) {
             case "truncate" -> new Effect.Truncates("stock", SOURCE);
             case "truncate-other" -> new Effect.Truncates("stock", new Change.Source("shop", "west", "stock"));
-            case "placeholder" -> Effect.of(new Change(null, key, Map.of("a", 1), "", true, List.of("b")), new Row("stock", key, null));
+            case "placeholder" ->
+                Effect.of(new Change(null, key, Map.of("a", 1), "", true, List.of("b")), new Row("stock", key, null));
             case "filtered" -> new Effect.Nothing();
             case "garbage" -> new Effect.Unreadable("no JSON");
             case "*" -> new Effect.Writes(new Row("stock", key, null), SOURCE);
-            default -> new Effect.Writes(new Row("stock", key, Set.copyOf(value.chars().boxed().toList())), SOURCE);
+            default ->
+                new Effect.Writes(
+                        new Row("stock", key, Set.copyOf(value.chars().boxed().toList())), SOURCE);
         };
     }
 }

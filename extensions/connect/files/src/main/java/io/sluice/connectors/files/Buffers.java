@@ -125,7 +125,9 @@ final class Buffers {
     }
 
     long untilDueMs() {
-        return deadlinesMs.isEmpty() ? intervalMs : deadlinesMs.values().iterator().next() - clockMs.getAsLong();
+        return deadlinesMs.isEmpty()
+                ? intervalMs
+                : deadlinesMs.values().iterator().next() - clockMs.getAsLong();
     }
 
     /** The offsets that the group may commit: a successor starts there, so all lines before them must be in files. */
@@ -136,7 +138,8 @@ final class Buffers {
             List<Line> lines = buffers.get(partition).lines;
             return lines.isEmpty()
                     ? offset
-                    : new OffsetAndMetadata(Math.min(offset.offset(), lines.get(0).offset()));
+                    : new OffsetAndMetadata(
+                            Math.min(offset.offset(), lines.get(0).offset()));
         });
         return offsets;
     }

@@ -41,15 +41,48 @@ final class FilesSettings extends AbstractConfig {
     static ConfigDef definition() {
         return new ConfigDef()
                 .define(URL, ConfigDef.Type.STRING, Importance.HIGH, "Where the files go: " + FORMS)
-                .define(INTERVAL, ConfigDef.Type.INT, 60_000, Range.atLeast(100), Importance.MEDIUM, "How long a record waits for more records of its file.")
-                .define(BUFFER, ConfigDef.Type.INT, 16 << 20, Range.between(1, 1 << 30), Importance.MEDIUM, "The memory of a task for the waiting records of all its partitions.")
+                .define(
+                        INTERVAL,
+                        ConfigDef.Type.INT,
+                        60_000,
+                        Range.atLeast(100),
+                        Importance.MEDIUM,
+                        "How long a record waits for more records of its file.")
+                .define(
+                        BUFFER,
+                        ConfigDef.Type.INT,
+                        16 << 20,
+                        Range.between(1, 1 << 30),
+                        Importance.MEDIUM,
+                        "The memory of a task for the waiting records of all its partitions.")
                 .define(ACCESS_KEY, ConfigDef.Type.PASSWORD, null, Importance.HIGH, "The id of the access key.")
                 .define(SECRET_KEY, ConfigDef.Type.PASSWORD, null, Importance.HIGH, "The secret of the access key.")
-                .define(CHAIN, ConfigDef.Type.BOOLEAN, false, Importance.MEDIUM, "Without keys, let the AWS SDK find some.")
+                .define(
+                        CHAIN,
+                        ConfigDef.Type.BOOLEAN,
+                        false,
+                        Importance.MEDIUM,
+                        "Without keys, let the AWS SDK find some.")
                 .define(REGION, ConfigDef.Type.STRING, "us-east-1", Importance.HIGH, "The region of the bucket.")
-                .define(ENDPOINT, ConfigDef.Type.STRING, "", Importance.MEDIUM, "The URL of a store other than Amazon S3.")
-                .define(PATH_STYLE, ConfigDef.Type.BOOLEAN, false, Importance.MEDIUM, "Name the bucket in the path of URLs.")
-                .define(TIMEOUT, ConfigDef.Type.INT, 30_000, Range.atLeast(1), Importance.LOW, "How long a request may make no progress.");
+                .define(
+                        ENDPOINT,
+                        ConfigDef.Type.STRING,
+                        "",
+                        Importance.MEDIUM,
+                        "The URL of a store other than Amazon S3.")
+                .define(
+                        PATH_STYLE,
+                        ConfigDef.Type.BOOLEAN,
+                        false,
+                        Importance.MEDIUM,
+                        "Name the bucket in the path of URLs.")
+                .define(
+                        TIMEOUT,
+                        ConfigDef.Type.INT,
+                        30_000,
+                        Range.atLeast(1),
+                        Importance.LOW,
+                        "How long a request may make no progress.");
     }
 
     /** @throws IllegalArgumentException without the address, because people write keys into it */

@@ -45,8 +45,11 @@ public final class FilesSinkConnector extends SinkConnector {
         }
         for (String name : List.of("key.converter", "value.converter", "header.converter")) {
             if (values.get(name) == null) {
-                refuse(results, name, "Set " + name + ", because the default one changes some records."
-                        + " org.apache.kafka.connect.converters.ByteArrayConverter keeps them as they are");
+                refuse(
+                        results,
+                        name,
+                        "Set " + name + ", because the default one changes some records."
+                                + " org.apache.kafka.connect.converters.ByteArrayConverter keeps them as they are");
             }
         }
         if (results.values().stream().allMatch(result -> result.errorMessages().isEmpty())) {

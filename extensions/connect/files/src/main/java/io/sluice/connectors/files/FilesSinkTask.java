@@ -89,7 +89,8 @@ public final class FilesSinkTask extends SinkTask {
         Map<String, String> ids = new HashMap<>();
         admin.describeTopics(topics).topicNameValues().forEach((topic, answer) -> {
             try {
-                TopicDescription description = answer.toCompletionStage().toCompletableFuture().join();
+                TopicDescription description =
+                        answer.toCompletionStage().toCompletableFuture().join();
                 ids.put(topic, description.topicId().toString());
             } catch (CompletionException e) {
                 if (!(e.getCause() instanceof UnknownTopicOrPartitionException)) {

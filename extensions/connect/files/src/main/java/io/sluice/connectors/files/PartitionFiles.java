@@ -40,8 +40,8 @@ record PartitionFiles(ObjectStore store, TopicPartition partition, String topicI
     private static final String REWOUND = "rewound";
 
     private static final int CONFLICTS_MAX = 20;
-    private static final DateTimeFormatter HOUR =
-            DateTimeFormatter.ofPattern("'dt='uuuu-MM-dd'/hour='HH", Locale.ROOT).withZone(ZoneOffset.UTC);
+    private static final DateTimeFormatter HOUR = DateTimeFormatter.ofPattern("'dt='uuuu-MM-dd'/hour='HH", Locale.ROOT)
+            .withZone(ZoneOffset.UTC);
 
     private record Stored(Checkpoint checkpoint, String version) {}
 

@@ -70,7 +70,9 @@ class BuffersTest {
     @Test
     void scatteredTimestampsTakeSeveralCommits() throws IOException {
         Buffers buffers = started(1);
-        List<Long> offsets = LongStream.rangeClosed(0, PartitionFiles.FILES_PER_COMMIT_MAX).boxed().toList();
+        List<Long> offsets = LongStream.rangeClosed(0, PartitionFiles.FILES_PER_COMMIT_MAX)
+                .boxed()
+                .toList();
         offsets.forEach(offset -> buffers.add(FIRST, StoredLines.line(offset, offset)));
 
         flushLater(buffers);
@@ -117,8 +119,7 @@ class BuffersTest {
         buffers.add(FIRST, StoredLines.line(5, 0));
         flushLater(buffers);
 
-        assertThatThrownBy(() -> buffers.add(FIRST, StoredLines.line(0, 0)))
-                .hasMessageContaining("t-0 went back");
+        assertThatThrownBy(() -> buffers.add(FIRST, StoredLines.line(0, 0))).hasMessageContaining("t-0 went back");
         assertThatThrownBy(() -> started(1)).hasMessageContaining("t-0 went back");
     }
 
@@ -140,7 +141,9 @@ class BuffersTest {
             return request.run();
         });
         var buffers = new Buffers(slow, topics -> Map.of("t", topicId), () -> nowMs, INTERVAL_MS, BYTES_MAX);
-        buffers.open(IntStream.range(0, partitions).mapToObj(at -> new TopicPartition("t", at)).toList());
+        buffers.open(IntStream.range(0, partitions)
+                .mapToObj(at -> new TopicPartition("t", at))
+                .toList());
         buffers.flush();
         return buffers;
     }

@@ -84,7 +84,10 @@ class ExactlyOnceTest {
                 assertThat(nowMs).as("time of %s", name).isLessThan(1_000 * INTERVAL_MS);
                 step();
             }
-            assertThat(StoredLines.offsets(store)).as(name).doesNotHaveDuplicates().containsAll(log.keySet());
+            assertThat(StoredLines.offsets(store))
+                    .as(name)
+                    .doesNotHaveDuplicates()
+                    .containsAll(log.keySet());
             return requests;
         }
 
@@ -114,7 +117,8 @@ class ExactlyOnceTest {
                 case NONE, CRASH_BEFORE -> {}
                 case CRASH_AFTER, SENT_TWICE -> request.run();
                 case CRASH_AND_ARRIVE_LATE -> late.add(request);
-                case FREEZE_DURING_REBALANCE -> IntStream.rangeClosed(0, random.nextInt(8)).forEach(each -> step());
+                case FREEZE_DURING_REBALANCE ->
+                    IntStream.rangeClosed(0, random.nextInt(8)).forEach(each -> step());
             }
             if (fault.name().startsWith("CRASH")) {
                 throw new IOException("crash");
@@ -137,7 +141,9 @@ class ExactlyOnceTest {
             }
 
             void poll() throws IOException {
-                for (Line line : log.tailMap(position).values().stream().limit(random.nextInt(6)).toList()) {
+                for (Line line : log.tailMap(position).values().stream()
+                        .limit(random.nextInt(6))
+                        .toList()) {
                     buffers.add(PARTITION, line);
                     position = line.offset() + 1;
                 }

@@ -21,15 +21,33 @@ class LineFormatTest {
     private static final Schema BYTES = Schema.OPTIONAL_BYTES_SCHEMA;
 
     @ParameterizedTest
-    @ValueSource(strings = {"{\"b\": 123456789012345678901234567890.10, \"a\": [1e999, -0]}", "7", "\"😀 \\ud83d\\ude00\""})
+    @ValueSource(
+            strings = {"{\"b\": 123456789012345678901234567890.10, \"a\": [1e999, -0]}", "7", "\"😀 \\ud83d\\ude00\""})
     void jsonIsCopiedAsItIs(String json) throws IOException {
         assertThat(line(json)).contains(",\"value\":" + json + ",");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", " ", "a\nb", "null", "007", "1 2", "{}x", "[1", "\"a", "1,\"offset\":2", "\uFEFF{}", "{\"a\":1,\"a\":2}", "[\"\\ud83d\"]", "\"a\nb\""})
+    @ValueSource(
+            strings = {
+                "",
+                " ",
+                "a\nb",
+                "null",
+                "007",
+                "1 2",
+                "{}x",
+                "[1",
+                "\"a",
+                "1,\"offset\":2",
+                "\uFEFF{}",
+                "{\"a\":1,\"a\":2}",
+                "[\"\\ud83d\"]",
+                "\"a\nb\""
+            })
     void otherTextBecomesAString(String text) throws IOException {
-        assertThat(new ObjectMapper().readTree(line(text)).path("valueText").textValue()).isEqualTo(text);
+        assertThat(new ObjectMapper().readTree(line(text)).path("valueText").textValue())
+                .isEqualTo(text);
     }
 
     @Test
@@ -52,7 +70,10 @@ class LineFormatTest {
     @Test
     void aTombstoneKeepsItsBinaryKeyAndItsRepeatedHeaders() throws IOException {
         var record = new SinkRecord("t", 1, BYTES, new byte[] {-1}, BYTES, null, 2, 3L, TimestampType.CREATE_TIME);
-        record.headers().addBytes("h", "007".getBytes(UTF_8)).addBytes("h", new byte[] {-2}).add("n", null, BYTES);
+        record.headers()
+                .addBytes("h", "007".getBytes(UTF_8))
+                .addBytes("h", new byte[] {-2})
+                .add("n", null, BYTES);
 
         assertThat(line(record)).isEqualTo("""
                 {"topic":"t","partition":1,"offset":2,"timestamp":3,"keyBase64":"/w==","value":null,"headers":\
@@ -67,7 +88,9 @@ class LineFormatTest {
                 .field("n", SchemaBuilder.int32().optional().defaultValue(1).build())
                 .field("f", Schema.FLOAT64_SCHEMA)
                 .build();
-        Struct value = new Struct(schema).put("d", new BigDecimal("12345678901234567890.10")).put("f", Double.NaN);
+        Struct value = new Struct(schema)
+                .put("d", new BigDecimal("12345678901234567890.10"))
+                .put("f", Double.NaN);
 
         assertThat(line(new SinkRecord("t", 0, null, null, schema, value, 0)))
                 .contains("\"value\":{\"d\":12345678901234567890.10,\"n\":null,\"f\":\"NaN\"}");

@@ -28,7 +28,12 @@ final class StoredLines {
                 byte[] bytes = new byte[object.remaining()];
                 object.get(bytes);
                 try (var in = new GZIPInputStream(new ByteArrayInputStream(bytes))) {
-                    files.put(key, new String(in.readAllBytes(), UTF_8).lines().map(Long::valueOf).toList());
+                    files.put(
+                            key,
+                            new String(in.readAllBytes(), UTF_8)
+                                    .lines()
+                                    .map(Long::valueOf)
+                                    .toList());
                 }
             }
         }

@@ -73,8 +73,9 @@ class ValidationTest {
         settings.put("s3.endpoint", "http://127.0.0.1:" + ReservedPorts.next());
         List.of("key", "value", "header").forEach(part -> settings.put(part + ".converter", "ByteArrayConverter"));
         settings.put(name, value);
-        return new FilesSinkConnector().validate(settings).configValues().stream()
-                .flatMap(result -> result.errorMessages().stream())
-                .collect(Collectors.joining("\n"));
+        return new FilesSinkConnector()
+                .validate(settings).configValues().stream()
+                        .flatMap(result -> result.errorMessages().stream())
+                        .collect(Collectors.joining("\n"));
     }
 }

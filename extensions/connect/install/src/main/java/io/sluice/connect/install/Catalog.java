@@ -42,7 +42,8 @@ final class Catalog {
                         List.of("org.apache.kafka:connect-file:4.3.1"),
                         List.of(),
                         List.of(
-                                new Provider(Provider.SOURCE, "org.apache.kafka.connect.file.FileStreamSourceConnector"),
+                                new Provider(
+                                        Provider.SOURCE, "org.apache.kafka.connect.file.FileStreamSourceConnector"),
                                 new Provider(Provider.SINK, "org.apache.kafka.connect.file.FileStreamSinkConnector"))),
                 new Recipe("jdbc", List.of(POSTGRES_DRIVER), own, List.of(own(Provider.SINK, "jdbc.JdbcSink"))),
                 new Recipe(
@@ -88,7 +89,9 @@ final class Catalog {
 
     /** The coordinates that each plugin and each driver downloads. {@link Checksums} has all their jars. */
     List<List<String>> downloads() {
-        return Stream.concat(recipes.stream().map(Recipe::artifacts), DRIVERS.values().stream().map(List::of))
+        return Stream.concat(
+                        recipes.stream().map(Recipe::artifacts),
+                        DRIVERS.values().stream().map(List::of))
                 .filter(artifacts -> !artifacts.isEmpty())
                 .toList();
     }

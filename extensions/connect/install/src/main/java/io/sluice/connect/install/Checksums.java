@@ -39,7 +39,9 @@ record Checksums(Map<String, String> pinned) {
 
     /** A changed POM could otherwise add a jar to a short name. Only a library of the user's may bring others. */
     void requireExpected(Recipe recipe, Artifact jar) {
-        if (recipe.hasShortName() && pinned.keySet().containsAll(recipe.artifacts()) && !pinned.containsKey(coordinates(jar))) {
+        if (recipe.hasShortName()
+                && pinned.keySet().containsAll(recipe.artifacts())
+                && !pinned.containsKey(coordinates(jar))) {
             throw InstallFailure.failed("the repository adds " + coordinates(jar) + " to " + recipe.name()
                     + ", which Sluice does not expect; tell its owner, or install by coordinates if you trust it");
         }
@@ -54,7 +56,9 @@ record Checksums(Map<String, String> pinned) {
         Path file = jar.getPath();
         String expected = pinned.get(coordinates(jar));
         if (expected == null) {
-            if (!Files.readString(sha1File(jar), ISO_8859_1).toLowerCase(Locale.ROOT).contains(digest("SHA-1", file))) {
+            if (!Files.readString(sha1File(jar), ISO_8859_1)
+                    .toLowerCase(Locale.ROOT)
+                    .contains(digest("SHA-1", file))) {
                 throw InstallFailure.failed(file + " has a wrong checksum; delete its folder, and install again");
             }
         } else if (!expected.equals(digest("SHA-256", file))) {

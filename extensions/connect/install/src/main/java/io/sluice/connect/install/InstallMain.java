@@ -65,7 +65,8 @@ public final class InstallMain {
         return failure.exitCode();
     }
 
-    private static void execute(List<String> words, Path libraries, Checksums checksums, PrintWriter out, PrintWriter err)
+    private static void execute(
+            List<String> words, Path libraries, Checksums checksums, PrintWriter out, PrintWriter err)
             throws IOException {
         if (words.size() < 3 || words.size() % 2 == 0 || !words.get(0).matches("(un)?install")) {
             throw InstallFailure.usage("call this with sluice connect install, or sluice connect uninstall");

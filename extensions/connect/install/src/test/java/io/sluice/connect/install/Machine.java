@@ -87,7 +87,8 @@ final class Machine {
     private Said run(List<String> words) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
-        int exitCode = InstallMain.run(words, path("lib"), new Checksums(pinned), new PrintWriter(out, true), new PrintWriter(err, true));
+        int exitCode = InstallMain.run(
+                words, path("lib"), new Checksums(pinned), new PrintWriter(out, true), new PrintWriter(err, true));
         return new Said(exitCode, out.toString(), err.toString());
     }
 }

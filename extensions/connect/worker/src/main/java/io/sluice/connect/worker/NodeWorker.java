@@ -71,7 +71,8 @@ final class NodeWorker {
         DistributedHerder herder = secrets.herder(config, workerId, plugins, policy, url, client);
         Sources sources = ((SourceHost) herder).sources();
         var truncates = new TruncateFilter(
-                new CleanupPolicies(settings)::isCompacted, new CompactedTopics(herder.connectMetrics().metrics()));
+                new CleanupPolicies(settings)::isCompacted,
+                new CompactedTopics(herder.connectMetrics().metrics()));
         ((PluginScan.Scanned) plugins).taskFactory = (type, tasks) -> sources.newTask(type, tasks, truncates);
         new Connect<>(herder, server).start();
         sources.startMonitor();

@@ -58,7 +58,8 @@ final class PluginScan {
 
         @Override
         public Task newTask(Class<? extends Task> type) {
-            return taskFactory.apply(type, () -> super.newTask(type == MirrorSourceTask.class ? MirrorTask.class : type));
+            return taskFactory.apply(
+                    type, () -> super.newTask(type == MirrorSourceTask.class ? MirrorTask.class : type));
         }
 
         /** Connect's own message lists every connector with its class loader, and names no remedy. */

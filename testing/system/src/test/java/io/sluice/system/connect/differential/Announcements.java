@@ -49,11 +49,13 @@ record Announcements(Collection<String> ofSource, Collection<String> ofSink, Map
 
     static Stream<String> naming(Collection<String> lines, String name) {
         Pattern whole = Pattern.compile("(?<!\\p{Alnum})" + Pattern.quote(name) + "\\b");
-        return lines.stream().filter(line -> line.contains(name) && whole.matcher(line).find());
+        return lines.stream()
+                .filter(line -> line.contains(name) && whole.matcher(line).find());
     }
 
     private static boolean isAbout(String line, String value) {
         return ONLY_ABOUT.entrySet().stream()
-                .allMatch(only -> !line.contains(only.getKey()) || only.getValue().matcher(value).find());
+                .allMatch(only -> !line.contains(only.getKey())
+                        || only.getValue().matcher(value).find());
     }
 }

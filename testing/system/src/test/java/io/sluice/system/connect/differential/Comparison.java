@@ -39,9 +39,17 @@ final class Comparison {
     }
 
     /** The rows are those of {@link Contents#of}. */
-    void add(Route route, Table table, Map<String, Map<String, String>> source, Map<String, Map<String, String>> copy, Announcements said) {
+    void add(
+            Route route,
+            Table table,
+            Map<String, Map<String, String>> source,
+            Map<String, Map<String, String>> copy,
+            Announcements said) {
         Count count = counts.computeIfAbsent(route, first -> new Count());
-        table.columns.stream().map(Table.Column::name).filter(column -> said.warnsOf(table, column)).forEach(warned::add);
+        table.columns.stream()
+                .map(Table.Column::name)
+                .filter(column -> said.warnsOf(table, column))
+                .forEach(warned::add);
         for (String key : union(source, copy)) {
             Map<String, String> expected = source.getOrDefault(key, Map.of());
             Map<String, String> actual = copy.getOrDefault(key, Map.of());
@@ -61,10 +69,14 @@ final class Comparison {
                 differing.add(column);
                 if (said.refuses(table, key)) {
                     count.refused++;
-                } else if (extra ? said.excusesExtraRow(table, key) : (!missing && said.excusesValue(table, key, column, value))) {
+                } else if (extra
+                        ? said.excusesExtraRow(table, key)
+                        : (!missing && said.excusesValue(table, key, column, value))) {
                     count.warned++;
                 } else {
-                    String change = extra ? "an extra row" : show(value) + " -> " + (missing ? "no row" : show(actual.get(column)));
+                    String change = extra
+                            ? "an extra row"
+                            : show(value) + " -> " + (missing ? "no row" : show(actual.get(column)));
                     unannounced
                             .computeIfAbsent(table.qualified() + "." + column, first -> new TreeMap<>())
                             .computeIfAbsent(change, first -> new TreeSet<>())
@@ -106,7 +118,9 @@ final class Comparison {
         if (value == null) {
             return "NULL";
         }
-        String start = value.length() > SHOWN_LENGTH ? value.substring(0, SHOWN_LENGTH) + "...(" + value.length() + ")" : value;
+        String start = value.length() > SHOWN_LENGTH
+                ? value.substring(0, SHOWN_LENGTH) + "...(" + value.length() + ")"
+                : value;
         return "'" + start.replaceAll("\\p{Cc}", "?") + "'";
     }
 }

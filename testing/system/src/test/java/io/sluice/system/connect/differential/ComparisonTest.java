@@ -14,9 +14,8 @@ import org.junit.jupiter.api.Test;
 
 class ComparisonTest {
     private final Table table = new Table("eu", "orders", Set.of(Route.JSON));
-    private final Map<String, Map<String, String>> source = IntStream.range(0, 20)
-            .boxed()
-            .collect(toMap(Object::toString, key -> Map.of("item", "apples")));
+    private final Map<String, Map<String, String>> source =
+            IntStream.range(0, 20).boxed().collect(toMap(Object::toString, key -> Map.of("item", "apples")));
     private final Map<String, Map<String, String>> copy = new HashMap<>(source);
     private final Announcements said = new Announcements(new ArrayList<>(), new ArrayList<>(), new HashMap<>());
 

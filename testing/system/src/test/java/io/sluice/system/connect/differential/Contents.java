@@ -34,7 +34,8 @@ final class Contents {
                 script.append("SELECT %d, concat_ws('/', %s)".formatted(i, String.join(", ", table.numbersOfKey())));
                 for (Table.Column column : compared(table)) {
                     String type = stored.get(name + "." + column.name());
-                    script.append(", coalesce(%s, '%s')".formatted(type == null ? "NULL" : server.canonical(column, type), NULL));
+                    script.append(", coalesce(%s, '%s')"
+                            .formatted(type == null ? "NULL" : server.canonical(column, type), NULL));
                 }
                 script.append(" FROM ").append(name).append(";\n");
             }
@@ -58,10 +59,14 @@ final class Contents {
                 row.put(columns.get(i).name(), new String(HexFormat.of().parseHex(cells.get(i)), UTF_8));
             }
         }
-        assertThat(rows.get(table).put(key, row)).as("a second row %s in %s", key, table.qualified()).isNull();
+        assertThat(rows.get(table).put(key, row))
+                .as("a second row %s in %s", key, table.qualified())
+                .isNull();
     }
 
     private static List<Table.Column> compared(Table table) {
-        return Stream.concat(table.columns.stream(), table.tag.map(type -> new Table.Column("tag", type, true)).stream()).toList();
+        return Stream.concat(
+                        table.columns.stream(), table.tag.map(type -> new Table.Column("tag", type, true)).stream())
+                .toList();
     }
 }

@@ -41,7 +41,9 @@ abstract class DifferentialCases {
     @BeforeAll
     void start(@TempDir Path database, @TempDir Path data) throws IOException {
         for (String arguments : installations()) {
-            ConnectNode.command("connect", "install", "--data", data.toString()).with(arguments.split(" ", -1)).run("");
+            ConnectNode.command("connect", "install", "--data", data.toString())
+                    .with(arguments.split(" ", -1))
+                    .run("");
         }
         node = ConnectNode.start(data, QUICK_RECOVERY);
         // This request lets the worker start while the database does.

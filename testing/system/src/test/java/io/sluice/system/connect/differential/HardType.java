@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 public record HardType(String sql, List<String> values, Optional<String> large) {
     /** A name for a column or a table. It needs no quotes, and no other type has it. */
     public String name() {
-        return "c_" + sql.replace("[]", " array").replaceAll("\\W+", " ").strip().replace(' ', '_');
+        return "c_"
+                + sql.replace("[]", " array").replaceAll("\\W+", " ").strip().replace(' ', '_');
     }
 
     public boolean isArray() {

@@ -49,7 +49,10 @@ public record HardValues(String setup, List<HardType> types, List<String> omitte
 
     private static HardType withCasts(HardType type) {
         UnaryOperator<String> cast = value -> "(" + value + ")::" + type.sql();
-        return new HardType(type.sql(), type.values().stream().map(cast).toList(), type.large().map(cast));
+        return new HardType(
+                type.sql(),
+                type.values().stream().map(cast).toList(),
+                type.large().map(cast));
     }
 
     /** The arrays are parsed from text, because ARRAY[] would take an element that is a vector for a dimension. */

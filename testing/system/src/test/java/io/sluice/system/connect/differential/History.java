@@ -61,7 +61,9 @@ final class History {
     }
 
     List<String> snapshot() {
-        return IntStream.range(0, random.nextInt(8)).mapToObj(row -> insert(this::value)).toList();
+        return IntStream.range(0, random.nextInt(8))
+                .mapToObj(row -> insert(this::value))
+                .toList();
     }
 
     Round next() {
@@ -76,7 +78,8 @@ final class History {
                     round.inTarget().add("ALTER TABLE " + server.name(route.target(), table) + " " + clause + ";");
                 }
                 // A sink learns of the change only from the next row.
-                round.inSource().add(insert(column -> isSimple(column) ? column.type().ordinary() : "NULL"));
+                round.inSource()
+                        .add(insert(column -> isSimple(column) ? column.type().ordinary() : "NULL"));
             });
         }
         changeRows(round.inSource());
@@ -121,17 +124,21 @@ final class History {
 
     private Optional<String> changeColumn() {
         // JSON has a number for a timestamp, so only the user can give such a column its type.
-        Predicate<HardType> addable = type -> targetFirst || route != Route.JSON || !type.sql().startsWith(server.timestamp());
-        List<Table.Column> narrow = table.columns.stream().filter(column -> wider.containsKey(column.type())).toList();
+        Predicate<HardType> addable =
+                type -> targetFirst || route != Route.JSON || !type.sql().startsWith(server.timestamp());
+        List<Table.Column> narrow = table.columns.stream()
+                .filter(column -> wider.containsKey(column.type()))
+                .toList();
         HardType added = pick(wider.keySet().stream().filter(addable).toList());
         return switch (random.nextInt(5)) {
             case 0 -> Optional.of("ADD " + add(added, false).definition());
             case 1 -> Optional.of("ADD " + add(added, false).definition() + " DEFAULT " + added.ordinary());
             case 2 -> Optional.of(drop(pick(table.columns)));
-            case 3 -> Optional.of(pick(narrow))
-                    // What Sluice has said about a new column would not apply to another name.
-                    .filter(column -> addable.test(column.type()) && !table.unwritten.containsKey(column.name()))
-                    .map(this::rename);
+            case 3 ->
+                Optional.of(pick(narrow))
+                        // What Sluice has said about a new column would not apply to another name.
+                        .filter(column -> addable.test(column.type()) && !table.unwritten.containsKey(column.name()))
+                        .map(this::rename);
             default -> Optional.of(widen(pick(narrow)));
         };
     }
@@ -150,7 +157,8 @@ final class History {
 
     private String rename(Table.Column column) {
         table.columns.remove(column);
-        return "RENAME COLUMN " + column.name() + " TO " + add(column.type(), column.required()).name();
+        return "RENAME COLUMN " + column.name() + " TO "
+                + add(column.type(), column.required()).name();
     }
 
     private String widen(Table.Column column) {

@@ -31,7 +31,8 @@ final class Matrix {
     private static final int TYPES_PER_TABLE = 16;
 
     /** With these, a source skips what would stop it, and the missing rows show which values those are. */
-    private static final List<String> SKIPPING = List.of("errors.tolerance=all", "event.processing.failure.handling.mode=warn");
+    private static final List<String> SKIPPING =
+            List.of("errors.tolerance=all", "event.processing.failure.handling.mode=warn");
 
     private final ConnectNode node;
     private final Server server;
@@ -57,7 +58,8 @@ final class Matrix {
     }
 
     private List<String> report() throws IOException {
-        List<String> failures = Stream.concat(stops.stream(), comparison.failures().stream()).toList();
+        List<String> failures =
+                Stream.concat(stops.stream(), comparison.failures().stream()).toList();
         var lines = new ArrayList<>(failures);
         refused.forEach((column, reason) -> lines.add("refused in " + column + ": " + reason));
         lines.add("announced, but equal: " + comparison.warnedButEqual());
@@ -83,7 +85,9 @@ final class Matrix {
             stopped = pipeline.stops();
         }
         if (!demands.isEmpty()) {
-            assertThat(needFullIdentity.addAll(named(types, demands))).as("new columns in %s", demands).isTrue();
+            assertThat(needFullIdentity.addAll(named(types, demands)))
+                    .as("new columns in %s", demands)
+                    .isTrue();
             copy(types, routes);
         } else if (!stopped.isEmpty()) {
             copyTheRest(types, tables, stopped);
@@ -98,12 +102,15 @@ final class Matrix {
         // The search may outlast the test's time limit.
         report();
         List<HardType> culprits = named(types, stopped.values());
-        List<HardType> rest = types.stream().filter(type -> !culprits.contains(type)).toList();
+        List<HardType> rest =
+                types.stream().filter(type -> !culprits.contains(type)).toList();
         if (rest.isEmpty() || types.size() == 1) {
             return;
         }
         List<HardType> inNamedTables = tables.stream()
-                .filter(table -> Announcements.naming(stopped.values(), table.name).findAny().isPresent())
+                .filter(table -> Announcements.naming(stopped.values(), table.name)
+                        .findAny()
+                        .isPresent())
                 .flatMap(table -> table.columns.stream().map(Table.Column::type))
                 .toList();
         if (!culprits.isEmpty() || suspects.addAll(inNamedTables) || first) {
@@ -115,7 +122,10 @@ final class Matrix {
     }
 
     private static List<HardType> named(List<HardType> types, Collection<String> lines) {
-        return types.stream().filter(type -> Announcements.naming(lines, type.name()).findAny().isPresent()).toList();
+        return types.stream()
+                .filter(type ->
+                        Announcements.naming(lines, type.name()).findAny().isPresent())
+                .toList();
     }
 
     private List<Table> tables(List<HardType> types, Set<Route> routes) {
@@ -123,7 +133,9 @@ final class Matrix {
         var counts = new HashMap<String, Integer>();
         for (HardType type : types) {
             String kind = needFullIdentity.contains(type) ? "full" : "plain";
-            String name = suspects.contains(type) ? type.name() : kind + counts.merge(kind, 1, Integer::sum) / TYPES_PER_TABLE;
+            String name = suspects.contains(type)
+                    ? type.name()
+                    : kind + counts.merge(kind, 1, Integer::sum) / TYPES_PER_TABLE;
             Table table = tables.computeIfAbsent(name, first -> new Table("public", name, routes));
             table.fullIdentity = needFullIdentity.contains(type);
             table.columns.add(new Table.Column(type.name(), type, false));
@@ -143,8 +155,11 @@ final class Matrix {
                     script.add(table.insert(Integer.toString(key++), Map.of(type.name(), value)));
                 }
                 String kept = Integer.toString(1000 * column + 300);
-                type.large().ifPresent(large -> script.add(
-                        snapshot ? table.insert(kept, Map.of(type.name(), large)) : table.update(kept, Map.of("updated", "1"))));
+                type.large()
+                        .ifPresent(large -> script.add(
+                                snapshot
+                                        ? table.insert(kept, Map.of(type.name(), large))
+                                        : table.update(kept, Map.of("updated", "1"))));
             }
         }
         script.add("COMMIT;");
@@ -153,8 +168,12 @@ final class Matrix {
 
     private void noteRefusals(List<Table> tables, Announcements said) {
         Map<String, Table> byName = tables.stream().collect(toMap(Table::qualified, table -> table));
-        said.refusals().forEach((row, reason) -> refused.putIfAbsent(
-                byName.get(row.table()).columns.get(Integer.parseInt(row.key()) / 1000).name(),
-                reason.replaceFirst(".* was refused: ", "")));
+        said.refusals()
+                .forEach((row, reason) -> refused.putIfAbsent(
+                        byName.get(row.table())
+                                .columns
+                                .get(Integer.parseInt(row.key()) / 1000)
+                                .name(),
+                        reason.replaceFirst(".* was refused: ", "")));
     }
 }

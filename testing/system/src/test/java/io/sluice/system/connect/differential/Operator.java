@@ -48,7 +48,9 @@ final class Operator implements AutoCloseable {
                 Command command = ConnectNode.command("connect", "create", "--bootstrap", node.bootstrap())
                         .with("--timeout", Long.toString(Patience.WITHIN.toSeconds()), creation.connector())
                         .with(creation.arguments().toArray(String[]::new));
-                results.put(creation, CompletableFuture.supplyAsync(() -> command.tryRun(Server.PASSWORD + "\n"), OwnThread::start));
+                results.put(
+                        creation,
+                        CompletableFuture.supplyAsync(() -> command.tryRun(Server.PASSWORD + "\n"), OwnThread::start));
             }
         }
         var refusals = new ArrayList<String>();
@@ -83,14 +85,17 @@ final class Operator implements AutoCloseable {
                 // The node would do this too, but only after its delay.
                 node.send("POST", CONNECTORS + "/" + connector + "/tasks/0/restart", null);
             } else {
-                stops.put(connector, traces.get(0).replaceAll("\n\t.*", "").strip().replace('\n', ' '));
+                stops.put(
+                        connector,
+                        traces.get(0).replaceAll("\n\t.*", "").strip().replace('\n', ' '));
             }
         }
     }
 
     void readWarnings() {
         for (JsonNode entry : list()) {
-            entry.path("warnings").forEach(line -> lines(entry.path("name").asText()).add(line.asText()));
+            entry.path("warnings")
+                    .forEach(line -> lines(entry.path("name").asText()).add(line.asText()));
         }
     }
 
@@ -109,7 +114,10 @@ final class Operator implements AutoCloseable {
     }
 
     List<JsonNode> list() {
-        return node.get("/v1/connectors").ok().path("connectors").valueStream()
+        return node.get("/v1/connectors")
+                .ok()
+                .path("connectors")
+                .valueStream()
                 .filter(entry -> places.containsKey(entry.path("name").asText()))
                 .toList();
     }
@@ -117,7 +125,10 @@ final class Operator implements AutoCloseable {
     @Override
     public void close() {
         for (String connector : places.keySet()) {
-            await().until(() -> node.send("DELETE", CONNECTORS + "/" + connector, null).status(), List.of(204, 404)::contains);
+            await().until(
+                            () -> node.send("DELETE", CONNECTORS + "/" + connector, null)
+                                    .status(),
+                            List.of(204, 404)::contains);
         }
     }
 }

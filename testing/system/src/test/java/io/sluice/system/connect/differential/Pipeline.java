@@ -44,7 +44,11 @@ final class Pipeline implements AutoCloseable {
         this.node = node;
         this.server = server;
         this.tables = tables;
-        routes = tables.stream().flatMap(table -> table.routes.stream()).distinct().sorted().toList();
+        routes = tables.stream()
+                .flatMap(table -> table.routes.stream())
+                .distinct()
+                .sorted()
+                .toList();
         operator = new Operator(node, server);
         topics = new Topics(node.bootstrap());
         server.reset();
@@ -67,8 +71,13 @@ final class Pipeline implements AutoCloseable {
 
     /** Returns the lines in which {@code create} demands a full replica identity. Without any, the sources run. */
     List<String> createSources(List<String> settings) {
-        List<String> refusals = operator.create(routes.stream().map(route -> sourceCreation(route, settings)).distinct().toList());
-        List<String> demands = refusals.stream().filter(line -> line.endsWith("REPLICA IDENTITY FULL")).toList();
+        List<String> refusals = operator.create(routes.stream()
+                .map(route -> sourceCreation(route, settings))
+                .distinct()
+                .toList());
+        List<String> demands = refusals.stream()
+                .filter(line -> line.endsWith("REPLICA IDENTITY FULL"))
+                .toList();
         if (demands.isEmpty()) {
             assertThat(refusals).as("refusals of create --from").isEmpty();
             // The marker may be part of the snapshot, but no later change can be.
@@ -78,7 +87,9 @@ final class Pipeline implements AutoCloseable {
     }
 
     void createSinks() {
-        assertThat(operator.create(running().map(this::sinkCreation).toList())).as("refusals of create --to").isEmpty();
+        assertThat(operator.create(running().map(this::sinkCreation).toList()))
+                .as("refusals of create --to")
+                .isEmpty();
         running().forEach(route -> topics.follow(Map.of(sink(route) + ".dead-letters", 1)));
     }
 
@@ -113,7 +124,9 @@ final class Pipeline implements AutoCloseable {
     Map<Route, String> stops() {
         var stops = new EnumMap<Route, String>(Route.class);
         for (Route route : routes) {
-            operator.stop(source(route)).or(() -> operator.stop(sink(route))).ifPresent(cause -> stops.put(route, cause));
+            operator.stop(source(route))
+                    .or(() -> operator.stop(sink(route)))
+                    .ifPresent(cause -> stops.put(route, cause));
         }
         return stops;
     }
@@ -142,7 +155,9 @@ final class Pipeline implements AutoCloseable {
     }
 
     private void createTables(String place, List<Table> created) {
-        server.sql(place, created.stream().map(table -> server.create(place, table)).collect(joining("\n")));
+        server.sql(
+                place,
+                created.stream().map(table -> server.create(place, table)).collect(joining("\n")));
     }
 
     private Operator.Creation sourceCreation(Route route, List<String> settings) {
@@ -182,11 +197,13 @@ final class Pipeline implements AutoCloseable {
 
     private void awaitUnlessStopped(Route route, String connector, Callable<Boolean> done) {
         try {
-            await().pollInSameThread().atMost(Patience.WITHIN.multipliedBy(1L + tables.size() / TABLES_PER_WAIT)).until(() -> {
-                topics.poll();
-                operator.attendToFailures();
-                return stops().containsKey(route) || done.call();
-            });
+            await().pollInSameThread()
+                    .atMost(Patience.WITHIN.multipliedBy(1L + tables.size() / TABLES_PER_WAIT))
+                    .until(() -> {
+                        topics.poll();
+                        operator.attendToFailures();
+                        return stops().containsKey(route) || done.call();
+                    });
         } catch (ConditionTimeoutException e) {
             throw new AssertionError(connector + " has not caught up: " + operator.list(), e);
         }

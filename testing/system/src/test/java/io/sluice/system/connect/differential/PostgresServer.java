@@ -47,7 +47,9 @@ final class PostgresServer implements Server {
         postgres.sql(
                 "postgres",
                 "SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE NOT active;"
-                        + PLACES.stream().map(place -> "CREATE DATABASE " + place + generation + ";").collect(joining()));
+                        + PLACES.stream()
+                                .map(place -> "CREATE DATABASE " + place + generation + ";")
+                                .collect(joining()));
     }
 
     @Override
@@ -82,7 +84,8 @@ final class PostgresServer implements Server {
 
     @Override
     public String retype(Table.Column column) {
-        return "ALTER %1$s TYPE %2$s USING %1$s::%2$s".formatted(column.name(), column.type().sql());
+        return "ALTER %1$s TYPE %2$s USING %1$s::%2$s"
+                .formatted(column.name(), column.type().sql());
     }
 
     @Override
@@ -92,7 +95,8 @@ final class PostgresServer implements Server {
 
     @Override
     public String canonical(Table.Column column, String stored) {
-        return "encode(convert_to(canonical(%s, '%s'), 'UTF8'), 'hex')".formatted(column.name(), column.type().sql());
+        return "encode(convert_to(canonical(%s, '%s'), 'UTF8'), 'hex')"
+                .formatted(column.name(), column.type().sql());
     }
 
     @Override

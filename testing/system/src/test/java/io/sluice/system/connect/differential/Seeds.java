@@ -44,7 +44,8 @@ final class Seeds {
             for (Route route : Route.values()) {
                 String name = "s" + Long.toUnsignedString(seed) + "_" + route.target();
                 for (String schema : Server.SCHEMAS.subList(0, route == twice ? 2 : 1)) {
-                    histories.add(new History(server, random.split(), schema, name, route, Math.floorMod(seed, WAITING_EVERY) == 1));
+                    histories.add(new History(
+                            server, random.split(), schema, name, route, Math.floorMod(seed, WAITING_EVERY) == 1));
                 }
             }
         }
@@ -53,14 +54,17 @@ final class Seeds {
     /** Returns the failures. */
     List<String> run() throws IOException {
         List<Table> tables = histories.stream().map(history -> history.table).toList();
-        tables.forEach(table -> script.add(server.create(Server.SOURCE, table) + " -- partitions: " + table.partitions));
+        tables.forEach(
+                table -> script.add(server.create(Server.SOURCE, table) + " -- partitions: " + table.partitions));
         var comparison = new Comparison();
         try (var pipeline = new Pipeline("seeds", node, server, tables)) {
             start(pipeline);
             for (int round = 0; round <= ROUNDS; round++) {
                 pipeline.awaitSources();
                 pipeline.compare(comparison);
-                System.out.printf("after %d rounds and %d statements for sinks: %s%n", round, pipeline.statementsRun(), comparison.counts());
+                System.out.printf(
+                        "after %d rounds and %d statements for sinks: %s%n",
+                        round, pipeline.statementsRun(), comparison.counts());
                 report(pipeline, comparison);
                 if (round < ROUNDS) {
                     change(pipeline, roundsWithKill.contains(round));
@@ -81,7 +85,8 @@ final class Seeds {
         var lines = new ArrayList<>(script);
         for (Route route : Route.values()) {
             Announcements said = pipeline.announcements(route);
-            Stream.concat(said.ofSource().stream(), said.ofSink().stream()).forEach(line -> lines.add("-- said: " + line));
+            Stream.concat(said.ofSource().stream(), said.ofSink().stream())
+                    .forEach(line -> lines.add("-- said: " + line));
             said.refusals().forEach((row, reason) -> lines.add("-- refused " + row.key() + ": " + reason));
         }
         failures(pipeline, comparison).forEach(line -> lines.add("-- FAILED " + line));
@@ -90,13 +95,20 @@ final class Seeds {
 
     private void start(Pipeline pipeline) {
         // At the default level, a new name for a NOT NULL column stops the source until the user allows that schema.
-        await().until(() -> node.send("PUT", "/config", Map.of("compatibility", "NONE")), response -> response.status() != 503).ok();
-        List<String> rows = histories.stream().flatMap(history -> history.snapshot().stream()).toList();
+        await().until(
+                        () -> node.send("PUT", "/config", Map.of("compatibility", "NONE")),
+                        response -> response.status() != 503)
+                .ok();
+        List<String> rows = histories.stream()
+                .flatMap(history -> history.snapshot().stream())
+                .toList();
         script.addAll(rows);
         pipeline.write(rows);
         List<String> demands = pipeline.createSources(List.of());
         if (!demands.isEmpty()) {
-            pipeline.write(demands.stream().map(line -> line.substring(line.indexOf("ALTER TABLE")) + ";").toList());
+            pipeline.write(demands.stream()
+                    .map(line -> line.substring(line.indexOf("ALTER TABLE")) + ";")
+                    .toList());
             assertThat(pipeline.createSources(List.of())).isEmpty();
         }
         pipeline.createSinks();

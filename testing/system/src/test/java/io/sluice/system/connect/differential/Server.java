@@ -9,7 +9,9 @@ interface Server extends AutoCloseable {
     String SOURCE = "source";
     String PASSWORD = "s3cret of the tests";
     List<String> SCHEMAS = List.of("public", "eu");
-    List<String> PLACES = Stream.concat(Stream.of(SOURCE), Stream.of(Route.values()).map(Route::target)).toList();
+    List<String> PLACES = Stream.concat(
+                    Stream.of(SOURCE), Stream.of(Route.values()).map(Route::target))
+            .toList();
 
     HardValues values();
 

@@ -84,6 +84,8 @@ final class Table {
     }
 
     private static String pairs(Map<String, String> values, String separator) {
-        return values.entrySet().stream().map(pair -> pair.getKey() + " = " + pair.getValue()).collect(joining(separator));
+        return values.entrySet().stream()
+                .map(pair -> pair.getKey() + " = " + pair.getValue())
+                .collect(joining(separator));
     }
 }

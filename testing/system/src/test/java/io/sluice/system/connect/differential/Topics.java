@@ -34,7 +34,9 @@ final class Topics implements AutoCloseable {
         String keyIn(Table table) {
             if (key.get(0) == 0) {
                 ByteBuffer fields = key.duplicate().position(SCHEMA_ID_END);
-                return table.numbersOfKey().stream().map(name -> Integer.toString(ByteUtils.readVarint(fields))).collect(joining("/"));
+                return table.numbersOfKey().stream()
+                        .map(name -> Integer.toString(ByteUtils.readVarint(fields)))
+                        .collect(joining("/"));
             }
             String json = UTF_8.decode(key.duplicate()).toString();
             return table.numbersOfKey().stream()
@@ -53,11 +55,16 @@ final class Topics implements AutoCloseable {
         admin = Admin.create(Map.of("bootstrap.servers", bootstrap));
         consumer = new KafkaConsumer<>(
                 Map.of(
-                        "bootstrap.servers", bootstrap,
-                        "isolation.level", "read_committed",
-                        "auto.offset.reset", "earliest",
-                        "max.poll.records", 100_000,
-                        "fetch.max.wait.ms", 50),
+                        "bootstrap.servers",
+                        bootstrap,
+                        "isolation.level",
+                        "read_committed",
+                        "auto.offset.reset",
+                        "earliest",
+                        "max.poll.records",
+                        100_000,
+                        "fetch.max.wait.ms",
+                        50),
                 new ByteArrayDeserializer(),
                 new ByteArrayDeserializer());
     }
@@ -66,13 +73,18 @@ final class Topics implements AutoCloseable {
         List<NewTopic> topics = partitions.entrySet().stream()
                 .map(topic -> new NewTopic(topic.getKey(), topic.getValue(), (short) 1))
                 .toList();
-        admin.createTopics(topics).all().toCompletionStage().toCompletableFuture().join();
+        admin.createTopics(topics)
+                .all()
+                .toCompletionStage()
+                .toCompletableFuture()
+                .join();
         follow(partitions);
     }
 
     void follow(Map<String, Integer> partitions) {
         var all = new HashSet<>(consumer.assignment());
-        partitions.forEach((topic, count) -> IntStream.range(0, count).forEach(i -> all.add(new TopicPartition(topic, i))));
+        partitions.forEach(
+                (topic, count) -> IntStream.range(0, count).forEach(i -> all.add(new TopicPartition(topic, i))));
         consumer.assign(all);
     }
 
@@ -99,10 +111,16 @@ final class Topics implements AutoCloseable {
         Map<TopicPartition, OffsetSpec> latest = consumer.assignment().stream()
                 .filter(partition -> topics.test(partition.topic()))
                 .collect(toMap(partition -> partition, partition -> OffsetSpec.latest()));
-        var written = admin.listOffsets(latest).all().toCompletionStage().toCompletableFuture().join();
+        var written = admin.listOffsets(latest)
+                .all()
+                .toCompletionStage()
+                .toCompletableFuture()
+                .join();
         await("the ends of the topics").pollInSameThread().until(() -> {
             poll();
-            return written.entrySet().stream().allMatch(end -> consumer.position(end.getKey()) >= end.getValue().offset());
+            return written.entrySet().stream()
+                    .allMatch(end ->
+                            consumer.position(end.getKey()) >= end.getValue().offset());
         });
     }
 

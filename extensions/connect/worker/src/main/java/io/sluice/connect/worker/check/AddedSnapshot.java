@@ -60,7 +60,9 @@ final class AddedSnapshot {
         }
         List<SourceRecord> rows = new ArrayList<>();
         for (SourceRecord record : task.poll()) {
-            String kind = record.valueSchema() == null ? "" : String.valueOf(record.valueSchema().name());
+            String kind = record.valueSchema() == null
+                    ? ""
+                    : String.valueOf(record.valueSchema().name());
             if (kind.equals(HEARTBEAT)) {
                 hasEnded |= !isBeforeStream(record.sourceOffset());
             } else if (kind.endsWith(".Envelope")) {
@@ -94,8 +96,17 @@ final class AddedSnapshot {
         private final AtomicLong uncommitted;
 
         private Row(SourceRecord row, Map<String, ?> offset, AtomicLong uncommitted) {
-            super(row.sourcePartition(), offset, row.topic(), row.kafkaPartition(), row.keySchema(), row.key(),
-                    row.valueSchema(), row.value(), row.timestamp(), row.headers());
+            super(
+                    row.sourcePartition(),
+                    offset,
+                    row.topic(),
+                    row.kafkaPartition(),
+                    row.keySchema(),
+                    row.key(),
+                    row.valueSchema(),
+                    row.value(),
+                    row.timestamp(),
+                    row.headers());
             this.uncommitted = uncommitted;
         }
 

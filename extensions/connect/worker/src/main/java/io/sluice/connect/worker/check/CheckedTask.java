@@ -104,13 +104,15 @@ final class CheckedTask extends SourceTask {
 
     private static boolean isUnavailable(Throwable failure) {
         return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-                .anyMatch(cause -> cause instanceof SQLException sql && UNAVAILABLE.contains(String.valueOf(sql.getSQLState())));
+                .anyMatch(cause ->
+                        cause instanceof SQLException sql && UNAVAILABLE.contains(String.valueOf(sql.getSQLState())));
     }
 
     private void prepare(SourceDatabase database) throws SQLException {
         // These reads can take long, and the plan must be fresh when it is carried out.
         Optional<Coverage> stored = store.read(settings.name());
-        Map<String, ?> offset = context.offsetStorageReader().offset(Map.of("server", settings.get("topic.prefix", "")));
+        Map<String, ?> offset =
+                context.offsetStorageReader().offset(Map.of("server", settings.get("topic.prefix", "")));
         Plan plan = database.plan();
         if (!plan.canStart()) {
             throw new ConnectException("Nothing was published: "
@@ -175,12 +177,15 @@ final class CheckedTask extends SourceTask {
         try {
             List<SourceRecord> records = nextRecords();
             if (isInFirstSnapshot && !records.isEmpty()) {
-                isInFirstSnapshot = AddedSnapshot.isBeforeStream(records.get(records.size() - 1).sourceOffset());
+                isInFirstSnapshot = AddedSnapshot.isBeforeStream(
+                        records.get(records.size() - 1).sourceOffset());
             }
             return records;
         } catch (RetriableException e) {
             // Debezium would repeat a snapshot for ever after any SQL error, while its task seems to run.
-            if ((isInFirstSnapshot || !isStreaming) && !isUnavailable(e) && ++failedSnapshots >= SNAPSHOT_ATTEMPTS_MAX) {
+            if ((isInFirstSnapshot || !isStreaming)
+                    && !isUnavailable(e)
+                    && ++failedSnapshots >= SNAPSHOT_ATTEMPTS_MAX) {
                 throw new ConnectException("The snapshot has failed " + failedSnapshots + " times", e);
             }
             throw e;

@@ -51,8 +51,12 @@ final class DatabaseCheck {
     void examine(SourceDatabase database) throws SQLException {
         findings.addAll(0, database.checkServer());
         if (stored.isEmpty()) {
-            database.slot().filter(SourceDatabase.Slot::inUse).ifPresent(slot -> add(Refuses.IF_ASKED,
-                    "something else uses the replication slot " + slot.name() + "; choose another with slot.name=NAME"));
+            database.slot()
+                    .filter(SourceDatabase.Slot::inUse)
+                    .ifPresent(slot -> add(
+                            Refuses.IF_ASKED,
+                            "something else uses the replication slot " + slot.name()
+                                    + "; choose another with slot.name=NAME"));
         }
         checkColumns(database, this::isNew, Refuses.IF_ASKED);
         checkColumns(database, table -> !isNew(table), Refuses.NEVER);
@@ -65,19 +69,32 @@ final class DatabaseCheck {
             return;
         }
         String remedy = "; sluice connect offsets --reset starts the whole source again";
-        List<Table> without = added.stream().filter(settings.snapshotsWhenAdded().negate()).toList();
+        List<Table> without =
+                added.stream().filter(settings.snapshotsWhenAdded().negate()).toList();
         if (!without.isEmpty()) {
-            add(Refuses.NEVER, "no snapshot is taken of " + Finding.names(without) + ", because of snapshot.mode, "
-                    + DebeziumSettings.SNAPSHOT_LIST + " or " + DebeziumSettings.SIGNAL_TABLE);
+            add(
+                    Refuses.NEVER,
+                    "no snapshot is taken of " + Finding.names(without) + ", because of snapshot.mode, "
+                            + DebeziumSettings.SNAPSHOT_LIST + " or " + DebeziumSettings.SIGNAL_TABLE);
         } else if (!hasRun.getAsBoolean()) {
-            add(Refuses.NEVER, Finding.names(added)
-                    + " may get no snapshot, because the source has not run with this build yet" + remedy);
+            add(
+                    Refuses.NEVER,
+                    Finding.names(added) + " may get no snapshot, because the source has not run with this build yet"
+                            + remedy);
         }
-        added.stream().filter(settings.snapshotsWhenAdded()).filter(table -> table.is(Trait.NO_KEY)).forEach(table -> add(Refuses.NEVER,
-                table.name() + " has no primary key, so a recent row can arrive twice, in its snapshot and as a change"));
+        added.stream()
+                .filter(settings.snapshotsWhenAdded())
+                .filter(table -> table.is(Trait.NO_KEY))
+                .forEach(
+                        table -> add(
+                                Refuses.NEVER,
+                                table.name()
+                                        + " has no primary key, so a recent row can arrive twice, in its snapshot and as a change"));
         if (settings.isTrue("schema.history.internal.store.only.captured.tables.ddl")) {
-            add(Refuses.IF_NAMED, "the schema history lacks " + Finding.names(added)
-                    + ", because it stores only captured tables; create another source");
+            add(
+                    Refuses.IF_NAMED,
+                    "the schema history lacks " + Finding.names(added)
+                            + ", because it stores only captured tables; create another source");
         }
     }
 
@@ -86,7 +103,10 @@ final class DatabaseCheck {
     }
 
     List<String> warnings() {
-        return findings.stream().filter(finding -> !refuses(finding)).map(Finding::line).toList();
+        return findings.stream()
+                .filter(finding -> !refuses(finding))
+                .map(Finding::line)
+                .toList();
     }
 
     private boolean refuses(Finding finding) {
@@ -99,13 +119,20 @@ final class DatabaseCheck {
                     case NEVER -> false;
                 };
         return applies
-                && (finding.tables().isEmpty() || changesPublishing() || finding.tables().stream().anyMatch(this::isNew));
+                && (finding.tables().isEmpty()
+                        || changesPublishing()
+                        || finding.tables().stream().anyMatch(this::isNew));
     }
 
     /** These settings can harm a table that was selected before. */
     private boolean changesPublishing() {
-        return Stream.of("plugin.name", "publication.name", DebeziumSettings.PUBLICATION_MODE, "replica.identity.autoset.values")
-                .anyMatch(key -> !settings.get(key, "").equals(stored.orElse(settings).get(key, "")));
+        return Stream.of(
+                        "plugin.name",
+                        "publication.name",
+                        DebeziumSettings.PUBLICATION_MODE,
+                        "replica.identity.autoset.values")
+                .anyMatch(key ->
+                        !settings.get(key, "").equals(stored.orElse(settings).get(key, "")));
     }
 
     private boolean isNew(Table table) {
@@ -127,14 +154,19 @@ final class DatabaseCheck {
                         .orElse("");
                 add(Refuses.IF_NAMED, "the table " + name + " does not exist" + hint + hidden);
             } else if (!isSelected.test(existing.get(name))) {
-                add(Refuses.IF_NAMED, "the source's filters leave out " + name + "; change its include or exclude lists");
+                add(
+                        Refuses.IF_NAMED,
+                        "the source's filters leave out " + name + "; change its include or exclude lists");
             }
         }
         NameList listed = new NameList(settings.get(DebeziumSettings.TABLE_LIST, ""));
         listed.unmatched(existing.keySet())
-                .forEach(element -> add(Refuses.NEVER, "no table matches " + element + " of table.include.list" + hidden));
+                .forEach(element ->
+                        add(Refuses.NEVER, "no table matches " + element + " of table.include.list" + hidden));
         if (listed.isEmpty() && plan.tables().stream().noneMatch(isSelected)) {
-            add(Refuses.IF_NAMED, "the database has no table" + (hidden.isEmpty() ? "" : " or does not exist" + hidden));
+            add(
+                    Refuses.IF_NAMED,
+                    "the database has no table" + (hidden.isEmpty() ? "" : " or does not exist" + hidden));
         }
     }
 
@@ -149,18 +181,22 @@ final class DatabaseCheck {
                 .filter(table -> !partitions.leaves(table).allMatch(isSelected))
                 .toList();
         if (!others.isEmpty()) {
-            add(Refuses.NEVER, "the source does not copy " + Finding.names(others)
-                    + "; use sluice connect configure with --add-tables, or with " + ALL_TABLES + "=false");
+            add(
+                    Refuses.NEVER,
+                    "the source does not copy " + Finding.names(others)
+                            + "; use sluice connect configure with --add-tables, or with " + ALL_TABLES + "=false");
         }
     }
 
     private void checkColumns(SourceDatabase database, Predicate<Table> which, Refuses refuses) {
-        List<String> tables = plan.copied().stream().filter(which).map(Table::name).toList();
+        List<String> tables =
+                plan.copied().stream().filter(which).map(Table::name).toList();
         if (tables.isEmpty()) {
             return;
         }
         try {
-            database.checkColumns(tables).forEach(found -> add(found.refuses() ? refuses : Refuses.NEVER, found.line()));
+            database.checkColumns(tables)
+                    .forEach(found -> add(found.refuses() ? refuses : Refuses.NEVER, found.line()));
         } catch (SQLException e) {
             // A task does not need this check, so its failure must not lock the settings of a running source.
             add(refuses, notChecked(e));
@@ -173,6 +209,7 @@ final class DatabaseCheck {
 
     /** The command line knows these words, and prefers the plugin's own message about the connection. */
     static String notChecked(Exception cause) {
-        return "the database could not be checked: " + String.valueOf(cause.getMessage()).replaceAll("\\s+", " ");
+        return "the database could not be checked: "
+                + String.valueOf(cause.getMessage()).replaceAll("\\s+", " ");
     }
 }

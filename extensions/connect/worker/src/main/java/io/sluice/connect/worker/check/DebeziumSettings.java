@@ -68,7 +68,8 @@ record DebeziumSettings(Map<String, String> all) {
         return choice("skipped.operations", "").equals("none")
                 && NameList.split(all.get("transforms")).stream()
                         .map(alias -> "transforms." + alias)
-                        .anyMatch(prefix -> get(prefix + ".type", "").equals(OUTBOX_ROUTER) && !has(prefix + ".predicate"));
+                        .anyMatch(prefix ->
+                                get(prefix + ".type", "").equals(OUTBOX_ROUTER) && !has(prefix + ".predicate"));
     }
 
     boolean readsRows() {
@@ -102,7 +103,9 @@ record DebeziumSettings(Map<String, String> all) {
 
     boolean isBuiltIn(Table table) {
         return choice("table.ignore.builtin", "true").equals("true")
-                && (isPostgres() ? POSTGRES_BUILT_IN : MYSQL_BUILT_IN).matcher(table.name()).matches();
+                && (isPostgres() ? POSTGRES_BUILT_IN : MYSQL_BUILT_IN)
+                        .matcher(table.name())
+                        .matches();
     }
 
     private Predicate<String> filter(String kind) {

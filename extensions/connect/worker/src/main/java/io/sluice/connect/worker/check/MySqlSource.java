@@ -49,7 +49,12 @@ record MySqlSource(DebeziumSettings settings, Connection connection) implements 
     @Override
     public Plan plan() throws SQLException {
         List<Table> tables = rows(connection, TABLES).stream()
-                .map(row -> new Table(row.get(0), row.get(1), row.get(1), null, "1".equals(row.get(2)) ? Set.of() : Set.of(Trait.NO_KEY)))
+                .map(row -> new Table(
+                        row.get(0),
+                        row.get(1),
+                        row.get(1),
+                        null,
+                        "1".equals(row.get(2)) ? Set.of() : Set.of(Trait.NO_KEY)))
                 .toList();
         return Plan.withoutPublication(settings, tables);
     }

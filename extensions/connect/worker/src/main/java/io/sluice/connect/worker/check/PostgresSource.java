@@ -74,7 +74,8 @@ record PostgresSource(DebeziumSettings settings, Connection connection) implemen
             SELECT writer, n.nspname || '.' || c.relname
             FROM written JOIN pg_class c ON c.oid = relation JOIN pg_namespace n ON n.oid = c.relnamespace""";
 
-    static PostgresSource open(DebeziumSettings settings, ClassLoader plugin, Properties properties) throws SQLException {
+    static PostgresSource open(DebeziumSettings settings, ClassLoader plugin, Properties properties)
+            throws SQLException {
         properties.putIfAbsent("loginTimeout", Integer.toString(CONNECT_SECONDS));
         // The server gets the time to cancel a query, which gives the better message.
         properties.putIfAbsent("socketTimeout", Integer.toString(QUERY_SECONDS + CONNECT_SECONDS));
@@ -88,7 +89,8 @@ record PostgresSource(DebeziumSettings settings, Connection connection) implemen
 
     @Override
     public Plan plan() throws SQLException {
-        boolean publishes = settings.streams() && settings.choice("plugin.name", "").equals("pgoutput");
+        boolean publishes =
+                settings.streams() && settings.choice("plugin.name", "").equals("pgoutput");
         boolean omitsColumns = settings.has("column.include.list") || settings.has("column.exclude.list");
         // Debezium does not quote the name, so PostgreSQL folds it.
         String name = settings.choice("publication.name", "dbz_publication");
@@ -106,7 +108,8 @@ record PostgresSource(DebeziumSettings settings, Connection connection) implemen
     }
 
     private static Table table(List<String> row) {
-        Set<Trait> traits = NameList.split(row.get(4)).stream().map(Trait::valueOf).collect(Collectors.toSet());
+        Set<Trait> traits =
+                NameList.split(row.get(4)).stream().map(Trait::valueOf).collect(Collectors.toSet());
         return new Table(row.get(0), row.get(1), row.get(2), row.get(3), traits);
     }
 
@@ -123,8 +126,10 @@ record PostgresSource(DebeziumSettings settings, Connection connection) implemen
         String level = rows(connection, "SHOW wal_level").get(0).get(0);
         return level.equals("logical") || !settings.streams()
                 ? List.of()
-                : List.of(Finding.of(Refuses.IF_ASKED,
-                        "PostgreSQL has wal_level=" + level + "; run ALTER SYSTEM SET wal_level = logical, and restart it"));
+                : List.of(Finding.of(
+                        Refuses.IF_ASKED,
+                        "PostgreSQL has wal_level=" + level
+                                + "; run ALTER SYSTEM SET wal_level = logical, and restart it"));
     }
 
     @Override

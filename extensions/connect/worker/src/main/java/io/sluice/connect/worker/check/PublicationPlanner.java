@@ -118,32 +118,48 @@ final class PublicationPlanner {
     }
 
     private void check(Table table) {
-        partitions.leaves(table).filter(leaf -> leaf.is(Trait.UNLOGGED)).forEach(leaf -> report(Refuses.IF_NAMED, table,
-                leaf.quoted() + " is unlogged, so its changes can't be read; run ALTER TABLE " + leaf.quoted()
-                        + " SET LOGGED"));
+        partitions
+                .leaves(table)
+                .filter(leaf -> leaf.is(Trait.UNLOGGED))
+                .forEach(leaf -> report(
+                        Refuses.IF_NAMED,
+                        table,
+                        leaf.quoted() + " is unlogged, so its changes can't be read; run ALTER TABLE " + leaf.quoted()
+                                + " SET LOGGED"));
         partitions.leaves(table).filter(this::lacksIdentity).forEach(leaf -> {
             if (table.is(Trait.UNPUBLISHED)) {
-                report(mode.equals("filtered") || createsForAll ? Refuses.ALWAYS : Refuses.IF_NAMED, table,
+                report(
+                        mode.equals("filtered") || createsForAll ? Refuses.ALWAYS : Refuses.IF_NAMED,
+                        table,
                         identityLine(leaf, "would refuse to update or delete its rows once it is published"));
             } else {
                 report(Refuses.NEVER, table, identityLine(leaf, "refuses to update or delete its published rows"));
             }
         });
         if (table.is(Trait.PARTITIONED) && !viaRoot) {
-            report(Refuses.IF_ASKED, table,
-                    "the topic of " + table.quoted() + " gets no changes, because they have the names of its partitions; "
+            report(
+                    Refuses.IF_ASKED,
+                    table,
+                    "the topic of " + table.quoted()
+                            + " gets no changes, because they have the names of its partitions; "
                             + (publication.exists()
                                     ? "run ALTER PUBLICATION " + publication.quoted() + " SET (" + ROOT_OPTION + ")"
                                     : "set " + VIA_ROOT + "=true"));
         }
         if (needsIdentity && losesIdentity(table)) {
-            report(Refuses.ALWAYS, table, "replica.identity.autoset.values leaves " + table.quoted()
-                    + " without a replica identity, so PostgreSQL would refuse to update or delete its rows; choose FULL");
+            report(
+                    Refuses.ALWAYS,
+                    table,
+                    "replica.identity.autoset.values leaves " + table.quoted()
+                            + " without a replica identity, so PostgreSQL would refuse to update or delete its rows; choose FULL");
         }
     }
 
     private boolean lacksIdentity(Table table) {
-        return needsIdentity && table.is(Trait.NO_IDENTITY) && !table.is(Trait.UNLOGGED) && !table.is(Trait.PARTITIONED);
+        return needsIdentity
+                && table.is(Trait.NO_IDENTITY)
+                && !table.is(Trait.UNLOGGED)
+                && !table.is(Trait.PARTITIONED);
     }
 
     private static boolean lacksKey(Table table) {
@@ -159,7 +175,8 @@ final class PublicationPlanner {
 
     private static String identityLine(Table table, String effect) {
         String lack = table.is(Trait.DEFERRABLE_KEY) ? "a deferrable primary key" : "no replica identity";
-        return table.quoted() + " has " + (table.is(Trait.NO_KEY) ? "no primary key" : lack) + ", so PostgreSQL " + effect
+        return table.quoted() + " has " + (table.is(Trait.NO_KEY) ? "no primary key" : lack) + ", so PostgreSQL "
+                + effect
                 + (table.is(Trait.NO_KEY) ? "; add one, or run" : "; run") + " ALTER TABLE " + table.quoted()
                 + " REPLICA IDENTITY FULL";
     }
@@ -167,9 +184,12 @@ final class PublicationPlanner {
     /** Looks at what the publication covers besides, now or later, and tells whether it may be created. */
     private boolean checkOtherTables(List<Table> wanted) {
         where(table -> needsIdentity && selected.contains(table) && table.is(Trait.PARTITIONED) && lacksKey(table))
-                .forEach(table -> report(Refuses.NEVER, table, table.quoted()
-                        + " has no key that is a replica identity, so PostgreSQL will refuse updates and deletes in a new"
-                        + " partition; give the table and each new partition REPLICA IDENTITY FULL"));
+                .forEach(table -> report(
+                        Refuses.NEVER,
+                        table,
+                        table.quoted()
+                                + " has no key that is a replica identity, so PostgreSQL will refuse updates and deletes in a new"
+                                + " partition; give the table and each new partition REPLICA IDENTITY FULL"));
         if (!createsForAll && !publication.allTables()) {
             return true;
         }
@@ -178,12 +198,14 @@ final class PublicationPlanner {
         String remedy = "; set " + DebeziumSettings.PUBLICATION_MODE + "=filtered";
         String begin = "the publication " + publication.quoted() + " is for all tables, so PostgreSQL ";
         if (!others.isEmpty()) {
-            findings.add(Finding.of(createsForAll ? Refuses.ALWAYS : Refuses.NEVER,
+            findings.add(Finding.of(
+                    createsForAll ? Refuses.ALWAYS : Refuses.NEVER,
                     begin + (createsForAll ? "would refuse" : "refuses") + " to update or delete rows of "
                             + Finding.names(others) + (createsForAll ? remedy + ", or" : ";")
                             + " give each a primary key or REPLICA IDENTITY FULL"));
         } else if (createsForAll && needsIdentity) {
-            findings.add(Finding.of(Refuses.NEVER,
+            findings.add(Finding.of(
+                    Refuses.NEVER,
                     begin + "will refuse updates and deletes in any later table without a primary key" + remedy));
         }
         return !createsForAll || tables.stream().noneMatch(this::lacksIdentity);
@@ -195,13 +217,21 @@ final class PublicationPlanner {
                 .filter(table -> !table.is(Trait.UNLOGGED) && !table.is(Trait.LISTED))
                 .toList();
         if (createsForAll || publication.allTables()) {
-            missing.stream().filter(table -> viaRoot).forEach(table -> report(Refuses.IF_ASKED, table,
-                    "the changes of " + table.quoted() + " have the name of its partitioned table; copy that instead"));
+            missing.stream()
+                    .filter(table -> viaRoot)
+                    .forEach(table -> report(
+                            Refuses.IF_ASKED,
+                            table,
+                            "the changes of " + table.quoted()
+                                    + " have the name of its partitioned table; copy that instead"));
         } else if (!missing.isEmpty()) {
             // Who creates the publication owns it, so the connector could not add the other tables later.
             List<Table> named = publication.exists() ? missing : wanted;
-            boolean needsOption = !publication.exists() && named.stream().anyMatch(table -> table.is(Trait.PARTITIONED));
-            findings.add(new Finding(Refuses.IF_NAMED, missing,
+            boolean needsOption =
+                    !publication.exists() && named.stream().anyMatch(table -> table.is(Trait.PARTITIONED));
+            findings.add(new Finding(
+                    Refuses.IF_NAMED,
+                    missing,
                     settings.get("database.user", "") + " can't publish the changes; run as a superuser: "
                             + publication.add(named) + (needsOption ? options() : "")));
         }

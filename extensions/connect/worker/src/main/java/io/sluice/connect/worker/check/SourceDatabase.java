@@ -38,7 +38,8 @@ interface SourceDatabase extends AutoCloseable {
                 : MySqlSource.open(settings, plugin, properties);
     }
 
-    static Connection connect(ClassLoader plugin, String driver, String url, Properties properties) throws SQLException {
+    static Connection connect(ClassLoader plugin, String driver, String url, Properties properties)
+            throws SQLException {
         try {
             Connection connection = plugin.loadClass(driver)
                     .asSubclass(Driver.class)

@@ -95,12 +95,14 @@ final class SourceMonitor {
         } catch (SQLException | RuntimeException e) {
             warnings = List.of(host.withoutSecrets(DatabaseCheck.notChecked(e)));
         }
-        reports.put(name, new SourceReports.Report(
+        reports.put(
                 name,
-                slot.map(SourceDatabase.Slot::name).orElse(null),
-                slot.map(SourceDatabase.Slot::retainedBytes).orElse(null),
-                slot.map(SourceDatabase.Slot::lost).orElse(false),
-                warnings));
+                new SourceReports.Report(
+                        name,
+                        slot.map(SourceDatabase.Slot::name).orElse(null),
+                        slot.map(SourceDatabase.Slot::retainedBytes).orElse(null),
+                        slot.map(SourceDatabase.Slot::lost).orElse(false),
+                        warnings));
     }
 
     private List<String> warnings(DebeziumSettings settings, SourceDatabase database) throws SQLException {
@@ -124,7 +126,8 @@ final class SourceMonitor {
         int more = lines.size() - WARNINGS_MAX;
         return more <= 0
                 ? lines
-                : Stream.concat(lines.stream().limit(WARNINGS_MAX), Stream.of("and " + more + " more warnings")).toList();
+                : Stream.concat(lines.stream().limit(WARNINGS_MAX), Stream.of("and " + more + " more warnings"))
+                        .toList();
     }
 
     private static Thread daemon(Runnable work) {

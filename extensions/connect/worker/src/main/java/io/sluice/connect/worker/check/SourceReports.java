@@ -14,7 +14,8 @@ import org.apache.kafka.connect.runtime.Herder;
 @Produces(MediaType.APPLICATION_JSON)
 public final class SourceReports {
     /** The slot and its size are null if there is none, or if the database did not answer. */
-    public record Report(String connector, String slot, Long slotRetainedBytes, boolean slotLost, List<String> warnings) {}
+    public record Report(
+            String connector, String slot, Long slotRetainedBytes, boolean slotLost, List<String> warnings) {}
 
     @GET
     public List<Report> list(@Context Herder herder) {

@@ -61,7 +61,8 @@ public final class Sources {
         if (SourceMonitor.interval(settings).isEmpty()) {
             result.addErrorMessage(SourceMonitor.INTERVAL + " must be a number of milliseconds");
         }
-        try (SourceDatabase database = SourceDatabase.open(settings, connector.getClass().getClassLoader())) {
+        try (SourceDatabase database =
+                SourceDatabase.open(settings, connector.getClass().getClassLoader())) {
             Plan plan = database.plan();
             DatabaseCheck check = new DatabaseCheck(settings, stored(settings), plan);
             check.examine(database);
@@ -82,8 +83,8 @@ public final class Sources {
     private Optional<DebeziumSettings> stored(DebeziumSettings settings) {
         return host.storedSettings(settings.name())
                 .map(DebeziumSettings::new)
-                .filter(old -> old.isDebezium()
-                        && old.get("database.dbname", "").equals(settings.get("database.dbname", "")));
+                .filter(old ->
+                        old.isDebezium() && old.get("database.dbname", "").equals(settings.get("database.dbname", "")));
     }
 
     /** A list would leave out the later tables or partitions that some sources follow from their first row. */

@@ -34,16 +34,22 @@ final class TableCheck {
     private static void checkRows(DebeziumSettings settings, Table table, List<Finding> findings) {
         String user = settings.get("database.user", "");
         if (table.is(Trait.UNREADABLE)) {
-            findings.add(new Finding(Refuses.IF_NAMED, List.of(table),
+            findings.add(new Finding(
+                    Refuses.IF_NAMED,
+                    List.of(table),
                     user + " may not read " + table.quoted() + "; grant SELECT on it, and USAGE on its schema"));
         }
         if (table.is(Trait.ROW_SECURITY)) {
-            findings.add(new Finding(Refuses.IF_ASKED, List.of(table),
+            findings.add(new Finding(
+                    Refuses.IF_ASKED,
+                    List.of(table),
                     "row security hides rows of " + table.quoted() + " from the snapshot; run as a superuser:"
                             + " ALTER ROLE \"" + user.replace("\"", "\"\"") + "\" BYPASSRLS"));
         }
         if (table.is(Trait.INHERITED)) {
-            findings.add(new Finding(Refuses.NEVER, List.of(table),
+            findings.add(new Finding(
+                    Refuses.NEVER,
+                    List.of(table),
                     "the snapshot of " + table.quoted() + " has the rows of the tables that inherit from it, but its"
                             + " topic gets none of their changes; copy those tables instead"));
         }
@@ -51,12 +57,15 @@ final class TableCheck {
 
     /** Debezium replaces each half of a surrogate pair. */
     private static String topic(Table table) {
-        return NOT_IN_TOPIC.matcher(table.name()).replaceAll(found -> "_".repeat(found.group().length()));
+        return NOT_IN_TOPIC.matcher(table.name()).replaceAll(found -> "_"
+                .repeat(found.group().length()));
     }
 
     /** A transformation may keep the tables apart, or merge them on purpose. */
     private static Finding sharedTopic(DebeziumSettings settings, List<Table> tables) {
-        return new Finding(settings.has("transforms") ? Refuses.IF_NAMED : Refuses.ALWAYS, tables,
+        return new Finding(
+                settings.has("transforms") ? Refuses.IF_NAMED : Refuses.ALWAYS,
+                tables,
                 "the tables " + Finding.names(tables) + " map to one topic, " + settings.get("topic.prefix", "") + "."
                         + topic(tables.get(0)) + "; create a source for them with"
                         + " topic.naming.strategy=io.debezium.schema." + (settings.isPostgres() ? "Schema" : "Default")

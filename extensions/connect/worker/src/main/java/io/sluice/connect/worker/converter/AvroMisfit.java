@@ -26,7 +26,9 @@ final class AvroMisfit {
 
     private void compare(String path, Schema own, Schema other) {
         if (own.isUnion()) {
-            own.getTypes().stream().filter(branch -> !branch.isNullable()).forEach(branch -> compare(path, branch, other));
+            own.getTypes().stream()
+                    .filter(branch -> !branch.isNullable())
+                    .forEach(branch -> compare(path, branch, other));
         } else if (other.isUnion()) {
             branchesFor(own, other).forEach(branch -> compare(path, own, branch));
         } else if (changesMeaning(own, other)) {
@@ -64,11 +66,15 @@ final class AvroMisfit {
     private static boolean changesMeaning(Schema own, Schema other) {
         return own.getType() == Schema.Type.STRING
                 ? describe(other).matches("bytes|fixed")
-                : own.getLogicalType() != null && other.getLogicalType() != null && !describe(own).equals(describe(other));
+                : own.getLogicalType() != null
+                        && other.getLogicalType() != null
+                        && !describe(own).equals(describe(other));
     }
 
     /** A timestamp has the same number with and without a zone. */
     private static String describe(Schema type) {
-        return type.getLogicalType() == null ? type.getType().getName() : type.getLogicalType().getName().replace("local-", "");
+        return type.getLogicalType() == null
+                ? type.getType().getName()
+                : type.getLogicalType().getName().replace("local-", "");
     }
 }

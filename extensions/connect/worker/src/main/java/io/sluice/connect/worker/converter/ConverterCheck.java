@@ -86,7 +86,8 @@ public record ConverterCheck(Class<?> converter, String setting, Map<String, ?> 
         if (allowed != null) {
             return allowed.stream().anyMatch(value::equalsIgnoreCase)
                     ? Optional.empty()
-                    : unsupported("supports only " + whole + "=" + allowed.get(0) + (source ? " in a source" : " in a sink"));
+                    : unsupported(
+                            "supports only " + whole + "=" + allowed.get(0) + (source ? " in a source" : " in a sink"));
         } else if (converter == SchemaConverter.class) {
             return obeyed && !ConverterSettings.definition().names().contains(name) && !isDefault(name, value)
                     ? Optional.of("SchemaConverter does not read " + whole + ". Remove it, or set " + setting
@@ -99,11 +100,12 @@ public record ConverterCheck(Class<?> converter, String setting, Map<String, ?> 
     }
 
     private static boolean isDefault(String name, String value) {
-        return value.equalsIgnoreCase(String.valueOf(ConverterSettings.withConfluents().defaultValues().get(name)));
+        return value.equalsIgnoreCase(String.valueOf(
+                ConverterSettings.withConfluents().defaultValues().get(name)));
     }
 
     private static Optional<String> unsupported(String problem) {
-        return Optional.of(
-                "Sluice's converter " + problem + ". Remove the setting, or install Confluent's converter as a plugin.");
+        return Optional.of("Sluice's converter " + problem
+                + ". Remove the setting, or install Confluent's converter as a plugin.");
     }
 }

@@ -59,7 +59,8 @@ final class ConverterSettings {
     /** With the settings that apply only under the class names of Confluent's converters. */
     static ConfigDef withConfluents() {
         var classes = ConfigDef.ValidString.in(
-                Stream.concat(Stream.of(""), STRATEGY_CLASSES.keySet().stream().sorted()).toArray(String[]::new));
+                Stream.concat(Stream.of(""), STRATEGY_CLASSES.keySet().stream().sorted())
+                        .toArray(String[]::new));
         return SchemaChoice.define(OtherRegistry.defineConfluents(definition()))
                 .define("key." + STRATEGY, ConfigDef.Type.STRING, "", classes, LOW, "Names the subjects of keys.")
                 .define("value." + STRATEGY, ConfigDef.Type.STRING, "", classes, LOW, "Names the subjects of values.")

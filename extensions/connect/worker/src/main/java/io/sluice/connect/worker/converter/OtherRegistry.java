@@ -33,7 +33,13 @@ record OtherRegistry(AbstractConfig config) {
 
     static ConfigDef define(ConfigDef definition) {
         return definition
-                .define(URL, ConfigDef.Type.STRING, "", OtherRegistry::requireUrls, LOW, "A registry other than this cluster's.")
+                .define(
+                        URL,
+                        ConfigDef.Type.STRING,
+                        "",
+                        OtherRegistry::requireUrls,
+                        LOW,
+                        "A registry other than this cluster's.")
                 .define(LOGIN, ConfigDef.Type.PASSWORD, null, LOW, "USER:PASSWORD for that other registry.");
     }
 
@@ -74,7 +80,9 @@ record OtherRegistry(AbstractConfig config) {
     }
 
     private Optional<String> secret(String name) {
-        return Optional.ofNullable(config.getPassword(name)).map(Password::value).filter(text -> !text.isEmpty());
+        return Optional.ofNullable(config.getPassword(name))
+                .map(Password::value)
+                .filter(text -> !text.isEmpty());
     }
 
     private HttpClient http() {

@@ -55,8 +55,9 @@ final class RecordWriter {
     private static void removeMetadata(JsonNode avro) {
         if (avro instanceof ObjectNode type) {
             // A map would become an array without the internal type.
-            type.properties().removeIf(attribute -> attribute.getKey().startsWith("connect.")
-                    && !attribute.getKey().equals(Attributes.INTERNAL_TYPE));
+            type.properties()
+                    .removeIf(attribute -> attribute.getKey().startsWith("connect.")
+                            && !attribute.getKey().equals(Attributes.INTERNAL_TYPE));
             Stream.of("type", "fields", "items", "values").map(type::path).forEach(RecordWriter::removeMetadata);
         } else {
             avro.forEach(RecordWriter::removeMetadata);

@@ -52,12 +52,13 @@ record SchemaChoice(AbstractConfig config, String prefix, RegistryCalls registry
         } else if (config.getInt(ID) >= 0) {
             SchemaId id = new SchemaId.Numeric(config.getInt(ID));
             RegisteredSchema named = registry.call(client -> client.find(id))
-                    .orElseThrow(() -> new TaskFailure("The registry has no schema with the " + id + ". Correct " + prefix + ID));
+                    .orElseThrow(() ->
+                            new TaskFailure("The registry has no schema with the " + id + ". Correct " + prefix + ID));
             return requireFit(named, subject, own, ID_STRICT);
         } else if (config.getBoolean(LATEST)) {
             RegisteredSchema latest = registry.call(client -> client.latest(subject))
-                    .orElseThrow(() -> new TaskFailure(
-                            "The subject " + subject + " has no schema. Register one, or set " + prefix + REGISTER + "=true"));
+                    .orElseThrow(() -> new TaskFailure("The subject " + subject
+                            + " has no schema. Register one, or set " + prefix + REGISTER + "=true"));
             return requireFit(latest, subject, own, LATEST_STRICT);
         }
         return versionOf(subject, own)
@@ -79,9 +80,10 @@ record SchemaChoice(AbstractConfig config, String prefix, RegistryCalls registry
             throw new TaskFailure(start + "it has the type " + chosen.type() + ". Use another converter or schema");
         }
         if (own instanceof AvroSchema avro) {
-            AvroMisfit.between(avro.avro(), ((AvroSchema) chosen.parsed()).avro()).ifPresent(misfit -> {
-                throw new TaskFailure(start + misfit + ". Change the schema, or add a transformation");
-            });
+            AvroMisfit.between(avro.avro(), ((AvroSchema) chosen.parsed()).avro())
+                    .ifPresent(misfit -> {
+                        throw new TaskFailure(start + misfit + ". Change the schema, or add a transformation");
+                    });
         }
         List<String> problems = config.getBoolean(strict) ? chosen.parsed().problemsReading(own, false) : List.of();
         if (!problems.isEmpty()) {

@@ -133,7 +133,8 @@ public final class MirrorTask extends SourceTask {
     }
 
     private void reopen() {
-        if (reader != null && !settings.getOrDefault("transaction.boundary", "poll").equalsIgnoreCase("poll")) {
+        if (reader != null
+                && !settings.getOrDefault("transaction.boundary", "poll").equalsIgnoreCase("poll")) {
             // The stored positions lack the open transaction, whose records would be copied twice. Failing aborts it.
             throw new ConnectException("A topic of the mirror was created or deleted. Restart the task");
         }

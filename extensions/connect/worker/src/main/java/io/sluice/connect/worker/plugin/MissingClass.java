@@ -24,7 +24,8 @@ public final class MissingClass {
                     "io.debezium.transforms.(Filter|ContentBasedRouter)",
                     "Install the connector's plugin again with '--with io.debezium:debezium-scripting:VERSION', and"
                             + " add a script engine in the same way."),
-            new Advice("io.debezium.*", "Debezium's plugins have it: run 'sluice connect install postgres' on each node."),
+            new Advice(
+                    "io.debezium.*", "Debezium's plugins have it: run 'sluice connect install postgres' on each node."),
             install("com.mongodb.kafka.connect.*", "org.mongodb.kafka:mongo-kafka-connect:VERSION"),
             install("com.snowflake.kafka.connector.*", "com.snowflake:snowflake-kafka-connector:VERSION"),
             instead(".*JdbcSource(Connector)?", "'sluice connect create --from' for PostgreSQL and MySQL"),

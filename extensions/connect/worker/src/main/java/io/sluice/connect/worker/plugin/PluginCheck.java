@@ -39,8 +39,8 @@ public final class PluginCheck {
         for (String setting : List.of("key.converter", "value.converter")) {
             if (all.get(setting).value() instanceof Class<?> converter) {
                 var check = new ConverterCheck(converter, setting, Utils.entriesWithPrefix(settings, setting + "."));
-                check.refusals(source)
-                        .forEach((name, line) -> all.computeIfAbsent(name, ConfigValue::new).addErrorMessage(line));
+                check.refusals(source).forEach((name, line) -> all.computeIfAbsent(name, ConfigValue::new)
+                        .addErrorMessage(line));
                 check.warning(source).ifPresent(line -> warn(all.computeIfAbsent(WARNINGS, ConfigValue::new), line));
             }
         }
@@ -48,7 +48,8 @@ public final class PluginCheck {
     }
 
     private static ConfigValue withRemedy(ConfigValue result, String given) {
-        if (result.errorMessages().stream().noneMatch(line -> line.endsWith("Class " + given + " could not be found."))) {
+        if (result.errorMessages().stream()
+                .noneMatch(line -> line.endsWith("Class " + given + " could not be found."))) {
             return result;
         }
         String line = "No plugin of this node has the class " + given + ". " + MissingClass.remedy(given.strip());

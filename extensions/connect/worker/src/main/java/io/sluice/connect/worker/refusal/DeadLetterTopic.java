@@ -30,7 +30,8 @@ record DeadLetterTopic(WorkerConfig worker, Map<String, String> settings) {
 
     /** Empty if the connector has none. */
     String name() {
-        return Objects.requireNonNullElse(settings.get(SinkConnectorConfig.DLQ_TOPIC_NAME_CONFIG), "").strip();
+        return Objects.requireNonNullElse(settings.get(SinkConnectorConfig.DLQ_TOPIC_NAME_CONFIG), "")
+                .strip();
     }
 
     /** @param kind {@code admin}, {@code consumer} or {@code producer} */
@@ -42,13 +43,17 @@ record DeadLetterTopic(WorkerConfig worker, Map<String, String> settings) {
 
     /** A task would create it with the cluster's retention, and refused records would expire unseen. */
     void createIfMissing() {
-        String replicas = Objects.requireNonNullElse(settings.get("errors.deadletterqueue.topic.replication.factor"), "3");
+        String replicas =
+                Objects.requireNonNullElse(settings.get("errors.deadletterqueue.topic.replication.factor"), "3");
         try (Admin admin = Admin.create(client("admin"))) {
             NewTopic topic = new NewTopic(name(), 1, Short.parseShort(replicas.strip()))
                     .configs(Map.of("retention.ms", "-1", "retention.bytes", "-1", "cleanup.policy", "delete"));
             // Looking first keeps a denial out of the audit log if the user may only write to it.
-            if (!await(admin.listTopics(new ListTopicsOptions().timeoutMs(CREATE_TIMEOUT_MS)).names()).contains(name())) {
-                await(admin.createTopics(List.of(topic), new CreateTopicsOptions().timeoutMs(CREATE_TIMEOUT_MS)).all());
+            if (!await(admin.listTopics(new ListTopicsOptions().timeoutMs(CREATE_TIMEOUT_MS))
+                            .names())
+                    .contains(name())) {
+                await(admin.createTopics(List.of(topic), new CreateTopicsOptions().timeoutMs(CREATE_TIMEOUT_MS))
+                        .all());
             }
         }
     }
@@ -58,14 +63,17 @@ record DeadLetterTopic(WorkerConfig worker, Map<String, String> settings) {
         try (Admin admin = Admin.create(client("admin"))) {
             Map<TopicPartition, OffsetSpec> earliest = new HashMap<>();
             Map<TopicPartition, RecordsToDelete> all = new HashMap<>();
-            for (var info : await(admin.describeTopics(List.of(name())).allTopicNames()).get(name()).partitions()) {
+            for (var info : await(admin.describeTopics(List.of(name())).allTopicNames())
+                    .get(name())
+                    .partitions()) {
                 TopicPartition partition = new TopicPartition(name(), info.partition());
                 earliest.put(partition, OffsetSpec.earliest());
                 all.put(partition, RecordsToDelete.beforeOffset(-1));
             }
             var starts = await(admin.listOffsets(earliest).all());
             return admin.deleteRecords(all).lowWatermarks().entrySet().stream()
-                    .mapToLong(end -> await(end.getValue()).lowWatermark() - starts.get(end.getKey()).offset())
+                    .mapToLong(end -> await(end.getValue()).lowWatermark()
+                            - starts.get(end.getKey()).offset())
                     .sum();
         }
     }
@@ -77,8 +85,10 @@ record DeadLetterTopic(WorkerConfig worker, Map<String, String> settings) {
             cause = cause.getCause();
         }
         return cause instanceof TopicAuthorizationException
-                ? "The connector's user needs READ, WRITE and DELETE on the topic " + name() + ", and READ on its topics"
-                : Objects.requireNonNullElse(cause.getMessage(), cause.toString()).replaceAll("\\p{Cc}+", " ");
+                ? "The connector's user needs READ, WRITE and DELETE on the topic " + name()
+                        + ", and READ on its topics"
+                : Objects.requireNonNullElse(cause.getMessage(), cause.toString())
+                        .replaceAll("\\p{Cc}+", " ");
     }
 
     private static <T> T await(KafkaFuture<T> result) {

@@ -65,7 +65,9 @@ final class RecordConversion implements Function<ConsumerRecord<byte[], byte[]>,
                 raw.timestampType());
         for (var header : raw.headers()) {
             record.headers()
-                    .add(header.key(), in(headers, () -> headers.toConnectHeader(raw.topic(), header.key(), header.value())));
+                    .add(
+                            header.key(),
+                            in(headers, () -> headers.toConnectHeader(raw.topic(), header.key(), header.value())));
         }
         for (TransformationStage<SinkRecord> stage : stages) {
             record = record == null ? null : stage.apply(record);

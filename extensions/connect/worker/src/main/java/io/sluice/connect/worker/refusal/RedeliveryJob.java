@@ -43,10 +43,17 @@ final class RedeliveryJob {
         try {
             taskClass = sinks.worker().getPlugins().newConnector(type).taskClass();
             redeliver = taskClass.getMethod(
-                    "redeliver", Map.class, boolean.class, Function.class, Function.class, UnaryOperator.class, Consumer.class);
+                    "redeliver",
+                    Map.class,
+                    boolean.class,
+                    Function.class,
+                    Function.class,
+                    UnaryOperator.class,
+                    Consumer.class);
         } catch (NoSuchMethodException e) {
-            throw new BadRequestException("Only Sluice's own sinks for databases and indexes deliver records again. Those of "
-                    + connector + " are in the topic " + topic.name());
+            throw new BadRequestException(
+                    "Only Sluice's own sinks for databases and indexes deliver records again. Those of " + connector
+                            + " are in the topic " + topic.name());
         }
     }
 
@@ -60,9 +67,10 @@ final class RedeliveryJob {
         };
         CompletionStage<Void> work = CompletableFuture.runAsync(() -> run(force), ownThread);
         work.whenComplete((done, failure) -> afterwards.run()).whenComplete((done, failure) -> {
-            end.complete(failure == null
-                    ? Map.of("state", "DONE")
-                    : Map.of("state", "FAILED", "error", sinks.hide(topic.explain(failure))));
+            end.complete(
+                    failure == null
+                            ? Map.of("state", "DONE")
+                            : Map.of("state", "FAILED", "error", sinks.hide(topic.explain(failure))));
             LOG.info("The redelivery of {} has ended: {}", connector, counts, failure);
         });
     }

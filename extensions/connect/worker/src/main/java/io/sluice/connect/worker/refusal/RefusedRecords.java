@@ -34,7 +34,10 @@ public final class RefusedRecords {
     /** With {@code resume}, the connector continues afterwards even if the client has gone. */
     @POST
     @Path("/redelivery")
-    public Object redeliver(@PathParam("connector") String connector, @QueryParam("force") boolean force, @QueryParam("resume") boolean resume) {
+    public Object redeliver(
+            @PathParam("connector") String connector,
+            @QueryParam("force") boolean force,
+            @QueryParam("resume") boolean resume) {
         return atOwner(connector, "POST", sinks -> {
             if (!herder.connectorStatus(connector).tasks().isEmpty()) {
                 throw new BadRequestException("Stop the connector " + connector + ", and wait until it has no tasks");
@@ -64,12 +67,15 @@ public final class RefusedRecords {
         String owner = herder.connectorStatus(connector).connector().workerId();
         if (sinks.worker().connectorNames().contains(connector)) {
             return action.apply(sinks);
-        } else if (owner.equals(sinks.worker().workerId()) || uri.getQueryParameters().containsKey(FORWARDED)) {
+        } else if (owner.equals(sinks.worker().workerId())
+                || uri.getQueryParameters().containsKey(FORWARDED)) {
             throw new ConnectRestException(409, "Cannot complete request, because no worker has started " + connector);
         }
         URI asked = uri.getRequestUriBuilder().queryParam(FORWARDED, true).build();
         Object scheme = sinks.worker().config().originals().get("rest.advertised.listener");
         String url = scheme + "://" + owner + asked.getRawPath() + "?" + asked.getRawQuery();
-        return sinks.client().httpRequest(url, method, null, null, new TypeReference<Object>() {}).body();
+        return sinks.client()
+                .httpRequest(url, method, null, null, new TypeReference<Object>() {})
+                .body();
     }
 }

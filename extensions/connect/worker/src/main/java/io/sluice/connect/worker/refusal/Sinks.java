@@ -47,7 +47,8 @@ public final class Sinks {
                 topic.createIfMissing();
             }
         } catch (RuntimeException e) {
-            LoggerFactory.getLogger(Sinks.class).info("The dead-letter topic of {} was not created: {}", connector, e.toString());
+            LoggerFactory.getLogger(Sinks.class)
+                    .info("The dead-letter topic of {} was not created: {}", connector, e.toString());
         }
     }
 

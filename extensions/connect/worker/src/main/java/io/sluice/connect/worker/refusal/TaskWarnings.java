@@ -57,6 +57,7 @@ public final class TaskWarnings {
         } else if (errors.getOrDefault("deadletterqueue-produce-requests", 0L) > 0) {
             return errors.getOrDefault("deadletterqueue-produce-failures", 0L);
         }
-        return Math.max(errors.getOrDefault("total-records-skipped", 0L), errors.getOrDefault("total-errors-logged", 0L));
+        return Math.max(
+                errors.getOrDefault("total-records-skipped", 0L), errors.getOrDefault("total-errors-logged", 0L));
     }
 }

@@ -104,7 +104,8 @@ final class RedactingHerder extends DistributedHerder implements SourceHost, Sin
 
     @Override
     public Optional<Map<String, String>> storedSettings(String connector) {
-        return Optional.ofNullable(transformer.transform(configBackingStore.snapshot().rawConnectorConfig(connector)));
+        return Optional.ofNullable(
+                transformer.transform(configBackingStore.snapshot().rawConnectorConfig(connector)));
     }
 
     @Override

@@ -34,7 +34,9 @@ final class SecretTransformer extends WorkerConfigTransformer {
             known.add(secret);
             givenTo(connector).add(secret);
         };
-        return settings == null ? null : compacted.adjust(connector, resolve(connector, settings, remember, SecretTransformer::fail));
+        return settings == null
+                ? null
+                : compacted.adjust(connector, resolve(connector, settings, remember, SecretTransformer::fail));
     }
 
     /**

@@ -30,10 +30,16 @@ public final class CleanupPolicies {
         client.putAll(Utils.entriesWithPrefix(source, "admin.override."));
         var resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
         try (Admin admin = Admin.create(client)) {
-            Config config = admin.describeConfigs(List.of(resource)).all().toCompletionStage().toCompletableFuture().join().get(resource);
+            Config config = admin.describeConfigs(List.of(resource))
+                    .all()
+                    .toCompletionStage()
+                    .toCompletableFuture()
+                    .join()
+                    .get(resource);
             return config.get(CLEANUP_POLICY_CONFIG).value().contains(CLEANUP_POLICY_COMPACT);
         } catch (CompletionException e) {
-            if (e.getCause() instanceof UnknownTopicOrPartitionException || e.getCause() instanceof TopicAuthorizationException) {
+            if (e.getCause() instanceof UnknownTopicOrPartitionException
+                    || e.getCause() instanceof TopicAuthorizationException) {
                 return createsCompacted(source);
             }
             throw new ConnectException("The settings of the topic " + topic + " can't be read", e);

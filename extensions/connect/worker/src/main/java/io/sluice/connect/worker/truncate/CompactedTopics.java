@@ -24,9 +24,10 @@ public final class CompactedTopics {
     /** The broker's words, and the producer's for the other records of that batch. */
     private static final Pattern REFUSAL = Pattern.compile("the topic is compacted|part of a batch which had one more");
 
-    private static final String WARNING = "A topic has refused a record, as a compacted topic refuses TRUNCATE. The source"
-            + " now leaves out every TRUNCATE, so empty the copies of such tables yourself. To accept this, set "
-            + SKIPPED + "=t";
+    private static final String WARNING =
+            "A topic has refused a record, as a compacted topic refuses TRUNCATE. The source"
+                    + " now leaves out every TRUNCATE, so empty the copies of such tables yourself. To accept this, set "
+                    + SKIPPED + "=t";
 
     /** The warning is a metric, like that of a sink, and it is also all that must be remembered. */
     private final Metrics metrics;
@@ -36,16 +37,20 @@ public final class CompactedTopics {
     }
 
     void leftOut(String connector, String topic) {
-        String line = "The compacted topic " + topic + " cannot hold a TRUNCATE, so it and its copies keep the old rows."
-                + " Delete them there. To accept this, set " + SKIPPED + "=t";
+        String line =
+                "The compacted topic " + topic + " cannot hold a TRUNCATE, so it and its copies keep the old rows."
+                        + " Delete them there. To accept this, set " + SKIPPED + "=t";
         LOG.warn("{}", line);
         Gauge<String> warning = (config, now) -> line;
-        metrics.addMetricIfAbsent(metrics.metricName(NOTICES, GROUP, Map.of("connector", connector, "topic", topic)), null, warning);
+        metrics.addMetricIfAbsent(
+                metrics.metricName(NOTICES, GROUP, Map.of("connector", connector, "topic", topic)), null, warning);
     }
 
     /** The settings are null if the connector is gone. */
     public void failed(String connector, Map<String, String> settings, String trace) {
-        if (settings != null && sendsTruncate(settings) && REFUSAL.matcher(trace).find()) {
+        if (settings != null
+                && sendsTruncate(settings)
+                && REFUSAL.matcher(trace).find()) {
             Gauge<String> warning = (config, now) -> WARNING;
             metrics.addMetricIfAbsent(name(connector), null, warning);
         }
@@ -68,7 +73,8 @@ public final class CompactedTopics {
 
     public void forget(String connector) {
         metrics.metrics().keySet().stream()
-                .filter(name -> name.group().equals(GROUP) && name.tags().get("connector").equals(connector))
+                .filter(name -> name.group().equals(GROUP)
+                        && name.tags().get("connector").equals(connector))
                 .forEach(metrics::removeMetric);
     }
 

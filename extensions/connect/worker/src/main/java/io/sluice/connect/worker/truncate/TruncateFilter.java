@@ -26,7 +26,9 @@ public record TruncateFilter(BiPredicate<Map<String, String>, String> isCompacte
                 .filter(topic -> isCompacted.test(source, topic))
                 .toList();
         compacted.forEach(topic -> warnings.leftOut(source.get("name"), topic));
-        return records.stream().filter(record -> !(isTruncate(record) && compacted.contains(record.topic()))).toList();
+        return records.stream()
+                .filter(record -> !(isTruncate(record) && compacted.contains(record.topic())))
+                .toList();
     }
 
     private static boolean isTruncate(SourceRecord record) {

@@ -22,7 +22,8 @@ class CheckedTaskTest {
         // Given: only MySQL's driver can be replaced, and the inner task never starts
         Map<String, String> settings = new HashMap<>(Map.of(
                 "connector.class", "MySql", "database.jdbc.driver", Refusing.class.getName(), "driver.state", "57P03"));
-        var task = new CheckedTask(MirrorHeartbeatTask::new, null, new SourceMonitor(null, null), new TruncateFilter(null, null));
+        var task = new CheckedTask(
+                MirrorHeartbeatTask::new, null, new SourceMonitor(null, null), new TruncateFilter(null, null));
 
         // When
         task.start(settings);

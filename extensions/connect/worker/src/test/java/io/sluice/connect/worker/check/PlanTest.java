@@ -44,33 +44,44 @@ class PlanTest {
         assertThat(plan(settings, NONE, FRESH).statements()).containsExactly("CREATE PUBLICATION p FOR ALL TABLES");
         assertThat(problems(settings, NONE, FRESH)).isEmpty();
         assertThat(plan(settings, NONE, FRESH, KEYLESS).canStart()).isFalse();
-        assertThat(problems(settings, NONE, FRESH, KEYLESS)).singleElement().asString().contains("s.keyless");
+        assertThat(problems(settings, NONE, FRESH, KEYLESS))
+                .singleElement()
+                .asString()
+                .contains("s.keyless");
         assertThat(problems(settings, OWN, FRESH, KEYLESS)).isEmpty();
     }
 
     @Test
     void whatIsHarmlessIsRefusedOnlyIfTheTableWasNamed() {
-        assertThat(problems(settings("table.include.list=s.later,s.fresh"), FOREIGN, FRESH)).isEmpty();
+        assertThat(problems(settings("table.include.list=s.later,s.fresh"), FOREIGN, FRESH))
+                .isEmpty();
         assertThat(problems(settings("skipped.operations=u,d"), NONE, KEYLESS)).isEmpty();
-        assertThat(problems(settings("sluice.check.tables=s.later,s.fresh"), FOREIGN, FRESH)).hasSize(2);
+        assertThat(problems(settings("sluice.check.tables=s.later,s.fresh"), FOREIGN, FRESH))
+                .hasSize(2);
     }
 
     @Test
     void aSettingMayNotTakeTheIdentityAway() {
         var changed = settings("replica.identity.autoset.values=s.*:NOTHING");
 
-        assertThat(new DatabaseCheck(changed, Optional.of(settings()), plan(changed, OWN, OLD)).problems()).hasSize(1);
-        assertThat(problems(settings("replica.identity.autoset.values=s.*:DEFAULT"), NONE, FRESH)).isEmpty();
+        assertThat(new DatabaseCheck(changed, Optional.of(settings()), plan(changed, OWN, OLD)).problems())
+                .hasSize(1);
+        assertThat(problems(settings("replica.identity.autoset.values=s.*:DEFAULT"), NONE, FRESH))
+                .isEmpty();
     }
 
     @Test
     void eachRowOfAPartitionedTableHasOneTopic() {
         assertThat(plan(settings(), NONE, ROOT, LEAF).leftOut()).containsExactly(ROOT);
-        assertThat(plan(settings("publish.via.partition.root=true"), NONE, ROOT, LEAF).leftOut()).containsExactly(LEAF);
+        assertThat(plan(settings("publish.via.partition.root=true"), NONE, ROOT, LEAF)
+                        .leftOut())
+                .containsExactly(LEAF);
         assertThat(plan(settings("table.include.list=s.root"), NONE, ROOT, LEAF).statements())
                 .containsExactly("CREATE PUBLICATION p FOR TABLE s.root WITH (publish_via_partition_root = true)");
         assertThat(problems(settings("table.include.list=s.root", "sluice.check=true"), OWN, ROOT, LEAF))
-                .singleElement().asString().contains("ALTER PUBLICATION p SET");
+                .singleElement()
+                .asString()
+                .contains("ALTER PUBLICATION p SET");
     }
 
     @Test
@@ -101,7 +112,8 @@ class PlanTest {
     void aListOfTablesMatchesOnlyThese() {
         var list = new NameList(NameList.of(List.of(OLD, table("a+, $\\", null), table("客户", null))));
 
-        assertThat(Stream.of("s.old", "s.OLD", "sxold", "s.a+, $\\", "s.aa", "s.客户").filter(list::matches))
+        assertThat(Stream.of("s.old", "s.OLD", "sxold", "s.a+, $\\", "s.aa", "s.客户")
+                        .filter(list::matches))
                 .containsExactly("s.old", "s.a+, $\\", "s.客户");
     }
 
@@ -122,7 +134,8 @@ class PlanTest {
     @Test
     void anAddedTableWithoutASnapshotIsAnnounced() {
         var settings = settings("snapshot.mode=no_data");
-        var check = new DatabaseCheck(settings, Optional.of(settings("table.include.list=s.old")), plan(settings, OWN, OLD, FRESH));
+        var check = new DatabaseCheck(
+                settings, Optional.of(settings("table.include.list=s.old")), plan(settings, OWN, OLD, FRESH));
 
         check.checkAdded(() -> true);
 
@@ -155,7 +168,9 @@ class PlanTest {
 
         assertThat(settings(none, router, "transforms=a, b").failsAtTruncate()).isTrue();
         assertThat(settings(none, router, "transforms=a").failsAtTruncate()).isFalse();
-        assertThat(settings(none, router, "transforms=b", "transforms.b.predicate=p").failsAtTruncate()).isFalse();
+        assertThat(settings(none, router, "transforms=b", "transforms.b.predicate=p")
+                        .failsAtTruncate())
+                .isFalse();
     }
 
     private static Table table(String name, String parent, Trait... traits) {
@@ -163,7 +178,8 @@ class PlanTest {
     }
 
     private static DebeziumSettings settings(String... pairs) {
-        Map<String, String> all = new HashMap<>(Map.of("connector.class", "Postgres", "publication.autocreate.mode", "filtered"));
+        Map<String, String> all =
+                new HashMap<>(Map.of("connector.class", "Postgres", "publication.autocreate.mode", "filtered"));
         Stream.of(pairs).map(pair -> pair.split("=", 2)).forEach(pair -> all.put(pair[0], pair[1]));
         return new DebeziumSettings(all);
     }

@@ -56,7 +56,8 @@ class ConfluentConverterTest {
 
     @Test
     void aSourceThatMayNotRegisterFailsUntilItsSchemaIsThere() {
-        assertThatThrownBy(() -> write(REGISTER, "false", LATEST, "true")).hasMessageContaining("t-value has no schema");
+        assertThatThrownBy(() -> write(REGISTER, "false", LATEST, "true"))
+                .hasMessageContaining("t-value has no schema");
         addSale("", "");
         assertThatThrownBy(() -> write(REGISTER, "false"))
                 .isInstanceOf(TaskFailure.class)
@@ -84,11 +85,16 @@ class ConfluentConverterTest {
 
         assertThatThrownBy(() -> write(REGISTER, "false", LATEST, "true"))
                 .hasMessageContaining("latest.compatibility.strict=false");
-        assertThat(write(REGISTER, "false", LATEST, "true", "latest.compatibility.strict", "false")).isEqualTo(1);
+        assertThat(write(REGISTER, "false", LATEST, "true", "latest.compatibility.strict", "false"))
+                .isEqualTo(1);
     }
 
     @ParameterizedTest
-    @CsvSource({"millis, micros, $.at is timestamp-millis", "string, bytes, $.item is string", "item, other, field $.item"})
+    @CsvSource({
+        "millis, micros, $.at is timestamp-millis",
+        "string, bytes, $.item is string",
+        "item, other, field $.item"
+    })
     void aVersionThatWouldChangeAValueIsNeverUsed(String word, String replacement, String line) {
         addSale(word, replacement);
 
@@ -107,7 +113,11 @@ class ConfluentConverterTest {
     @ParameterizedTest
     @CsvSource({"bearer.auth.token, Bearer a:b", "schema.registry.basic.auth.user.info, Basic YTpi"})
     void theNextAddressGetsTheLoginIfTheFirstIsDown(String setting, String header) {
-        write("schema.registry.url", "http://127.0.0.1:" + ReservedPorts.next() + ", " + registry.url(), setting, "a:b");
+        write(
+                "schema.registry.url",
+                "http://127.0.0.1:" + ReservedPorts.next() + ", " + registry.url(),
+                setting,
+                "a:b");
 
         assertThat(registry.requests).isNotEmpty().allMatch(request -> request.endsWith(header));
     }
@@ -141,9 +151,10 @@ class ConfluentConverterTest {
     void aSettingIsRefusedByNameWhereItWouldMatter(String name, String value, boolean inSource, boolean inSink) {
         var check = new ConverterCheck(ConfluentConverter.Avro.class, "key.converter", Map.of(name, value));
 
-        Map.of(true, inSource, false, inSink).forEach((source, refused) -> assertThat(check.refusals(source).values())
-                .hasSize(refused ? 1 : 0)
-                .allMatch(line -> line.contains("key.converter." + name) && !line.contains(value)));
+        Map.of(true, inSource, false, inSink)
+                .forEach((source, refused) -> assertThat(check.refusals(source).values())
+                        .hasSize(refused ? 1 : 0)
+                        .allMatch(line -> line.contains("key.converter." + name) && !line.contains(value)));
     }
 
     @Test
@@ -167,9 +178,11 @@ class ConfluentConverterTest {
 
     /** Checks that the values come back, and returns the id of their schema. */
     private int write(String... settings) {
-        byte[] record = registry.converter(ConfluentConverter.Avro.class, settings).fromConnectData("t", SALE, APPLE);
+        byte[] record =
+                registry.converter(ConfluentConverter.Avro.class, settings).fromConnectData("t", SALE, APPLE);
         if (!List.of(settings).contains("schema.registry.url")) {
-            Struct read = (Struct) registry.converter().toConnectData("t", record).value();
+            Struct read =
+                    (Struct) registry.converter().toConnectData("t", record).value();
             SALE.fields().forEach(field -> assertThat(read.get(field.name())).isEqualTo(APPLE.get(field)));
         }
         return ByteBuffer.wrap(record).getInt(1);

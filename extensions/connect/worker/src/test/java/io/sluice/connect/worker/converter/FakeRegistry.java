@@ -60,7 +60,8 @@ final class FakeRegistry implements AutoCloseable {
     }
 
     String url() {
-        return (server instanceof HttpsServer ? "https" : "http") + "://127.0.0.1:" + server.getAddress().getPort();
+        return (server instanceof HttpsServer ? "https" : "http") + "://127.0.0.1:"
+                + server.getAddress().getPort();
     }
 
     /** @param settings names and values in turn */
@@ -69,8 +70,7 @@ final class FakeRegistry implements AutoCloseable {
     }
 
     Converter converter(Class<? extends Converter> type, String... settings) {
-        Map<String, String> worker =
-                new HashMap<>(Map.of("sluice.node.url", url(), "value.converter", type.getName()));
+        Map<String, String> worker = new HashMap<>(Map.of("sluice.node.url", url(), "value.converter", type.getName()));
         for (int i = 0; i < settings.length; i += 2) {
             worker.put("value.converter." + settings[i], settings[i + 1]);
         }
@@ -119,7 +119,8 @@ final class FakeRegistry implements AutoCloseable {
         try (exchange) {
             exchange.getResponseHeaders().add("Connection", "close");
             exchange.sendResponseHeaders(body.path("error_code").asInt(20000) / 100, 0);
-            Object answer = lists ? IntStream.rangeClosed(1, schemas.size()).boxed().toList() : body;
+            Object answer =
+                    lists ? IntStream.rangeClosed(1, schemas.size()).boxed().toList() : body;
             exchange.getResponseBody().write(answer.toString().getBytes(UTF_8));
         }
     }

@@ -15,14 +15,19 @@ import org.junit.jupiter.api.Test;
 class TypeHeadersTest {
     @Test
     void onlyTheFieldsThatASinkCouldMisreadGetAHeader() {
-        Schema micros = SchemaBuilder.int64().name("io.debezium.time.MicroTimestamp").optional();
+        Schema micros =
+                SchemaBuilder.int64().name("io.debezium.time.MicroTimestamp").optional();
         Schema row = SchemaBuilder.struct()
                 .field("recent", micros)
                 .field("early", micros)
                 .field("absent", micros)
                 .field("coarse", SchemaBuilder.int64().name("io.debezium.time.Timestamp"));
-        Schema envelope = SchemaBuilder.struct().name("shop.public.stock.Envelope").field("after", row);
-        Struct after = new Struct(row).put("recent", 1_700_000_000_000_000L).put("early", 1L).put("coarse", 1L);
+        Schema envelope =
+                SchemaBuilder.struct().name("shop.public.stock.Envelope").field("after", row);
+        Struct after = new Struct(row)
+                .put("recent", 1_700_000_000_000_000L)
+                .put("early", 1L)
+                .put("coarse", 1L);
         Struct value = new Struct(envelope).put("after", after);
         var json = new JsonConverter();
         json.configure(Map.of("schemas.enable", "false"), false);
@@ -32,6 +37,8 @@ class TypeHeadersTest {
                 .fromConnectData("t", headers, envelope, value);
 
         assertThat(written).isEqualTo(json.fromConnectData("t", envelope, value));
-        assertThat(headers.toArray()).extracting(Header::key).containsExactly("sluice.micros.early", "sluice.millis.coarse");
+        assertThat(headers.toArray())
+                .extracting(Header::key)
+                .containsExactly("sluice.micros.early", "sluice.millis.coarse");
     }
 }

@@ -21,8 +21,10 @@ class PositionTest {
     void itBelongsToTheTopicsOfItsFirstRecord() {
         assertThat(stored).containsOnlyKeys("offset", "sourceId", "copyId");
         assertThat(new Position(stored, IDS).isOfDeletedTopic()).isFalse();
-        assertThat(new Position(stored, new TopicIds(OTHER, IDS.copy())).isOfDeletedTopic()).isTrue();
-        assertThat(new Position(stored, new TopicIds(IDS.source(), OTHER)).isOfDeletedTopic()).isTrue();
+        assertThat(new Position(stored, new TopicIds(OTHER, IDS.copy())).isOfDeletedTopic())
+                .isTrue();
+        assertThat(new Position(stored, new TopicIds(IDS.source(), OTHER)).isOfDeletedTopic())
+                .isTrue();
     }
 
     @Test

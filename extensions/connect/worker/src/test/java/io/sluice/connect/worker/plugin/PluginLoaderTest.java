@@ -9,7 +9,8 @@ import java.util.ServiceLoader;
 import org.junit.jupiter.api.Test;
 
 class PluginLoaderTest {
-    private static final URL JACKSON = ObjectMapper.class.getProtectionDomain().getCodeSource().getLocation();
+    private static final URL JACKSON =
+            ObjectMapper.class.getProtectionDomain().getCodeSource().getLocation();
 
     @Test
     void aPluginWithItsOwnJacksonDoesNotFindTheModulesOfTheWorker() throws Exception {
@@ -23,7 +24,8 @@ class PluginLoaderTest {
 
     private static long modules(URL... jars) throws Exception {
         try (PluginLoader plugin = new PluginLoader(JACKSON, jars, PluginLoaderTest.class.getClassLoader())) {
-            return ServiceLoader.load(plugin.loadClass("com.fasterxml.jackson.databind.Module"), plugin).stream().count();
+            return ServiceLoader.load(plugin.loadClass("com.fasterxml.jackson.databind.Module"), plugin).stream()
+                    .count();
         }
     }
 }

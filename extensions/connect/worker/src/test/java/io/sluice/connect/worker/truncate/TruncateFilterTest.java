@@ -28,7 +28,8 @@ class TruncateFilterTest {
 
         assertThat(topics.adjust("shop", TASK)).isEqualTo(TASK);
         assertThat(warnings()).contains("topic packed cannot hold a TRUNCATE").doesNotContain("plain");
-        assertThat(topics.adjust("shop", Map.of("task.class", "T", SKIPPED, "t"))).containsEntry(SKIPPED, "t");
+        assertThat(topics.adjust("shop", Map.of("task.class", "T", SKIPPED, "t")))
+                .containsEntry(SKIPPED, "t");
         assertThat(warnings()).doesNotContain("TRUNCATE");
     }
 
@@ -44,12 +45,16 @@ class TruncateFilterTest {
     void aMissingTopicIsAsItsSourceWouldCreateIt() {
         String policy = "topic.creation.default.cleanup.policy";
 
-        assertThat(CleanupPolicies.createsCompacted(Map.of(policy, "compact,delete"))).isTrue();
+        assertThat(CleanupPolicies.createsCompacted(Map.of(policy, "compact,delete")))
+                .isTrue();
         assertThat(CleanupPolicies.createsCompacted(Map.of(policy, "delete"))).isFalse();
     }
 
     private String warnings() {
-        return metrics.metrics().values().stream().map(metric -> metric.metricValue().toString()).toList().toString();
+        return metrics.metrics().values().stream()
+                .map(metric -> metric.metricValue().toString())
+                .toList()
+                .toString();
     }
 
     private static SourceRecord event(String topic, String operation) {

@@ -63,12 +63,15 @@ public final class ColumnCheck {
                             settings.nulls().map(Finding::warning).ifPresent(findings::add);
                         }
                         for (Finding finding : findings) {
-                            groups.computeIfAbsent(new Group(table, finding), group -> new ArrayList<>()).add(column);
+                            groups.computeIfAbsent(new Group(table, finding), group -> new ArrayList<>())
+                                    .add(column);
                         }
                     }
                 }
             }
         }
-        return groups.entrySet().stream().map(group -> group.getKey().naming(group.getValue())).toList();
+        return groups.entrySet().stream()
+                .map(group -> group.getKey().naming(group.getValue()))
+                .toList();
     }
 }

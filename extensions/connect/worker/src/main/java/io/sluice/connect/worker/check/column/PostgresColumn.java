@@ -17,7 +17,13 @@ import java.util.Optional;
  * @param anyShape whether it is an array that no constraint keeps flat. PostgreSQL ignores the declared dimensions
  * @param fullIdentity the statements that give its table and the partitions a full replica identity; null if they have it
  */
-record PostgresColumn(PostgresType type, boolean anyShape, boolean generated, boolean deferrableKey, boolean toastable, String fullIdentity) {
+record PostgresColumn(
+        PostgresType type,
+        boolean anyShape,
+        boolean generated,
+        boolean deferrableKey,
+        boolean toastable,
+        String fullIdentity) {
     static final String QUERY = """
             WITH RECURSIVE domains AS (
                 SELECT oid, typbasetype AS base, typtypmod AS modifier
@@ -65,9 +71,18 @@ record PostgresColumn(PostgresType type, boolean anyShape, boolean generated, bo
                     default -> row.getString("base");
                 };
         var type = new PostgresType(
-                row.getString("declared"), base, row.getInt("modifier"), row.getBoolean("is_array"), row.getBoolean("is_domain"));
+                row.getString("declared"),
+                base,
+                row.getInt("modifier"),
+                row.getBoolean("is_array"),
+                row.getBoolean("is_domain"));
         return new PostgresColumn(
-                type, row.getBoolean("any_shape"), row.getBoolean("is_generated"), row.getBoolean("deferrable_key"), row.getBoolean("toastable"), row.getString("full_identity"));
+                type,
+                row.getBoolean("any_shape"),
+                row.getBoolean("is_generated"),
+                row.getBoolean("deferrable_key"),
+                row.getBoolean("toastable"),
+                row.getString("full_identity"));
     }
 
     List<Finding> findings(SourceSettings settings) {
@@ -77,8 +92,9 @@ record PostgresColumn(PostgresType type, boolean anyShape, boolean generated, bo
         var findings = new ArrayList<Finding>();
         type.loss(settings).map(Finding::warning).ifPresent(findings::add);
         if (anyShape) {
-            findings.add(Finding.warning("an array loses its elements if it has several dimensions, and begins at 1 in a copy;"
-                    + " use jsonb, or add CHECK (array_ndims(COLUMN) = 1 AND array_lower(COLUMN, 1) = 1)"));
+            findings.add(Finding.warning(
+                    "an array loses its elements if it has several dimensions, and begins at 1 in a copy;"
+                            + " use jsonb, or add CHECK (array_ndims(COLUMN) = 1 AND array_lower(COLUMN, 1) = 1)"));
         }
         if (settings.readsChanges()) {
             lossInChanges(settings).map(Finding::warning).ifPresent(findings::add);
@@ -98,8 +114,10 @@ record PostgresColumn(PostgresType type, boolean anyShape, boolean generated, bo
                     + " make the primary key NOT DEFERRABLE");
         }
         return when(
-                fullIdentity != null && toastable
-                        && !settings.get("unavailable.value.placeholder", PLACEHOLDER).equals(PLACEHOLDER),
+                fullIdentity != null
+                        && toastable
+                        && !settings.get("unavailable.value.placeholder", PLACEHOLDER)
+                                .equals(PLACEHOLDER),
                 "sinks write the placeholder over a large value; remove unavailable.value.placeholder");
     }
 }

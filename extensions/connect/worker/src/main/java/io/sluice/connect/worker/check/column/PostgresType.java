@@ -31,7 +31,8 @@ record PostgresType(String declared, String base, int modifier, boolean array, b
             query_int ean13 isbn13 ismn ismn13 issn issn13 upc regclass regcollation regconfig regdictionary
             regnamespace regoper regoperator regproc regprocedure regrole regtype""");
 
-    private static final Set<String> ARRAYS_WITH_PLACEHOLDER = names("text varchar bpchar json jsonb bytea int4 int8 uuid");
+    private static final Set<String> ARRAYS_WITH_PLACEHOLDER =
+            names("text varchar bpchar json jsonb bytea int4 int8 uuid");
 
     /** Debezium has no field for arrays of these, so there is no value that an update could destroy. */
     private static final Set<String> ARRAYS_LEFT_OUT = names("xml money name point interval varbit refcursor");
@@ -57,7 +58,10 @@ record PostgresType(String declared, String base, int modifier, boolean array, b
         }
         return switch (base) {
             case "numeric" ->
-                settings.decimals().or(() -> Optional.of((losesZeros(settings) ? "trailing zeros are lost, and " : "") + "an array with NaN or infinity " + failure(settings) + "; avoid these, or use text[]"));
+                settings.decimals()
+                        .or(() -> Optional.of((losesZeros(settings) ? "trailing zeros are lost, and " : "")
+                                + "an array with NaN or infinity " + failure(settings)
+                                + "; avoid these, or use text[]"));
             case ENUM -> Optional.of("an array with a NULL " + failure(settings) + "; avoid it, or use text[]");
             default -> SourceSettings.unknown(declared);
         };
@@ -93,13 +97,16 @@ record PostgresType(String declared, String base, int modifier, boolean array, b
                         "months and days become hours, and long intervals are rounded; set interval.handling.mode=string");
             case "varbit" -> Optional.of("leading zeros are lost; use bit(n) or text");
             case "polygon" -> Optional.of("a last point that repeats the first is lost; use a closed path to keep it");
-            default -> base.equals(COMPOUND) || AS_TEXT.contains(base) ? asText(settings) : SourceSettings.unknown(declared);
+            default ->
+                base.equals(COMPOUND) || AS_TEXT.contains(base) ? asText(settings) : SourceSettings.unknown(declared);
         };
     }
 
     /** Amounts with a declared scale are in most tables. They are named only if a NaN would be lost silently. */
     private Optional<String> specialDecimals(SourceSettings settings) {
-        String special = losesZeros(settings) ? "trailing zeros are lost, and NaN, infinity or an unchanged large value " : "NaN ";
+        String special = losesZeros(settings)
+                ? "trailing zeros are lost, and NaN, infinity or an unchanged large value "
+                : "NaN ";
         return when(
                 settings.decimalMode().equals("precise") && (modifier < 0 || !stops(settings)),
                 special + failure(settings) + "; set decimal.handling.mode=string");

@@ -30,7 +30,8 @@ final class SourceSettings {
     }
 
     static Optional<String> unknown(String type) {
-        return Optional.of("values of the type " + type + " may not arrive, or stop the source; store them as text, or " + LEAVE_OUT);
+        return Optional.of("values of the type " + type + " may not arrive, or stop the source; store them as text, or "
+                + LEAVE_OUT);
     }
 
     /** In lower case, because Debezium ignores the case of its modes. */

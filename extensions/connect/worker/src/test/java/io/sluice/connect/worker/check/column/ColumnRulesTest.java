@@ -38,7 +38,8 @@ class ColumnRulesTest {
             float8     | 0 | value.converter=JsonConverter   | NaN
             """)
     void aLossInPostgresIsAWarning(String type, int dimensions, String settings, String words) {
-        assertThat(warnings(postgres(type, dimensions, null).findings(presetWith(settings)))).contains(words);
+        assertThat(warnings(postgres(type, dimensions, null).findings(presetWith(settings))))
+                .contains(words);
     }
 
     @Test
@@ -50,7 +51,9 @@ class ColumnRulesTest {
 
     @Test
     void aCursorIsRefused() {
-        assertThat(postgres("refcursor", 0, null).findings(presetWith(""))).singleElement().matches(Finding::refuses);
+        assertThat(postgres("refcursor", 0, null).findings(presetWith("")))
+                .singleElement()
+                .matches(Finding::refuses);
     }
 
     @Test
@@ -66,7 +69,8 @@ class ColumnRulesTest {
                 .singleElement()
                 .matches(finding -> finding.refuses() && finding.line().endsWith(FULL));
         assertThat(postgres("float4", 1, null).findings(presetWith(""))).isEmpty();
-        assertThat(postgres("float4", 1, FULL).findings(presetWith("snapshot.mode=initial_only"))).isEmpty();
+        assertThat(postgres("float4", 1, FULL).findings(presetWith("snapshot.mode=initial_only")))
+                .isEmpty();
         assertThat(postgres("text", 1, FULL).findings(presetWith(""))).isEmpty();
     }
 
@@ -87,15 +91,26 @@ class ColumnRulesTest {
     void aColumnThatIsLeftOutIsNotChecked() {
         SourceSettings settings = presetWith("column.exclude.list=public.t.a,.*\\.B");
 
-        assertThat(List.of("public.t.a", "public.t.ab", "public.t.b")).filteredOn(settings::includes).containsExactly("public.t.ab");
+        assertThat(List.of("public.t.a", "public.t.ab", "public.t.b"))
+                .filteredOn(settings::includes)
+                .containsExactly("public.t.ab");
     }
 
     private static String warnings(List<Finding> findings) {
-        return findings.stream().filter(finding -> !finding.refuses()).map(Finding::line).collect(joining("\n"));
+        return findings.stream()
+                .filter(finding -> !finding.refuses())
+                .map(Finding::line)
+                .collect(joining("\n"));
     }
 
     private static PostgresColumn postgres(String type, int dimensions, String fullIdentity) {
-        return new PostgresColumn(new PostgresType(type, type, 6, dimensions > 0, false), dimensions > 1, false, false, true, fullIdentity);
+        return new PostgresColumn(
+                new PostgresType(type, type, 6, dimensions > 0, false),
+                dimensions > 1,
+                false,
+                false,
+                true,
+                fullIdentity);
     }
 
     private static SourceSettings presetWith(String changes) {
