@@ -74,7 +74,7 @@ test('a running connector is a finding if it refuses records, or if its slot is 
   const connectors = [
     { name: 'fine', refused: 0, dropped: 0, slot: { state: 'ok', retainedBytes: 1 }, warnings: [] },
     { name: 'copy', refused: 2, dropped: 1, warnings: ['a column differs'] },
-    { name: 'shop', direction: 'source', warnings: ['an array may differ'], slot: { state: 'behind', retainedBytes: 1_024 } },
+    { name: 'shop', direction: 'source', warnings: ['may differ'], slot: { state: 'behind', retainedBytes: 1_024 } },
     { name: 'old', slot: { state: 'lost', retainedBytes: 0 } },
   ];
   assert.deepEqual(found({ connectors: { connectors, warnings: [] } }), [

@@ -13,7 +13,6 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Refused records are visible, and can be delivered again. Each case has a topic, a table and a sink of one name. */
@@ -144,7 +143,6 @@ abstract class RefusalCases {
     }
 
     @Test
-    @Tag("soak")
     void theChangesOfASourceCatchUpThroughAvro() {
         // Given a truncated row, a deleted row, and a large value that its last update has left out
         sql(

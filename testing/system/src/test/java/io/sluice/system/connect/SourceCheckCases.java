@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A source neither harms PostgreSQL nor misses a table unnoticed. */
@@ -102,7 +101,6 @@ abstract class SourceCheckCases {
     }
 
     @Test
-    @Tag("soak")
     void aSnapshotThatCannotSucceedFailsItsTaskWhoseSlotIsStillMeasured() {
         database("failing", "CREATE TABLE t (id int PRIMARY KEY); INSERT INTO t VALUES (0)");
 
@@ -133,7 +131,6 @@ abstract class SourceCheckCases {
     }
 
     @Test
-    @Tag("soak")
     void anAddedTableGetsOneSnapshotAlthoughTheWorkerIsKilled() {
         addTable("killed", () -> sluice.node.worker().orElseThrow().destroyForcibly());
     }

@@ -13,7 +13,6 @@ import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the jdbc sink does when tables change, collide or lack something. Most cases write the envelopes themselves. */
@@ -59,7 +58,6 @@ abstract class TableChangeCases extends JdbcSinkCases {
     }
 
     @Test
-    @Tag("soak")
     void aSourceSurvivesTruncateInACompactedTopic() throws Exception {
         String topic = "packed." + schema() + ".packed";
         sql("shop", "CREATE TABLE packed (id int PRIMARY KEY); INSERT INTO packed VALUES (1)");

@@ -8,6 +8,7 @@ import java.math.BigInteger;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -101,7 +102,7 @@ final class Documents {
     /** Whether the value has a time that is finer than the milliseconds of BSON's dates. */
     static boolean losesPrecision(Object value) {
         if (value instanceof Instant instant) {
-            return instant.getNano() % 1_000_000 != 0;
+            return !instant.equals(instant.truncatedTo(ChronoUnit.MILLIS));
         }
         Collection<?> parts = value instanceof Map<?, ?> fields
                 ? fields.values()

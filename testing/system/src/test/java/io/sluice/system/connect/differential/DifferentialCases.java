@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -66,7 +65,6 @@ abstract class DifferentialCases {
     }
 
     @Test
-    @Tag("soak")
     void everyHardValueArrivesOrIsAnnounced() throws IOException {
         List<String> failures = new Matrix(node, server).run();
 
