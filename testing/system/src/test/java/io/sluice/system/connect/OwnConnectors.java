@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -25,6 +26,7 @@ import org.awaitility.core.ConditionFactory;
 /** A node with Sluice's own connectors installed, and the clients that feed its sinks and read its topics. */
 final class OwnConnectors implements AutoCloseable {
     static final String PASSWORD = "s3cret of the tests";
+    private static final int POLLS_PER_LISTING = 10;
 
     final ConnectNode node;
     private final KafkaProducer<String, String> producer;
@@ -78,11 +80,14 @@ final class OwnConnectors implements AutoCloseable {
         producer.flush();
     }
 
-    /** A wait that ends as soon as a task has failed. */
+    /** A wait that ends soon after a task has failed. Listing all tasks at each poll would slow them down. */
     ConditionFactory awaiting() {
+        var polls = new AtomicInteger();
         Callable<Boolean> failed = () -> {
-            String states = node.get("/connect/connectors?expand=status").body();
-            assertThat(states).doesNotContain("\"FAILED\"");
+            if (polls.getAndIncrement() % POLLS_PER_LISTING == 0) {
+                String states = node.get("/connect/connectors?expand=status").body();
+                assertThat(states).doesNotContain("\"FAILED\"");
+            }
             return false;
         };
         return await().failFast(failed);

@@ -93,7 +93,7 @@ class PostgresSinkIT extends TableChangeCases {
         for (OwnConnectors cluster : List.of(sluice, other)) {
             cluster.createTopics("shared");
             cluster.send("shared", null, "{'n':1}");
-            cluster.create("shared", "--to", url("copy"), "--topics", "shared");
+            cluster.node.create("shared", shared().sink("copy", "shared"));
         }
 
         awaitRows("SELECT n FROM shared", "1", "1");
@@ -104,7 +104,7 @@ class PostgresSinkIT extends TableChangeCases {
         sql("copy", "CREATE TABLE renewed (n int)");
         other.createTopics("renewed");
         other.send("renewed", null, "{'n':1}", null, "{'n':2}");
-        other.create("renewed", "--to", url("copy"), "--topics", "renewed");
+        other.node.create("renewed", shared().sink("copy", "renewed"));
         awaitRows("SELECT n FROM renewed", "1", "2");
 
         // A worker that saw the topic missing would rebalance, and read its offsets again.
@@ -131,7 +131,7 @@ class PostgresSinkIT extends TableChangeCases {
                 CREATE FUNCTION typo() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN EXECUTE 'SELEKT'; END $$;
                 CREATE TRIGGER typo BEFORE INSERT ON broken FOR EACH ROW EXECUTE FUNCTION typo();""");
         other.createTopics("broken");
-        other.create("broken", "--to", url("copy"), "--topics", "broken");
+        other.node.create("broken", shared().sink("copy", "broken"));
 
         other.send("broken", null, "{'n':1}");
 
@@ -143,7 +143,7 @@ class PostgresSinkIT extends TableChangeCases {
         sql("copy", "CREATE TABLE again (n int)");
         sluice.createTopics("again");
         sluice.send("again", null, "{'n':1}");
-        sluice.create("again", "--to", url("copy"), "--topics", "again");
+        sluice.node.create("again", shared().sink("copy", "again"));
         awaitRows("SELECT n FROM again", "1");
 
         Command.Result reset = sluice.node.sluice("connect", "offsets", "again", "--reset", "--yes");

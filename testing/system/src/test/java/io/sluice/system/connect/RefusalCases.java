@@ -186,17 +186,7 @@ abstract class RefusalCases {
     private void startSink(String name, String columns, Map<String, String> more) {
         sql("CREATE TABLE " + name + " (" + columns + ")");
         sluice.createTopics(name);
-        Map<String, String> settings = new HashMap<>(Map.of(
-                "connector.class", "io.sluice.connectors.jdbc.JdbcSinkConnector",
-                "connection.url",
-                        "jdbc:postgresql://127.0.0.1:" + shared.postgres().port() + "/postgres",
-                "connection.user", "postgres",
-                "connection.password", OwnConnectors.PASSWORD,
-                "topics", name,
-                "errors.tolerance", "all",
-                "errors.deadletterqueue.topic.name", name + ".dead-letters",
-                "errors.deadletterqueue.topic.replication.factor", "-1",
-                "errors.deadletterqueue.context.headers.enable", "true"));
+        Map<String, String> settings = new HashMap<>(shared.sink("postgres", name));
         settings.putAll(more);
         node.create(name, settings);
     }

@@ -3,6 +3,7 @@ package io.sluice.system.connect;
 
 import io.sluice.system.clients.Postgres;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The node and the server of {@link PostgresSinkIT}, for the cases that are nested in it. A case deletes the connectors
@@ -19,5 +20,19 @@ record SharedPostgres(OwnConnectors sluice, Postgres postgres) {
     /** The address for {@code --from} and {@code --to}. */
     String url(String database) {
         return "postgres://postgres@127.0.0.1:" + postgres.port() + "/" + database;
+    }
+
+    /** The settings of a sink with dead letters. Sending them over REST saves the start of a command. */
+    Map<String, String> sink(String database, String topic) {
+        return Map.of(
+                "connector.class", "io.sluice.connectors.jdbc.JdbcSinkConnector",
+                "connection.url", "jdbc:postgresql://127.0.0.1:" + postgres.port() + "/" + database,
+                "connection.user", "postgres",
+                "connection.password", OwnConnectors.PASSWORD,
+                "topics", topic,
+                "errors.tolerance", "all",
+                "errors.deadletterqueue.topic.name", topic + ".dead-letters",
+                "errors.deadletterqueue.topic.replication.factor", "-1",
+                "errors.deadletterqueue.context.headers.enable", "true");
     }
 }
