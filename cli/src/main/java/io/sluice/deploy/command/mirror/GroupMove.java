@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
@@ -25,10 +26,12 @@ record GroupMove(String group, Map<TopicPartition, OffsetAndMetadata> offsets, b
         Map<TopicPartition, Log> copies =
                 here.logs(Topic.partitionsOf(survey.copies().values()));
         Map<String, Map<TopicPartition, Checkpoint>> checkpoints = new Checkpoints(survey.mirror(), here).newest();
+        // A changed record must not pass for one that compaction has removed, or the group would skip it.
+        Set<String> altered = new Integrity(survey).altered();
         Function<TopicPartition, OffsetTranslation> translations = partition -> new OffsetTranslation(
                 new RecordSearch(
                         originals.get(partition), copies.get(survey.mirror().copyOf(partition))),
-                survey.topics().get(partition.topic()).compacts(),
+                survey.topics().get(partition.topic()).compacts() && !altered.contains(partition.topic()),
                 survey.progress().get(partition).lastCopied());
         Map<Position, OffsetTranslation.Result> exact = new HashMap<>();
         return survey.groups().keySet().stream()

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 
 /** Tells whether the copies hold what the mirror's positions claim. Waiting cures nothing that it finds. */
@@ -61,6 +62,14 @@ record Integrity(Survey survey) {
             }
         });
         return topics;
+    }
+
+    /** The topics whose copies may differ on purpose, so that nothing tells whether they are complete. */
+    Set<String> altered() {
+        return survey.positions().entrySet().stream()
+                .filter(position -> position.getValue().isAltered())
+                .map(position -> position.getKey().topic())
+                .collect(Collectors.toSet());
     }
 
     /** Neither cluster has these records, so they are no reason to stay with the source. */

@@ -29,14 +29,16 @@ public final class MirrorCommand {
         Table table = new Table("MIRROR", "FROM", "KIND", "STATE", "ERROR");
         MirrorConnectors.states(client).forEach((name, state) -> {
             Optional<Mirror> mirror = new MirrorConnectors(client, name).find();
+            boolean isDamaged = !state.damage().isEmpty();
             Map<String, Object> fields = ordered(
                     "name", name,
                     "from", mirror.map(Mirror::from).orElse(null),
                     "kind", mirror.map(found -> found.kind().word()).orElse(null),
-                    "state", state.word(),
-                    "error", state.error());
+                    "state", isDamaged && state.isRunning() ? "damaged" : state.word(),
+                    "error", isDamaged && state.error() == null ? state.damage().get(0) : state.error());
             json.add(fields);
             table.row(fields.values().toArray());
+            fields.put("damage", state.damage());
         });
         output.print(json, table, "no mirrors");
     }

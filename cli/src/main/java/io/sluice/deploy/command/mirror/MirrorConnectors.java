@@ -25,8 +25,9 @@ record MirrorConnectors(ConnectClient client, String name) {
      * Of both connectors together.
      *
      * @param error null unless it has failed
+     * @param damage what the worker has found last, which may be ten seconds old
      */
-    record State(String word, String error) {
+    record State(String word, String error, List<String> damage) {
         boolean isRunning() {
             return word.equals("running");
         }
@@ -47,10 +48,14 @@ record MirrorConnectors(ConnectClient client, String name) {
     }
 
     private static State state(List<JsonNode> connectors) {
+        List<String> damage = connectors.stream()
+                .flatMap(connector -> connector.path("warnings").valueStream())
+                .map(JsonNode::asText)
+                .toList();
         List<String> states = new ArrayList<>();
         for (JsonNode connector : connectors) {
             if (connector.path("state").asText().equals("FAILED")) {
-                return new State("failed", connector.path("error").asText(null));
+                return new State("failed", connector.path("error").asText(null), damage);
             }
             states.add(connector.path("state").asText());
             connector
@@ -61,7 +66,7 @@ record MirrorConnectors(ConnectClient client, String name) {
                 .filter(state -> !state.equals("RUNNING"))
                 .findFirst()
                 .orElse(connectors.size() < 2 ? "incomplete" : "running");
-        return new State(word.toLowerCase(Locale.ROOT), null);
+        return new State(word.toLowerCase(Locale.ROOT), null, damage);
     }
 
     /** Fails if there is no such mirror. */
@@ -96,8 +101,8 @@ record MirrorConnectors(ConnectClient client, String name) {
         return client.find(offsets()).isPresent();
     }
 
-    /** Whether the user has added transformations, so that the copies need not equal their sources. */
-    boolean transforms() {
+    /** Older workers do not note transformations in the positions. */
+    private boolean transforms() {
         return !client.get(records() + "/config").path("transforms").asText().isBlank();
     }
 
@@ -158,7 +163,7 @@ record MirrorConnectors(ConnectClient client, String name) {
     void awaitRunning(boolean hasTopics, boolean isNew) {
         State[] last = {null};
         boolean isSettled = client.await(() -> {
-            last[0] = states(client).getOrDefault(name, new State("unassigned", null));
+            last[0] = states(client).getOrDefault(name, new State("unassigned", null, List.of()));
             return last[0].isRunning()
                     ? !hasTopics || !status(records()).path("tasks").isEmpty()
                     : isNew && last[0].error() != null;

@@ -21,13 +21,15 @@ record SpotCheck(Survey survey, Cluster source, Cluster here) {
 
     /** The partitions of the source whose copies lack such a record. */
     Set<TopicPartition> cut() {
-        Set<String> damaged = new Integrity(survey).damaged();
+        var integrity = new Integrity(survey);
+        Set<String> skipped = new HashSet<>(integrity.damaged());
+        skipped.addAll(integrity.altered());
         Map<TopicPartition, Long> copyStarts =
                 here.starts(Topic.partitionsOf(survey.copies().values()));
         Map<TopicPartition, Long> firsts = new HashMap<>();
         Map<TopicPartition, Long> lasts = new HashMap<>();
         survey.progress().forEach((partition, progress) -> {
-            if (progress.lastCopied() >= progress.start() && !damaged.contains(partition.topic())) {
+            if (progress.lastCopied() >= progress.start() && !skipped.contains(partition.topic())) {
                 lasts.put(partition, progress.lastCopied());
                 if (copyStarts.get(survey.mirror().copyOf(partition)) > 0) {
                     firsts.put(partition, progress.start());

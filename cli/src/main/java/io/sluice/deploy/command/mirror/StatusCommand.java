@@ -64,9 +64,11 @@ final class StatusCommand implements Callable<Integer> {
                 return state.isRunning() && faults.isEmpty() ? 0 : CommandFailure.FAILED;
             }
             List<String> unmet = check.unmet(survey, surveys, source, here, output);
-            json.putAll(ordered("safe", unmet.isEmpty(), "missing", unmet));
+            boolean isSafe = unmet.isEmpty() && check.unchecked(survey).isEmpty();
+            json.putAll(ordered("safe", isSafe, "missing", unmet));
             output.printedJson(json);
-            output.say(unmet.isEmpty() ? "safe to switch" : "not ready:");
+            String ready = isSafe ? "safe to switch" : "ready, but not all records were checked";
+            output.say(unmet.isEmpty() ? ready : "not ready:");
             unmet.forEach(line -> output.say("  " + line));
             return unmet.isEmpty() ? 0 : CommandFailure.FAILED;
         }

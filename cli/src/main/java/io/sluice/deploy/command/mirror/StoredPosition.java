@@ -12,7 +12,7 @@ import com.fasterxml.jackson.databind.JsonNode;
  * @param isIdentified whether all copied records are known to be from the topic with {@code sourceId}
  * @param isRewound whether the source's offsets have gone back
  * @param missed how many offsets the source has deleted before the mirror read them
- * @param isTransformed whether the mirror has transformations, which may send the records to another topic
+ * @param isAltered whether settings may have changed records, left them out or sent them to another topic
  */
 record StoredPosition(
         long lastCopied,
@@ -21,8 +21,8 @@ record StoredPosition(
         boolean isIdentified,
         boolean isRewound,
         long missed,
-        boolean isTransformed) {
-    static StoredPosition of(JsonNode offset, boolean isTransformed) {
+        boolean isAltered) {
+    static StoredPosition of(JsonNode offset, boolean transforms) {
         return new StoredPosition(
                 offset.path("offset").asLong(-1),
                 offset.path("sourceId").asText(null),
@@ -30,7 +30,7 @@ record StoredPosition(
                 offset.has("sourceId") && !offset.path("unidentified").asBoolean(),
                 offset.path("rewound").asBoolean(),
                 offset.path("missed").asLong(),
-                isTransformed);
+                transforms || offset.path("altered").asBoolean());
     }
 
     boolean isOfDeletedSource(Topic source) {
@@ -42,7 +42,7 @@ record StoredPosition(
     /** @param copy null if there is none */
     boolean isOfDeletedCopy(Topic copy, long copyEnd) {
         return copy == null
-                || (lastCopied >= 0 && copyEnd == 0 && !isTransformed)
+                || (lastCopied >= 0 && copyEnd == 0 && !isAltered)
                 || (copyId != null && !copyId.equals(copy.id().toString()));
     }
 }

@@ -72,7 +72,7 @@ record Survey(
                 here.activeGroups(),
                 acls,
                 acls.source().isEmpty() ? Set.of() : here.users());
-        return connectors.transforms() ? survey : survey.with(new SpotCheck(survey, source, here).cut());
+        return survey.with(new SpotCheck(survey, source, here).cut());
     }
 
     private Survey with(Set<TopicPartition> found) {

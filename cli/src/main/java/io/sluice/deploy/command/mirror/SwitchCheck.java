@@ -41,6 +41,16 @@ final class SwitchCheck {
             description = "Do not compare topics that were copied without their ids: none was created again.")
     private boolean trustsNames;
 
+    @Option(
+            names = "--trust-settings",
+            description = "Accept copies that cannot be checked, because settings such as transforms may alter them.")
+    private boolean trustsSettings;
+
+    /** The topics that the check cannot vouch for. */
+    Set<String> unchecked(Survey survey) {
+        return verifies ? Set.of() : new Integrity(survey).altered();
+    }
+
     boolean verifies() {
         return verifies;
     }
@@ -59,6 +69,11 @@ final class SwitchCheck {
             notes.add("Copied without topic ids: " + Conditions.some(unidentified)
                     + ". Only --verify can tell whether they were created again.");
         }
+        Set<String> unchecked = unchecked(survey);
+        if (!unchecked.isEmpty() && (trustsSettings || !isChecked)) {
+            notes.add("Not checked for lost records, because the mirror's settings may alter them: "
+                    + Conditions.some(unchecked) + ".");
+        }
         return notes;
     }
 
@@ -67,7 +82,13 @@ final class SwitchCheck {
         if (quietSeconds < 0) {
             throw CommandFailure.usage("--quiet-for: must be at least 0");
         }
-        List<String> unmet = Conditions.unmet(survey, ignored());
+        List<String> unmet = new ArrayList<>(Conditions.unmet(survey, ignored()));
+        Set<String> unchecked = unchecked(survey);
+        if (!unchecked.isEmpty() && !trustsSettings) {
+            unmet.add("topics that transforms, auto.offset.reset or isolation.level may have altered: "
+                    + Conditions.some(unchecked)
+                    + "; compare them with --verify, or check them yourself and add --trust-settings");
+        }
         if (!unmet.isEmpty()) {
             return unmet;
         }

@@ -20,12 +20,14 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
 /** Collects refusals, slots and warnings, and publishes them as metrics. Thread-safe. */
 public final class ConnectorHealth {
     private static final long INTERVAL_MS = 5_000;
 
     private final EngineProxy worker;
+    private final Supplier<ArrayNode> mirrors;
     private final InstantSource clock;
     private final long slotLimitBytes;
     private final DeadLetterTopics deadLetters;
@@ -36,8 +38,9 @@ public final class ConnectorHealth {
     private final GaugeFamily slots;
     private volatile long dueMs = Long.MIN_VALUE;
 
-    public ConnectorHealth(Node node, EngineProxy worker, ServiceContext context) {
+    public ConnectorHealth(Node node, EngineProxy worker, Supplier<ArrayNode> mirrors, ServiceContext context) {
         this.worker = worker;
+        this.mirrors = mirrors;
         this.clock = context.steadyClock();
         this.slotLimitBytes = node.settings().longValue(Slot.LIMIT);
         this.deadLetters = new DeadLetterTopics(node, context);
@@ -61,7 +64,7 @@ public final class ConnectorHealth {
      * </pre>
      */
     public CompletionStage<ArrayNode> ofWorker() {
-        return ask("/sluice/sources").thenCombine(ask("/sluice/task-warnings"), ArrayNode::addAll);
+        return ask("/sluice/sources").thenCombine(ask("/sluice/task-warnings"), ArrayNode::addAll).thenApply(reports -> reports.addAll(mirrors.get()));
     }
 
     /** Updates the metrics if that is due. Does not block. */

@@ -4,6 +4,10 @@ package io.sluice.connect.service;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import akka.http.javadsl.model.HttpRequest;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
 import io.sluice.cluster.security.EngineResources;
@@ -16,8 +20,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The age of the oldest record that each mirror has not copied. The worker that has a mirror's connector measures it,
- * because only a worker can log in to the source. Thread-safe.
+ * The age of the oldest record that each mirror has not copied, and its damaged copies. The worker that has a mirror's
+ * connector measures them, because only a worker can log in to the source. Thread-safe.
  */
 public final class MirrorAges {
     private static final long INTERVAL_MS = 10_000;
@@ -28,6 +32,7 @@ public final class MirrorAges {
         volatile long dueMs = Long.MIN_VALUE;
         volatile boolean isHere;
         volatile double ageMs = Double.NaN;
+        volatile ArrayNode damage = JsonNodeFactory.instance.arrayNode();
 
         Measurement(String mirror) {
             this.mirror = mirror;
@@ -61,6 +66,14 @@ public final class MirrorAges {
         return ages;
     }
 
+    /** In the form of a worker's reports about its tasks. */
+    public ArrayNode damages() {
+        ArrayNode reports = JsonNodeFactory.instance.arrayNode();
+        byConnector.forEach((connector, measurement) ->
+                reports.addObject().put("connector", connector).set("warnings", measurement.damage));
+        return reports;
+    }
+
     /** Starts the measurements that are due. Does not block. */
     public synchronized void check(Map<String, StoredConnector> connectors) {
         byConnector.keySet().retainAll(connectors.keySet());
@@ -87,9 +100,15 @@ public final class MirrorAges {
                 .whenComplete((answer, failure) -> {
                     // A worker that is down may be the mirror's, so its node publishes NaN instead of nothing.
                     measurement.isHere = failure != null || answer.status() != 204;
-                    measurement.ageMs = failure == null && answer.status() == 200
-                            ? answer.body().asDouble()
-                            : Double.NaN;
+                    JsonNode report =
+                            failure == null && answer.status() == 200 ? answer.body() : MissingNode.getInstance();
+                    measurement.ageMs = report.path("ageMs").asDouble(Double.NaN);
+                    // A source that does not answer repairs no copy, so the last finding stays.
+                    if (report.path("damage") instanceof ArrayNode damage) {
+                        measurement.damage = damage;
+                    } else if (!measurement.isHere) {
+                        measurement.damage = JsonNodeFactory.instance.arrayNode();
+                    }
                     measurement.dueMs = clock.millis() + (measurement.isHere ? INTERVAL_MS : 0);
                 });
     }

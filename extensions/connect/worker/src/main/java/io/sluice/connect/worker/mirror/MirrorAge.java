@@ -13,8 +13,10 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.KafkaException;
@@ -29,56 +31,84 @@ import org.apache.kafka.connect.storage.CloseableOffsetStorageReader;
 import org.slf4j.LoggerFactory;
 
 /**
- * {@code GET /sluice/mirror-age?connector=NAME}: the age in milliseconds of the oldest record that a mirror has not
- * copied, or 204 if another worker has the connector. MirrorMaker's own metrics cover only records that it has read, so
- * they show nothing while it is stuck.
+ * {@code GET /sluice/mirror-age?connector=NAME}: the age of the oldest record that a mirror has not copied and its
+ * damaged copies, or 204 if another worker has the connector. MirrorMaker's own metrics cover only records that it has
+ * read, so they show nothing while it is stuck.
  */
 @Path("/sluice/mirror-age")
 @Produces(MediaType.APPLICATION_JSON)
 public final class MirrorAge {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
+    /**
+     * A member is null if it is unknown.
+     *
+     * @param damage one line for each damaged copy
+     */
+    public record Report(Long ageMs, List<String> damage) {}
+
     @GET
-    public Response get(@Context Herder herder, @QueryParam("connector") String connector) {
+    public Response get(@Context Herder herder, @QueryParam("connector") String connector) throws InterruptedException {
         LocalConnectors local = (LocalConnectors) herder;
-        try {
-            return local.settingsOf(connector)
-                    .map(settings -> Response.ok(measure(settings, local.offsetsOf(connector))))
-                    .orElseGet(Response::noContent)
-                    .build();
+        Optional<Map<String, String>> settings = local.settingsOf(connector);
+        return settings.isEmpty()
+                ? Response.noContent().build()
+                : Response.ok(measure(new MirrorSourceConfig(settings.get()), local.offsetsOf(connector)))
+                        .build();
+    }
+
+    private static Report measure(MirrorSourceConfig config, CloseableOffsetStorageReader offsets)
+            throws InterruptedException {
+        String alias = config.getString("source.cluster.alias");
+        List<String> damage = null;
+        try (Consumer<byte[], byte[]> source = consumer(config);
+                Clusters clusters = new Clusters(config)) {
+            List<TopicPartition> partitions = partitions(config, source);
+            Map<TopicPartition, Map<String, Object>> positions = positions(alias, partitions, offsets);
+            damage = clusters.ids(partitions)
+                    .map(ids -> new DamagedCopies(alias, ids, source.endOffsets(partitions)).lines(positions))
+                    .orElse(null);
+            Map<TopicPartition, Long> next = new HashMap<>();
+            partitions.forEach(partition -> next.put(partition, 0L));
+            positions.forEach(
+                    (partition, copied) -> next.put(partition, ((Number) copied.get("offset")).longValue() + 1));
+            return new Report(UncopiedRecords.ageMs(source, next, InstantSource.system(), TIMEOUT), damage);
         } catch (KafkaException e) {
-            LoggerFactory.getLogger(MirrorAge.class).info("The age of {} is unknown: {}", connector, e.toString());
-            return Response.status(Response.Status.BAD_GATEWAY).entity(Map.of()).build();
+            LoggerFactory.getLogger(MirrorAge.class).info("The age of {} is unknown: {}", alias, e.toString());
+            return new Report(null, damage);
         }
     }
 
-    private static long measure(Map<String, String> settings, CloseableOffsetStorageReader offsets) {
-        MirrorSourceConfig config = new MirrorSourceConfig(settings);
+    private static List<TopicPartition> partitions(MirrorSourceConfig config, Consumer<?, ?> source) {
         ReplicationPolicy names = config.getConfiguredInstance("replication.policy.class", ReplicationPolicy.class);
-        String alias = config.getString("source.cluster.alias");
-        try (TopicFilter filter = config.getConfiguredInstance("topic.filter.class", TopicFilter.class);
-                Consumer<byte[], byte[]> source = consumer(config)) {
-            List<Map<String, Object>> partitions = source.listTopics(TIMEOUT).entrySet().stream()
+        try (TopicFilter filter = config.getConfiguredInstance("topic.filter.class", TopicFilter.class)) {
+            return source.listTopics().entrySet().stream()
                     .filter(topic ->
                             !names.isInternalTopic(topic.getKey()) && filter.shouldReplicateTopic(topic.getKey()))
                     .flatMap(topic -> topic.getValue().stream())
-                    .map(partition -> Position.key(alias, partition.topic(), partition.partition()))
+                    .map(partition -> new TopicPartition(partition.topic(), partition.partition()))
                     .toList();
-            Map<TopicPartition, Long> next = new HashMap<>();
-            // The read waits for open transactions. Closing the reader cancels it.
-            CompletableFuture.delayedExecutor(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-                    .execute(offsets::close);
-            offsets.offsets(partitions)
-                    .forEach((key, copied) -> next.put(
-                            MirrorUtils.unwrapPartition(key),
-                            copied == null ? 0 : ((Number) copied.get("offset")).longValue() + 1));
-            return UncopiedRecords.ageMs(source, next, InstantSource.system(), TIMEOUT);
         }
+    }
+
+    /** Of the partitions from which a record is copied. */
+    private static Map<TopicPartition, Map<String, Object>> positions(
+            String alias, List<TopicPartition> partitions, CloseableOffsetStorageReader offsets) {
+        // The read waits for open transactions. Closing the reader cancels it.
+        CompletableFuture.delayedExecutor(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                .execute(offsets::close);
+        List<Map<String, Object>> keys = partitions.stream()
+                .map(partition -> Position.key(alias, partition.topic(), partition.partition()))
+                .toList();
+        return offsets.offsets(keys).entrySet().stream()
+                .filter(stored -> stored.getValue() != null)
+                .collect(Collectors.toMap(stored -> MirrorUtils.unwrapPartition(stored.getKey()), Map.Entry::getValue));
     }
 
     private static Consumer<byte[], byte[]> consumer(MirrorSourceConfig config) {
         Map<String, Object> settings = config.originalsWithPrefix("source.cluster.");
         settings.putAll(config.originalsWithPrefix("source.consumer."));
+        settings.putIfAbsent("default.api.timeout.ms", (int) TIMEOUT.toMillis());
         settings.put("enable.auto.commit", false);
         settings.put("auto.offset.reset", "earliest");
         // One record of each partition is enough.

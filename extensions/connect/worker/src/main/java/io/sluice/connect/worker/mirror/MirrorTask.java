@@ -149,7 +149,7 @@ public final class MirrorTask extends SourceTask {
         Set<String> replaced = new HashSet<>();
         for (Map<String, Object> key : keys) {
             TopicPartition partition = MirrorUtils.unwrapPartition(key);
-            var position = new Position(stored.get(key), ids.get(partition.topic()));
+            var position = new Position(stored.get(key), ids.get(partition.topic())).copiedWith(settings);
             positions.put(partition, position);
             if (position.isOfDeletedTopic() && replaced.add(partition.topic())) {
                 LOG.warn(

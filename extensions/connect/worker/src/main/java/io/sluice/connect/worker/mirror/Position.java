@@ -14,6 +14,7 @@ import java.util.Map;
  * copyId        the id of the copy
  * unidentified  true if some records were copied without the source's id
  * rewound       true if the source's offsets have gone back
+ * altered       true if some records were copied with settings that can change them or leave them out
  * missed        how many offsets the source has deleted before they were read
  * </pre>
  */
@@ -21,6 +22,7 @@ final class Position {
     private static final String OFFSET = "offset";
     private static final String SOURCE_ID = "sourceId";
     private static final String COPY_ID = "copyId";
+    private static final String REWOUND = "rewound";
     private static final String MISSED = "missed";
 
     private final Map<String, Object> members;
@@ -59,6 +61,21 @@ final class Position {
                 || (ids.hasSource() && !ids.source().toString().equals(members.get(SOURCE_ID)));
     }
 
+    /** Whether the source, which ends at this offset, has lost records after they were copied. */
+    boolean isOfCutSource(long end) {
+        return next() > end || members.containsKey(REWOUND);
+    }
+
+    /** The copy keeps what such settings have done after they are removed, so the position remembers them. */
+    Position copiedWith(Map<String, String> settings) {
+        if (!settings.getOrDefault("transforms", "").isBlank()
+                || overrides(settings, "auto.offset.reset", "earliest")
+                || overrides(settings, "isolation.level", "read_committed")) {
+            members.put("altered", true);
+        }
+        return this;
+    }
+
     /** Whether a record with this offset comes after records that are copied. */
     boolean isContinuedBy(long offset) {
         return next() > 0 && offset >= next();
@@ -80,10 +97,16 @@ final class Position {
     /** Returns what to store with the last of these records. */
     Map<String, Object> advance(long first, long last) {
         if (first < next()) {
-            members.put("rewound", true);
+            members.put(REWOUND, true);
         }
         members.put(OFFSET, last);
         return new HashMap<>(members);
+    }
+
+    private static boolean overrides(Map<String, String> settings, String ofConsumer, String usual) {
+        String shared = settings.getOrDefault("consumer." + ofConsumer, usual);
+        String value = settings.getOrDefault("source.consumer." + ofConsumer, shared);
+        return !value.strip().equalsIgnoreCase(usual);
     }
 
     private long next() {

@@ -6,10 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.connect.mirror.MirrorUtils;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PositionTest {
     private static final Uuid OTHER = new Uuid(9, 9);
@@ -66,6 +69,40 @@ class PositionTest {
         assertThat(position.advance(11, 19)).doesNotContainKey("missed");
         assertThat(position.hasUnusualGapBefore(21)).isFalse();
         assertThat(position.hasUnusualGapBefore(22)).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "transforms, mask, true",
+        "transforms, '', false",
+        "consumer.auto.offset.reset, latest, true",
+        "source.consumer.isolation.level, read_uncommitted, true",
+        "source.consumer.isolation.level, read_committed, false"
+    })
+    void aSettingThatAltersTheCopyIsRememberedAfterItIsRemoved(String name, String value, boolean alters) {
+        var before = new Position(stored, IDS).copiedWith(Map.of(name, value)).advance(10, 10);
+
+        var after = new Position(before, IDS).copiedWith(Map.of()).advance(11, 11);
+
+        assertThat(after.containsKey("altered")).isEqualTo(alters);
+    }
+
+    @Test
+    void idsAndOffsetsShowADamagedCopy() {
+        var rewound = new Position(stored, IDS).advance(3, 9);
+
+        assertThat(damage(stored, Map.of("t", IDS), 10)).isEmpty();
+        assertThat(damage(stored, Map.of("t", IDS), 9)).contains("that the source has lost");
+        assertThat(damage(rewound, Map.of("t", IDS), 10)).contains("that the source has lost");
+        assertThat(damage(stored, Map.of("t", new TopicIds(OTHER, IDS.copy())), 10))
+                .contains("created again");
+        assertThat(damage(stored, Map.of(), 10)).contains("was deleted");
+    }
+
+    private static String damage(Map<String, Object> position, Map<String, TopicIds> ids, long end) {
+        var partition = new TopicPartition("t", 0);
+        return String.join(
+                "\n", new DamagedCopies("east", ids, Map.of(partition, end)).lines(Map.of(partition, position)));
     }
 
     @Test
