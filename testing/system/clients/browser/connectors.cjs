@@ -231,10 +231,12 @@ const STEPS = {
   async 'errors of an empty form tell what is required, and the slot follows the name until it is changed'() {
     const setting = (/** @type {string} */ name, /** @type {string[]} */ errors) => ({ definition: { name, type: 'STRING', required: false }, value: { name, errors, recommended_values: [] } });
     const configs = [setting('name', ['Missing']), setting('database.sslmode', []), setting('database.hostname', ['A value is required'])];
-    await altering('connect/connector-plugins', (json) => json.push({ class: POSTGRES, type: 'source' }));
+    const jdbc = { class: 'io.sluice.connectors.jdbc.JdbcSinkConnector', type: 'sink' };
+    await altering('connect/connector-plugins', (json) => json.push({ class: POSTGRES, type: 'source' }, jdbc));
     await page.route('**/validate', (/** @type {any} */ route) => route.fulfill({ json: { configs } }));
     await press('New connector');
     await page.getByLabel('Plugin').selectOption(POSTGRES);
+    assert.strictEqual(await page.locator('option[value="io.confluent.connect.jdbc.JdbcSinkConnector"]').count(), 1);
     await shows(page.locator('.setting:has([aria-required]) label'), ['name', 'database.hostname']);
     await input('publication.name').fill('mine');
     await input('name').fill('Web-shop');

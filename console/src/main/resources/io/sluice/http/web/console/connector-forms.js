@@ -14,6 +14,12 @@ import { samples } from './samples.js';
 
 /** Every worker has these, and `sluice mirror` sets them up. */
 const MIRROR_MAKER = 'org.apache.kafka.connect.mirror.';
+/** The worker gives these names to Sluice's sinks, unless a plugin has them. They select Confluent's defaults. */
+const ALIASES = new Map([
+  ['io.sluice.connectors.jdbc.JdbcSinkConnector', 'io.confluent.connect.jdbc.JdbcSinkConnector'],
+  ['io.sluice.connectors.elasticsearch.ElasticsearchSinkConnector',
+    'io.confluent.connect.elasticsearch.ElasticsearchSinkConnector'],
+]);
 
 /**
  * A form that lets the plugin check the settings, and saves them if it finds no error.
@@ -90,6 +96,10 @@ export function newConnector() {
       const classes = new Set(plugins.filter((each) => each.type === type && !each.class.startsWith(MIRROR_MAKER)).map((each) => each.class));
       if (classes.size) plugin.append(h('optgroup', { label }, [...classes].map((value) => h('option', { value }, pluginName(value)))));
     }
+    const loaded = plugins.map((each) => each.class);
+    const aliases = [...ALIASES].filter(([own, alias]) => loaded.includes(own) && !loaded.includes(alias))
+      .map(([, value]) => h('option', { value }, value));
+    if (aliases.length) plugin.append(h('optgroup', { label: 'Sinks with the defaults of Confluent\'s' }, aliases));
     none.hidden = plugin.options.length > 1;
     choice.hidden = !none.hidden;
   }

@@ -22,7 +22,10 @@ public abstract class BatchSinkConnector extends SinkConnector {
 
     @Override
     public final Config validate(Map<String, String> values) {
-        return Settings.validate(config(), values, this::check);
+        return Settings.validate(config(), values, settings -> {
+            check(settings);
+            UnknownSettings.refuse(settings, config().names());
+        });
     }
 
     @Override

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -114,6 +115,28 @@ abstract class ConnectorFileCases {
         assertThat(created.at("/config/connector.class").asText()).isEqualTo(JDBC);
         assertThat(created.at("/config/connection.password").asText()).startsWith("${sluice:");
         await().until(() -> postgres.sql("postgres", "SELECT n FROM aliased").equals(List.of("1")));
+    }
+
+    @Test
+    void underConfluentsNameOnlyUnknownSettingsAreRefused() {
+        Map<String, String> settings = new HashMap<>(Map.of("name", "unknown", "connector.class", JDBC, "topics", "t"));
+        settings.put("connection.url", "jdbc:postgresql://127.0.0.1:" + postgres.port() + "/postgres");
+        settings.put("connection.password", OwnConnectors.PASSWORD);
+        String others = """
+                connection.user=postgres connection.loginTimeout=60 connection.attempts=3 connection.backoff.ms=1
+                dialect.name= insert.mode=insert batch.size=3000 delete.enabled=false table.types=TABLE pk.mode=none
+                pk.fields= fields.whitelist= table.name.format=t db.timezone=UTC auto.create=false auto.evolve=false
+                quote.sql.identifiers=ALWAYS max.retries=10 retry.backoff.ms=3000 mssql.use.merge.holdlock=true
+                tasks.max=1 _comment=text fields.blacklist=secret pk.field=id""";
+        for (String setting : others.split("\\s", -1)) {
+            String[] parts = setting.split("=", 2);
+            settings.put(parts[0], parts[1]);
+        }
+
+        JsonNode result = node.send("PUT", "/connect/connector-plugins/" + JDBC + "/config/validate", settings)
+                .ok();
+
+        assertThat(result.findValues("errors").toString()).contains("Remove fields.blacklist, pk.field, which");
     }
 
     @Test

@@ -36,7 +36,9 @@ record Connectors(NodeConnect connect, Map<String, String> refusals) {
         }
         ObjectNode body = Json.MAPPER.createObjectNode().put("name", name);
         create.settings().forEach(body.putObject("config")::put);
+        List<String> found = warningsOf(body.withObjectProperty("config").deepCopy().put("name", name));
         JsonNode created = connect.call("POST", CONNECTORS, body);
+        found.forEach(warnings);
         String direction = created.path("type").asText();
         if (direction.equals(create.isSource() ? "sink" : "source")) {
             warnings.accept("The connector " + name + " is a " + direction + ", as its class says");
@@ -47,6 +49,21 @@ record Connectors(NodeConnect connect, Map<String, String> refusals) {
                 .put("class", created.at("/config/connector.class").asText())
                 .put("direction", direction);
         return result;
+    }
+
+    /** Only a validation tells which columns will differ. Its errors are left to the request that creates. */
+    private List<String> warningsOf(ObjectNode settings) {
+        String type = settings.path("connector.class").asText().strip();
+        if (type.isEmpty()) {
+            return List.of();
+        }
+        return connect.call("PUT", "/connect/connector-plugins/" + segment(type) + "/config/validate", settings)
+                .path("configs")
+                .valueStream()
+                .filter(config -> config.at("/value/name").asText().equals("sluice.check"))
+                .flatMap(config -> config.at("/value/recommended_values").valueStream())
+                .map(JsonNode::asText)
+                .toList();
     }
 
     ObjectNode drop(DropConnector drop) {
@@ -133,6 +150,10 @@ record Connectors(NodeConnect connect, Map<String, String> refusals) {
     }
 
     private static String path(String name) {
-        return CONNECTORS + "/" + URLEncoder.encode(name, UTF_8).replace("+", "%20");
+        return CONNECTORS + "/" + segment(name);
+    }
+
+    private static String segment(String text) {
+        return URLEncoder.encode(text, UTF_8).replace("+", "%20");
     }
 }
