@@ -13,7 +13,7 @@ import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 
-/** A migration in which each topic has another accident. They share one mirror, because each command starts a JVM. */
+/** A migration in which each topic has another accident. They share one mirror, which takes seconds to start. */
 record DamagedMirror(String from, MirrorPeer source, ConnectNode node, MirrorPeer target) {
     private static final String CONNECTOR = "/connect/connectors/damaged.records";
     private static final List<String> DAMAGED = List.of("d-longer", "d-shorter", "d-replaced", "d-cut");
@@ -46,6 +46,11 @@ record DamagedMirror(String from, MirrorPeer source, ConnectNode node, MirrorPee
         assertThat(target.read("d-longer")).hasSize(10);
         assertThat(target.read("d-shorter")).hasSize(10);
         assertThat(target.read("d-replaced")).isEmpty();
+        await().untilAsserted(() -> assertThat(warnings())
+                .contains("d-longer", "d-shorter", "d-replaced")
+                .doesNotContain("d-expired"));
+        assertThat(LoadedCli.run(ConnectNode.command("mirror", "list", "--bootstrap", node.bootstrap())))
+                .anyMatch(line -> line.matches("damaged .* migrate +(damaged|unassigned) +The .* d-.*"));
     }
 
     void repairAndFinish() throws Exception {
@@ -61,10 +66,8 @@ record DamagedMirror(String from, MirrorPeer source, ConnectNode node, MirrorPee
     }
 
     private List<String> create() {
-        return mirror("create", "--migrate", "--from", from, "--topics", "d-.*")
-                .with("refresh.topics.interval.seconds=1", "consumer.poll.timeout.ms=100")
-                .with("emit.checkpoints.interval.seconds=1")
-                .run("");
+        return LoadedCli.run(mirror("create", "--migrate", "--from", from, "--topics", "d-.*")
+                .with(MirrorPeer.shortWaits()));
     }
 
     private void damage() throws Exception {
@@ -90,6 +93,7 @@ record DamagedMirror(String from, MirrorPeer source, ConnectNode node, MirrorPee
 
         awaitCopies(DAMAGED);
         assertThat(target.read("d-expired")).hasSize(12);
+        await().untilAsserted(() -> assertThat(warnings()).doesNotContain("d-"));
     }
 
     private void assertFinishNamesAbortedRecords() throws Exception {
@@ -104,7 +108,7 @@ record DamagedMirror(String from, MirrorPeer source, ConnectNode node, MirrorPee
 
         assertThat(String.join(
                         "\n",
-                        mirror("finish", "--quiet-for", "0", "--trust-names").run("")))
+                        LoadedCli.run(mirror("finish", "--quiet-for", "0", "--trust-names"))))
                 .contains("slow has yet to pass 1 aborted record in d-cut-0.", "Copied without topic ids: d-old.")
                 .doesNotContain("reader has yet");
     }
@@ -120,8 +124,12 @@ record DamagedMirror(String from, MirrorPeer source, ConnectNode node, MirrorPee
                         () -> node.send("PATCH", CONNECTOR + "/offsets", body).ok());
     }
 
+    private String warnings() {
+        return node.get("/v1/connectors").ok().findValues("warnings").toString();
+    }
+
     private String refusal(String verb) {
-        Command.Result result = mirror(verb, "--quiet-for", "0").tryRun("");
+        Command.Result result = LoadedCli.tryRun(mirror(verb, "--quiet-for", "0"));
         assertThat(result.exitCode()).as("%s", result).isEqualTo(1);
         return String.join("\n", result.lines()) + result.errors();
     }

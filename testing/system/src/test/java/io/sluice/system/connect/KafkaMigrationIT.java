@@ -86,8 +86,8 @@ class KafkaMigrationIT {
             old.create("orders", 1, Map.of());
             Command create = ConnectNode.command(
                     "mirror", "create", "--keep-names", "--from", source, "--bootstrap", node.bootstrap());
-            create.with("standby", "sync.topic.configs.interval.seconds=1").run("");
-            assertThat(create.with("second").tryRun("").errors()).contains("standby already copies orders");
+            LoadedCli.run(create.with("standby", "sync.topic.configs.interval.seconds=1"));
+            assertThat(LoadedCli.tryRun(create.with("second")).errors()).contains("standby already copies orders");
 
             // When
             var change = new AlterConfigOp(new ConfigEntry("delete.retention.ms", "1234"), AlterConfigOp.OpType.SET);
@@ -123,10 +123,9 @@ class KafkaMigrationIT {
     }
 
     private static void assertRefused(Migration migration, String source, String login, String reason) {
-        Command.Result result = migration
+        Command.Result result = LoadedCli.tryRun(migration
                 .type(ConnectNode.command("mirror", "create", "again", "--migrate", "--from", source))
-                .with("--from-config", login)
-                .tryRun("");
+                .with("--from-config", login));
 
         assertThat(result.exitCode()).as("%s", result).isEqualTo(1);
         assertThat(result.errors()).hasLineCount(1).startsWith("sluice: " + reason);

@@ -116,14 +116,14 @@ final class Migration implements AutoCloseable {
         await("compaction").until(() -> old.read("prices").size() < PRICES_A_ROUND);
         awaitCopy();
         List<String> status =
-                type(guide.command("mirror status").with("--quiet-for", "0")).run("");
+                LoadedCli.run(type(guide.command("mirror status").with("--quiet-for", "0")));
         await("no lag, although aborted records follow the last copy")
-                .until(() -> type(ConnectNode.command("connect", "list", "--json"))
-                        .run("")
+                .pollInterval(Duration.ofMillis(500))
+                .until(() -> LoadedCli.run(type(ConnectNode.command("connect", "list", "--json")))
                         .toString()
                         .matches(".*\"ageMs\" ?: ?0\\b.*"));
         List<String> finish =
-                type(guide.command("mirror finish").with("--quiet-for", "0")).run("");
+                LoadedCli.run(type(guide.command("mirror finish").with("--quiet-for", "0")));
 
         // Then
         assertThat(status)
@@ -158,23 +158,21 @@ final class Migration implements AutoCloseable {
 
     private void move(String name, List<String> selection, List<String> check) {
         String[] login = {"--from-config", oldLogin.toString()};
-        type(ConnectNode.command("mirror", "create", name, "--migrate", "--yes", "--from", source))
+        LoadedCli.run(type(ConnectNode.command("mirror", "create", name, "--migrate", "--yes", "--from", source))
                 .with(login)
-                .with(selection.toArray(String[]::new))
-                .run("");
+                .with(selection.toArray(String[]::new)));
         Command finish = type(ConnectNode.command("mirror", "finish", name, "--quiet-for", "0"))
                 .with(login)
                 .with(check.toArray(String[]::new));
         await().untilAsserted(() -> {
-            Command.Result result = finish.tryRun("");
+            Command.Result result = LoadedCli.tryRun(finish);
             assertThat(result.exitCode()).as("%s", result).isZero();
         });
     }
 
     /** Commands as the administrator of the new cluster. */
     Command type(Command command) {
-        return command.withEnvironment("SLUICE_BOOTSTRAP", node.bootstrap())
-                .withEnvironment("SLUICE_CLIENT_CONFIG", newLogin.toString());
+        return command.with("--bootstrap", node.bootstrap(), "--client-config", newLogin.toString());
     }
 
     Path oldLogin() {
@@ -251,7 +249,7 @@ final class Migration implements AutoCloseable {
     }
 
     private void assertItIsTooEarly() throws Exception {
-        Command.Result early = type(guide.command("mirror finish")).tryRun("");
+        Command.Result early = LoadedCli.tryRun(type(guide.command("mirror finish")));
 
         assertThat(early.exitCode()).as("%s", early).isEqualTo(1);
         assertThat(String.join("\n", early.lines()))
@@ -299,7 +297,7 @@ final class Migration implements AutoCloseable {
                         .get())
                 .isEqualTo(Map.of(ALICE, Map.of("producer_byte_rate", 1e6)));
         assertThat(old.topics()).as("nothing was written to the source").isEqualTo(sluice.topics());
-        assertThat(node.workerLog() + node.process().output()).doesNotContain(OLD_PASSWORD);
+        assertThat(node.workerLog() + node.process().output()).doesNotContain(OLD_PASSWORD, "cannot list its topics");
     }
 
     private Collection<AclBinding> acls() throws Exception {

@@ -47,6 +47,13 @@ final class MirrorPeer implements AutoCloseable {
         admin = Admin.create(settings);
     }
 
+    /** Settings for a mirror that finds topics soon. Its tasks stop only between two polls or checkpoints. */
+    static String[] shortWaits() {
+        return new String[] {
+            "refresh.topics.interval.seconds=1", "consumer.poll.timeout.ms=100", "emit.checkpoints.interval.seconds=1"
+        };
+    }
+
     Admin admin() {
         return admin;
     }

@@ -4,9 +4,9 @@ package io.sluice.system.connect;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.sluice.system.clients.Command;
 import io.sluice.system.clients.Postgres;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -31,7 +31,7 @@ class MovingConnectorsIT {
         try (Postgres postgres = new Postgres(database);
                 var old = new OwnConnectors(
                         folder.resolve("old"), "postgres io.debezium:debezium-connector-jdbc:3.2.0.Final");
-                var target = new OwnConnectors(folder.resolve("new"), "postgres jdbc")) {
+                var target = new OwnConnectors(folder.resolve("new"), "postgres jdbc file")) {
             // Given
             postgres.sql("postgres", """
                     ALTER USER postgres PASSWORD '%s';
@@ -76,15 +76,36 @@ class MovingConnectorsIT {
                             .path("connection.password")
                             .asText())
                     .startsWith("${sluice:");
+            assertSqlTakesTheAliases(target, postgres, folder);
         }
     }
 
+    private static void assertSqlTakesTheAliases(OwnConnectors target, Postgres postgres, Path folder)
+            throws IOException {
+        postgres.sql("postgres", "CREATE TABLE lines (line text)");
+        target.createTopics("lines");
+        String script = """
+                CREATE SOURCE CONNECTOR reader WITH ('connector.class' = 'FileStreamSource', 'file' = '%s',
+                  'topic' = 'lines', 'value.converter' = 'io.confluent.connect.json.JsonSchemaConverter',
+                  'transforms' = 'row', 'transforms.row.field' = 'line',
+                  'transforms.row.type' = 'org.apache.kafka.connect.transforms.HoistField$Value');
+                CREATE SINK CONNECTOR writer WITH ('connector.class' = 'io.confluent.connect.jdbc.JdbcSinkConnector',
+                  'topics' = 'lines', 'value.converter' = 'io.confluent.connect.json.JsonSchemaConverter',
+                  'connection.url' = 'jdbc:postgresql://127.0.0.1:%s/postgres', 'connection.user' = 'postgres',
+                  'connection.password' = '%s');
+                """.formatted(Files.writeString(folder.resolve("in"), "one\n"), postgres.port(), OwnConnectors.PASSWORD);
+
+        var answer = await().until(
+                        () -> target.node.send("POST", "/v1/sql", Map.of("sql", script)), one -> one.status() != 503);
+
+        assertThat(answer.ok().toString()).contains("writes decimals as numbers");
+        target.awaiting().until(() -> postgres.sql("postgres", "SELECT line FROM lines"), List.of("one")::equals);
+    }
+
     private static void mirror(OwnConnectors target, String... words) {
-        Command.Result result = ConnectNode.command("mirror")
+        LoadedCli.run(ConnectNode.command("mirror")
                 .with(words)
-                .with("--bootstrap", target.node.bootstrap())
-                .tryRun("");
-        assertThat(result.exitCode()).as("%s", result).isZero();
+                .with("--bootstrap", target.node.bootstrap()));
     }
 
     private static Map<String, String> source(Postgres postgres) {

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class TwoDataCentresIT {
-    private static final String LOOK_OFTEN = "refresh.topics.interval.seconds=1";
+    private static final String TRANSFORMS = "org.apache.kafka.connect.transforms.";
 
     private ConnectNode eastNode;
     private ConnectNode westNode;
@@ -40,8 +40,10 @@ class TwoDataCentresIT {
 
     @BeforeAll
     void start(@TempDir Path folder) throws Exception {
-        eastNode = ConnectNode.start(folder.resolve("east"));
+        Path data = folder.resolve("east");
+        eastNode = new ConnectNode(data, ConnectNode.builder(data, Map.of()).launch());
         westNode = ConnectNode.start(folder.resolve("west"));
+        eastNode.process().awaitReady();
         east = new MirrorPeer(eastNode.bootstrap(), Map.of());
         west = new MirrorPeer(westNode.bootstrap(), Map.of());
         guide = new GuideCommands(
@@ -67,8 +69,10 @@ class TwoDataCentresIT {
         east.commit("billing", "orders", 300);
         east.commit("audit", "orders", 500);
 
-        guide.command("mirror create east").with(LOOK_OFTEN).run("");
-        guide.command("mirror create west").run("");
+        LoadedCli.run(guide.command("mirror create east")
+                .with(MirrorPeer.shortWaits())
+                .with("source.consumer.default.api.timeout.ms=3000"));
+        LoadedCli.run(guide.command("mirror create west"));
 
         assertThereIsNoLoop();
         assertAPlannedSwitchIsExact();
@@ -79,54 +83,53 @@ class TwoDataCentresIT {
     @Order(2)
     void aMirrorWithTheNameOfADeletedOneBeginsAgain() throws Exception {
         // Given a mirror that was brought up to date, and deleted with its copy
-        Command create = mirror("create", "again", "--from", eastNode.bootstrap(), "--topics", "notes.*");
+        Command create = create("again", "notes.*");
         east.create("notes", 1, Map.of());
         write(east, "notes", 10, System.currentTimeMillis());
-        create.run("");
+        LoadedCli.run(create);
         await().until(() -> west.read("again.notes").size() == 10);
         east.create("notes-later", 2, Map.of());
-        assertThat(create.run(""))
+        assertThat(LoadedCli.run(create))
                 .containsExactly("updated the mirror again, which copies 2 topics from " + eastNode.bootstrap());
-        mirror("delete", "again", "--yes").run("");
+        LoadedCli.run(mirror("delete", "again", "--yes"));
         west.admin().deleteTopics(List.of("again.notes")).all().get();
 
         // When
-        create.run("");
+        LoadedCli.run(create);
 
         // Then
         await().untilAsserted(() -> assertThat(west.read("again.notes")).isEqualTo(east.read("notes")));
-        mirror("delete", "again", "--yes").run("");
+        LoadedCli.run(mirror("delete", "again", "--yes"));
     }
 
     @Test
     @Order(3)
     void aRecordThatFitsOnlyCompressedHoldsTheMirrorUpAndIsNotLost() throws Exception {
         // Given
-        Command create = mirror("create", "large", "--from", eastNode.bootstrap(), "--topics", "scans");
+        Command create = create("large", "scans");
         east.create("scans", 1, Map.of());
-        create.run("");
+        LoadedCli.run(create);
         try (var producer = east.producer(Map.of("compression.type", "gzip"))) {
             producer.send(new ProducerRecord<>("scans", "x".repeat(2_000_000))).get();
         }
         westNode.awaitTasks("large.records", "FAILED");
         // The task runs for a moment whenever the node restarts it.
         await().untilAsserted(
-                        () -> assertThat(mirror("status", "large").tryRun("").lines())
+                        () -> assertThat(LoadedCli.tryRun(mirror("status", "large")).lines())
                                 .anyMatch(line -> line.matches(".*failed: .*larger than.*")));
 
         // When
-        create.with("producer.override.compression.type=gzip").run("");
+        LoadedCli.run(create.with("producer.override.compression.type=gzip"));
 
         // Then it arrives once, and --verify notices a record that is not the mirror's
         await().untilAsserted(() -> assertThat(west.read("large.scans")).isEqualTo(east.read("scans")));
         write(west, "large.scans", 1, System.currentTimeMillis());
-        Command.Result status = mirror("status", "large", "--verify", "--quiet-for", "0", "--json")
-                .tryRun("");
+        Command.Result status = LoadedCli.tryRun(mirror("status", "large", "--verify", "--quiet-for", "0", "--json"));
         assertThat(status.exitCode()).as("%s", status).isEqualTo(1);
         assertThat(ConnectNode.JSON.readTree(String.join("\n", status.lines())).path("missing"))
                 .extracting(JsonNode::asText)
                 .containsExactly("scans-0 differs from its copy: the source has 1 record, and the copy has 2 records");
-        mirror("delete", "large", "--yes").run("");
+        LoadedCli.run(mirror("delete", "large", "--yes"));
     }
 
     @Test
@@ -141,7 +144,41 @@ class TwoDataCentresIT {
 
     @Test
     @Order(5)
+    void aTransformedCopyIsNotCalledSafeAndItsGroupSkipsNothing() throws Exception {
+        // Given a compacted topic, of whose records only the tombstone in the middle stays as it is
+        east.create("cards", 1, Map.of("cleanup.policy", "compact"));
+        try (var producer = east.producer(Map.of())) {
+            for (String key : List.of("a", "gone", "b")) {
+                producer.send(new ProducerRecord<>("cards", key, key.equals("gone") ? null : key))
+                        .get();
+            }
+        }
+        east.commit("printer", "cards", 0);
+
+        // When
+        LoadedCli.run(create("marked", "cards")
+                .with("--migrate", "transforms=t", "transforms.t.type=" + TRANSFORMS + "InsertHeader")
+                .with("transforms.t.header=from", "transforms.t.value.literal=east")
+                .with("header.converter=org.apache.kafka.connect.storage.SimpleHeaderConverter")
+                .with("transforms.t.predicate=p", "transforms.t.negate=true", "predicates=p")
+                .with("predicates.p.type=" + TRANSFORMS + "predicates.RecordIsTombstone"));
+
+        // Then
+        Command status = mirror("status", "marked", "--quiet-for", "0");
+        await().untilAsserted(() -> assertThat(LoadedCli.run(status.with("--trust-settings")))
+                .endsWith("ready, but not all records were checked"));
+        assertThat(LoadedCli.tryRun(status).lines())
+                .contains("not ready:")
+                .anyMatch(line -> line.contains("may have altered: cards;"));
+        assertThat(LoadedCli.run(mirror("finish", "marked", "--quiet-for", "0", "--trust-settings")))
+                .anyMatch(line -> line.startsWith("Not checked for lost records"));
+        assertThat(west.unread("cards", "printer")).hasSize(3);
+    }
+
+    @Test
+    @Order(6)
     void forceFollowsAGroupThatWasRewoundInALostCluster() throws Exception {
+        assertTheNodeShowsTheAge();
         await().until(() -> west.offsets("billing").containsKey(new TopicPartition("east.orders", 0)));
         await().ignoreExceptions()
                 .until(() -> west.unread("east.orders", "audit").size() < 450);
@@ -155,12 +192,12 @@ class TwoDataCentresIT {
         List<MirrorPeer.Stored> unread = east.unread("orders", "billing").subList(0, 200);
         List<MirrorPeer.Stored> rewound = east.unread("orders", "audit").subList(0, 450);
         eastNode.close();
-        assertThat(guide.command("mirror status").tryRun("").errors())
+        assertThat(LoadedCli.tryRun(guide.command("mirror status")).errors())
                 .hasLineCount(1)
                 .startsWith("sluice: the source: cannot reach");
         awaitAgeInSeconds(Double::isNaN);
 
-        guide.command("mirror finish east").run("");
+        LoadedCli.run(guide.command("mirror finish east"));
 
         assertThat(west.unread("east.orders", "billing")).containsAll(unread);
         assertThat(west.unread("east.orders", "audit")).containsAll(rewound);
@@ -168,6 +205,11 @@ class TwoDataCentresIT {
                         () -> assertThat(westNode.get("/v1/connectors").ok().path("connectors"))
                                 .isEmpty());
         guide.assertAllWereUsed();
+    }
+
+    private Command create(String name, String topics) {
+        return mirror("create", name, "--from", eastNode.bootstrap(), "--topics", topics)
+                .with(MirrorPeer.shortWaits());
     }
 
     private Command mirror(String... words) {
@@ -190,19 +232,19 @@ class TwoDataCentresIT {
     private void assertAPlannedSwitchIsExact() throws Exception {
         write(east, "payments", 500, System.currentTimeMillis());
         east.commit("ledger", "payments", 333);
-        guide.command("mirror create standby").run("");
+        LoadedCli.run(guide.command("mirror create standby").with(MirrorPeer.shortWaits()));
         await().until(() -> west.read("payments").size() == 500);
 
         stop("standby.records"); // as after a finish that was interrupted
-        guide.command("mirror finish standby").with("--quiet-for", "1").run("");
+        LoadedCli.run(guide.command("mirror finish standby").with("--quiet-for", "1"));
 
         assertThat(west.unread("payments", "ledger")).hasSize(167).isEqualTo(east.unread("payments", "ledger"));
     }
 
     private void assertStatusShowsTheAge() {
-        assertThat(guide.command("mirror status").run("")).anyMatch(line -> line.matches("east.orders +1 +none"));
+        assertThat(LoadedCli.run(guide.command("mirror status"))).anyMatch(line -> line.matches("east.orders +1 +none"));
         // A task is unassigned for a moment whenever Connect restarts it.
-        await().untilAsserted(() -> assertThat(guide.command("mirror list").run(""))
+        await().untilAsserted(() -> assertThat(LoadedCli.run(guide.command("mirror list")))
                 .anyMatch(line -> line.matches("east +" + eastNode.bootstrap() + " +prefix +running +-")));
         awaitAgeInSeconds(age -> age == 0);
         stop("east.records");
@@ -212,10 +254,14 @@ class TwoDataCentresIT {
                 1,
                 System.currentTimeMillis() - Duration.ofHours(5).toMillis());
 
-        Command.Result status = guide.command("mirror status").tryRun("");
+        Command.Result status = LoadedCli.tryRun(guide.command("mirror status"));
 
         assertThat(status.exitCode()).as("%s", status).isEqualTo(1);
         assertThat(status.lines()).anyMatch(line -> line.matches("east.orders +1 +5 h"));
+    }
+
+    /** The worker measures only every ten seconds, so other steps run meanwhile. */
+    private void assertTheNodeShowsTheAge() {
         awaitAgeInSeconds(age -> Duration.ofSeconds((long) age).toHours() == 5);
         assertThat(westNode.get("/v1/connectors").ok().findValues("ageMs"))
                 .anyMatch(age -> Duration.ofMillis(age.asLong()).toHours() == 5);

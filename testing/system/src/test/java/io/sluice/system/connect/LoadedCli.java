@@ -1,0 +1,68 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.system.connect;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sluice.system.broker.SluiceProcess;
+import io.sluice.system.clients.Command;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.lang.reflect.Method;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * Runs commands of the distribution in the test's JVM, which saves seconds for each. They get neither an input nor
+ * their environment.
+ */
+final class LoadedCli {
+    private static final ClassLoader LOADER = load();
+
+    private LoadedCli() {}
+
+    /** Like {@link Command#run}. */
+    static List<String> run(Command command) {
+        Command.Result result = tryRun(command);
+        assertThat(result.exitCode()).as("exit code of %s", result).isZero();
+        return result.lines();
+    }
+
+    /** Like {@link Command#tryRun}. */
+    static Command.Result tryRun(Command command) {
+        String[] words = command.words().stream().skip(1).toArray(String[]::new);
+        var out = new StringWriter();
+        var err = new StringWriter();
+        ClassLoader before = Thread.currentThread().getContextClassLoader();
+        Thread.currentThread().setContextClassLoader(LOADER);
+        try {
+            Method create = LOADER.loadClass("io.sluice.deploy.command.SluiceCommand")
+                    .getDeclaredMethod("commandLine", String.class);
+            create.setAccessible(true);
+            Object line = create.invoke(null, words[0]);
+            Class<?> type = line.getClass();
+            type.getMethod("setOut", PrintWriter.class).invoke(line, new PrintWriter(out));
+            type.getMethod("setErr", PrintWriter.class).invoke(line, new PrintWriter(err));
+            int exitCode = (int) type.getMethod("execute", String[].class).invoke(line, (Object) words);
+            return new Command.Result(
+                    command.words(), exitCode, out.toString().lines().toList(), err.toString());
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(e);
+        } finally {
+            Thread.currentThread().setContextClassLoader(before);
+        }
+    }
+
+    private static ClassLoader load() {
+        try {
+            Path jar = SluiceProcess.launcher().getParent().resolveSibling("lib/sluice.jar");
+            var loader = new URLClassLoader(new URL[] {jar.toUri().toURL()}, ClassLoader.getPlatformClassLoader());
+            loader.loadClass("io.sluice.deploy.logging.Logging").getMethod("off").invoke(null);
+            return loader;
+        } catch (IOException | ReflectiveOperationException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}
