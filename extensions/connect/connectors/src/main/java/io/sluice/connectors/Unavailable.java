@@ -42,7 +42,7 @@ public final class Unavailable {
         if (value instanceof List<?> list) {
             return list.size() == 1 ? is(list.get(0)) : list.size() == BYTES.length && NUMBERS.equals(list.toString());
         } else if (value instanceof Map<?, ?> map) {
-            return map.containsKey(TEXT);
+            return map.size() == 1 && map.containsKey(TEXT);
         } else if (value instanceof byte[] bytes) {
             return Arrays.equals(bytes, BYTES);
         }

@@ -67,6 +67,7 @@ class ChangeTest {
             assertThat(change.update()).isTrue();
         }
         assertThat(envelope("postgresql", "r", "1", row).row()).isEqualTo(json(row));
+        assertThat(envelope("mysql", "u", "1", row).row()).isEqualTo(json(row));
     }
 
     @Test

@@ -22,6 +22,8 @@ final class RegistryCalls {
     /** Any producer can write an id that the sink may not read, and that must not stop the sink. */
     private static final Set<Integer> REFUSED_ID = Set.of(40301);
 
+    private static final Set<Integer> INCOMPATIBLE = Set.of(409, 40901);
+
     /** Incompatible, invalid, under an invalid subject, or too large. */
     private static final Set<Integer> REFUSED_SCHEMA = Set.of(409, 40901, 42201, 42208, 42209);
 
@@ -42,7 +44,20 @@ final class RegistryCalls {
     }
 
     RegisteredSchema register(String subject, SchemaSource source) {
-        return call(registry -> registry.register(subject, source), REFUSED_SCHEMA);
+        try {
+            return call(registry -> registry.register(subject, source), REFUSED_SCHEMA);
+        } catch (RegistryClientException e) {
+            if (!INCOMPATIBLE.contains(e.code())) {
+                throw e;
+            }
+            // The registry's reason comes last, because it can be longer than the line that users see.
+            throw new DataException(
+                    "Its schema is incompatible, as when a NOT NULL column is renamed. If its readers can follow, allow"
+                            + " it in the registry: sluice schemas configure "
+                            + (subject.matches("\\w[\\w.-]*") ? subject : "SUBJECT") + " --compatibility NONE ("
+                            + e.getMessage() + ")",
+                    e);
+        }
     }
 
     /** For a request whose failure is never that of a record. */

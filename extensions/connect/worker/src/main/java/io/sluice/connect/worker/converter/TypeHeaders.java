@@ -24,9 +24,11 @@ public final class TypeHeaders implements Converter {
     private static final long MICROS_OF_YEAR_9999 = 253_370_764_800_000_000L;
 
     private final Converter json;
+    private final boolean forValues;
 
-    private TypeHeaders(Converter json) {
+    private TypeHeaders(Converter json, boolean forValues) {
         this.json = json;
+        this.forValues = forValues;
     }
 
     /** Returns any other converter than that for JSON without schemas as it is, and also null. */
@@ -34,7 +36,7 @@ public final class TypeHeaders implements Converter {
         boolean schemaless = converter != null
                 && converter.getClass().getName().equals(JSON)
                 && "false".equalsIgnoreCase(String.valueOf(settings.get(setting + ".schemas.enable")));
-        return schemaless ? new TypeHeaders(converter) : converter;
+        return schemaless ? new TypeHeaders(converter, setting.startsWith("value")) : converter;
     }
 
     @Override
@@ -54,6 +56,14 @@ public final class TypeHeaders implements Converter {
     @Override
     public byte[] fromConnectData(String topic, Schema schema, Object value) {
         return json.fromConnectData(topic, schema, value);
+    }
+
+    /** In a key, -0 stays 0, because the databases take both for the same row. */
+    @Override
+    public SchemaAndValue toConnectData(String topic, Headers headers, byte[] value) {
+        return forValues && value != null && headers != null && headers.lastHeader(NegativeZero.HEADER) != null
+                ? NegativeZero.read(value).orElseGet(() -> json.toConnectData(topic, value))
+                : json.toConnectData(topic, value);
     }
 
     @Override
@@ -76,11 +86,16 @@ public final class TypeHeaders implements Converter {
             Object value = row.get(field);
             String type = value == null ? null : type(field.schema(), value, inEnvelope);
             if (type != null) {
-                String name = "sluice." + type + "." + field.name();
-                if (headers.lastHeader(name) == null) {
-                    headers.add(name, EMPTY);
-                }
+                add("sluice." + type + "." + field.name(), headers);
+            } else if (NegativeZero.isIn(field.schema(), value)) {
+                add(NegativeZero.HEADER, headers);
             }
+        }
+    }
+
+    private static void add(String name, Headers headers) {
+        if (headers.lastHeader(name) == null) {
+            headers.add(name, EMPTY);
         }
     }
 

@@ -3,6 +3,7 @@ package io.sluice.connect.worker.converter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeaders;
@@ -13,6 +14,24 @@ import org.apache.kafka.connect.json.JsonConverter;
 import org.junit.jupiter.api.Test;
 
 class TypeHeadersTest {
+    @Test
+    void aZeroKeepsItsSign() {
+        Schema row = SchemaBuilder.struct()
+                .name("shop.public.stock.Value")
+                .field("id", Schema.INT32_SCHEMA)
+                .field("floats", SchemaBuilder.array(Schema.FLOAT32_SCHEMA));
+        var converter = TypeHeaders.around(
+                new JsonConverter(), "value.converter", Map.of("value.converter.schemas.enable", "false"));
+        converter.configure(Map.of("schemas.enable", "false"), false);
+        var headers = new RecordHeaders();
+        Struct value = new Struct(row).put("id", 1).put("floats", List.of(0f, -0f));
+
+        byte[] written = converter.fromConnectData("t", headers, row, value);
+
+        assertThat(converter.toConnectData("t", headers, written).value())
+                .isEqualTo(Map.of("id", 1L, "floats", List.of(0.0, -0.0)));
+    }
+
     @Test
     void onlyTheFieldsThatASinkCouldMisreadGetAHeader() {
         Schema micros =

@@ -16,8 +16,20 @@ import java.util.Set;
 public final class ColumnCheck {
     private static final int QUERY_SECONDS = 20;
 
-    /** The line names the columns of one table that have the same fault, then the fault and the remedy. */
-    public record Finding(String line, boolean refuses) {
+    /**
+     * The line names the columns of one table that have the same fault, then the fault and the remedy.
+     *
+     * @param rare whether it is about a rare value of an ordinary type. One such line has the columns of all tables
+     */
+    public record Finding(String line, boolean refuses, boolean rare) {
+        public Finding(String line, boolean refuses) {
+            this(line, refuses, false);
+        }
+
+        static Finding note(String line) {
+            return new Finding(line, false, true);
+        }
+
         static Finding warning(String line) {
             return new Finding(line, false);
         }
@@ -29,7 +41,7 @@ public final class ColumnCheck {
 
     private record Group(String table, Finding finding) {
         Finding naming(List<String> columns) {
-            return new Finding(String.join(", ", columns) + ": " + finding.line(), finding.refuses());
+            return new Finding(String.join(", ", columns) + ": " + finding.line(), finding.refuses(), finding.rare());
         }
     }
 
@@ -63,7 +75,7 @@ public final class ColumnCheck {
                             settings.nulls().map(Finding::warning).ifPresent(findings::add);
                         }
                         for (Finding finding : findings) {
-                            groups.computeIfAbsent(new Group(table, finding), group -> new ArrayList<>())
+                            groups.computeIfAbsent(new Group(finding.rare() ? "" : table, finding), group -> new ArrayList<>())
                                     .add(column);
                         }
                     }

@@ -48,7 +48,9 @@ record PostgresColumn(
                 e.oid IS NOT NULL AS is_array,
                 e.oid IS NOT NULL AND NOT EXISTS (
                     SELECT FROM pg_constraint s WHERE s.conrelid = c.oid AND s.conkey = ARRAY[a.attnum]
-                        AND s.convalidated AND pg_get_constraintdef(s.oid) ~ 'array_ndims[^=<>]*= 1') AS any_shape,
+                        AND s.convalidated
+                    HAVING bool_or(pg_get_constraintdef(s.oid) ~ 'array_ndims[^=<>]*= 1[)]')
+                        AND bool_or(pg_get_constraintdef(s.oid) ~ 'array_lower[^=<>]*= 1[)]')) AS any_shape,
                 a.attgenerated <> '' AS is_generated, a.atthasdef AND NOT a.attnotnull AS optional_default,
                 a.attnum = ANY (k.conkey) AS deferrable_key, t.typstorage <> 'p' AS toastable
             FROM tables c
@@ -91,6 +93,7 @@ record PostgresColumn(
         }
         var findings = new ArrayList<Finding>();
         type.loss(settings).map(Finding::warning).ifPresent(findings::add);
+        type.rareLoss(settings).map(Finding::note).ifPresent(findings::add);
         if (anyShape) {
             findings.add(Finding.warning(
                     "an array loses its elements if it has several dimensions, and begins at 1 in a copy;"

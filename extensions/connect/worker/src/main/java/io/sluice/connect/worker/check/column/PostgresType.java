@@ -67,6 +67,25 @@ record PostgresType(String declared, String base, int modifier, boolean array, b
         };
     }
 
+    /** The same for a value that hardly any column of this type has. */
+    Optional<String> rareLoss(SourceSettings settings) {
+        return switch (base) {
+            case "float4", "float8", "point", "line", "circle" -> settings.negativeZero();
+            case "numeric" ->
+                when(
+                        settings.decimalMode().equals("precise") && loss(settings).isEmpty(),
+                        "NaN stops the source; if it can occur, set decimal.handling.mode=string");
+            case "timestamp" ->
+                when(
+                        settings.timeMode().equals("microseconds")
+                                || (settings.timeMode().startsWith("adaptive") && (modifier < 0 || modifier > 3)),
+                        "a time from the year 294247 on becomes infinite, or is refused; if it can occur, use timestamptz");
+            case "interval" ->
+                Optional.of("a time part of 2^31 hours or more stops the source; if it can occur, store it as text");
+            default -> Optional.empty();
+        };
+    }
+
     /** Whether a value can be large, and Debezium has no way to say that an update has left it alone. */
     boolean lacksPlaceholder(SourceSettings settings) {
         if (array) {
@@ -102,7 +121,7 @@ record PostgresType(String declared, String base, int modifier, boolean array, b
         };
     }
 
-    /** Amounts with a declared scale are in most tables. They are named only if a NaN would be lost silently. */
+    /** Amounts with a declared scale are in most tables. They get a warning only if a NaN would be lost silently. */
     private Optional<String> specialDecimals(SourceSettings settings) {
         String special = losesZeros(settings)
                 ? "trailing zeros are lost, and NaN, infinity or an unchanged large value "

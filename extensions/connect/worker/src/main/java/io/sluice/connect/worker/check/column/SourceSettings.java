@@ -92,6 +92,11 @@ final class SourceSettings {
         return when(namesJsonConverter() && hasSchemas(), "JSON with schemas reads NaN and infinity as 0; use Avro");
     }
 
+    Optional<String> negativeZero() {
+        boolean json = is("value.converter.format", "json-schema") || get("value.converter", "").contains("json");
+        return when(json && hasSchemas(), "-0 becomes 0; use Avro, or JSON without schemas");
+    }
+
     Optional<String> nulls() {
         return when(
                 namesJsonConverter() && !is("value.converter.replace.null.with.default", "false"),

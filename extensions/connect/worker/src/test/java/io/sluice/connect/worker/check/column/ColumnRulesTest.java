@@ -19,9 +19,36 @@ class ColumnRulesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"int4", "text", "timestamp", "timestamptz", "numeric", "uuid", "jsonb", "float8"})
-    void anOrdinaryColumnIsNotNamed(String type) {
+    void anOrdinaryColumnGetsNoWarning(String type) {
+        assertThat(postgres(type, 0, FULL).findings(presetWith(""))).allMatch(Finding::rare);
+        assertThat(postgres(type, 0, FULL).findings(presetWith(AVRO))).allMatch(Finding::rare);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"int4", "text", "timestamptz", "numeric", "uuid", "jsonb", "float8"})
+    void aFirstTableIsNotNamedAtAll(String type) {
         assertThat(postgres(type, 0, FULL).findings(presetWith(""))).isEmpty();
-        assertThat(postgres(type, 0, FULL).findings(presetWith(AVRO))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"numeric, NaN stops", "timestamp, 294247", "interval, 2^31 hours", "float8, -0"})
+    void aRareValueOfPostgresIsNamed(String type, String words) {
+        assertThat(postgres(type, 0, null).findings(presetWith(AVRO + " value.converter.format=json-schema")))
+                .anyMatch(finding -> finding.rare() && finding.line().contains(words));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"datetime, datetime, 1582", "date, date, zero month", "bigint, bigint unsigned, 2^63"})
+    void aRareValueOfMySqlIsNamed(String base, String declared, String words) {
+        assertThat(new MySqlColumn(base, declared, "", 0, true, false, false).findings(presetWith("")))
+                .anyMatch(finding -> finding.rare() && finding.line().contains(words));
+    }
+
+    @Test
+    void oneLossDoesNotHideAnother() {
+        var column = new MySqlColumn("date", "date", "", 0, false, true, true);
+
+        assertThat(warnings(column.findings(presetWith("")))).contains("sql_mode", "adjuster", "CASCADE");
     }
 
     @ParameterizedTest
@@ -82,7 +109,7 @@ class ColumnRulesTest {
             date   | date            | enable.time.adjuster=false
             """)
     void aLossInMySqlIsAWarning(String base, String declared, String words) {
-        var column = new MySqlColumn(base, declared, "utf8mb4", 0, false, false);
+        var column = new MySqlColumn(base, declared, "utf8mb4", 0, false, false, false);
 
         assertThat(warnings(column.findings(presetWith(AVRO)))).contains(words);
     }
@@ -98,7 +125,7 @@ class ColumnRulesTest {
 
     private static String warnings(List<Finding> findings) {
         return findings.stream()
-                .filter(finding -> !finding.refuses())
+                .filter(finding -> !finding.refuses() && !finding.rare())
                 .map(Finding::line)
                 .collect(joining("\n"));
     }
