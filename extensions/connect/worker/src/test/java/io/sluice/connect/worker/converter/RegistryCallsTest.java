@@ -40,6 +40,15 @@ class RegistryCallsTest {
     }
 
     @Test
+    void anIncompatibleSchemaNamesTheRemedy() {
+        registry.errors.add(40901);
+
+        assertThatThrownBy(() -> registry.converter().fromConnectData("t", null, 1))
+                .hasNoCause()
+                .hasMessageContaining("sluice schemas configure t-value --compatibility NONE");
+    }
+
+    @Test
     void theCacheOfASourceKeepsTheLatestSchemas() {
         Converter converter = registry.converter("schemas.cache.size", "2");
 
