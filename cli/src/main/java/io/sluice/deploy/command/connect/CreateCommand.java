@@ -27,7 +27,10 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "If the address has a user, the password comes from $" + Secret.VARIABLE
-                    + ", a prompt, or the first line of standard input."
+                    + ", a prompt, or the first line of standard input.",
+            "",
+            "The command names the columns whose values may not arrive. In any column, sinks take the text"
+                    + " __debezium_unavailable_value for \"unchanged\", so do not store it."
         })
 final class CreateCommand implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "NAME", description = "Name of the connector. Topics begin with it.")

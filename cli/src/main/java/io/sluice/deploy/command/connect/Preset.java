@@ -29,6 +29,9 @@ record Preset(Map<String, String> settings, String passwordSetting, List<String>
     /** Every worker has this class, so it is no {@link KnownConnector} with a plugin. */
     static final String FILES_SINK = "io.sluice.connectors.files.FilesSinkConnector";
 
+    /** A larger change stops its source. One of this size still fits into the dead letters, with their headers. */
+    private static final String CHANGE_BYTES_MAX = Integer.toString(16 << 20);
+
     private static final int SLOT_LENGTH_MAX = 63;
     private static final Pattern SPECIAL = Pattern.compile("[\\p{ASCII}&&\\W]");
 
@@ -44,6 +47,8 @@ record Preset(Map<String, String> settings, String passwordSetting, List<String>
         // With these the worker creates topics, also if the broker does not. -1 is the broker's default.
         preset.settings.put("topic.creation.default.partitions", "-1");
         preset.settings.put("topic.creation.default.replication.factor", "-1");
+        preset.settings.put("topic.creation.default.max.message.bytes", CHANGE_BYTES_MAX);
+        preset.settings.put("producer.override.max.request.size", CHANGE_BYTES_MAX);
         return preset;
     }
 

@@ -62,12 +62,12 @@ class ChangeTest {
     void aPlaceholderIsNoticedFromAnyDatabaseAndWithoutAnEnvelope() {
         String row = "{'id':1,'text':'__debezium_unavailable_value'}";
 
-        for (Change change : List.of(envelope("oracle", "u", "1", row), change("1", row))) {
+        for (Change change : List.of(envelope("mysql", "u", "1", row), change("1", row))) {
             assertThat(change.unavailable()).containsExactly("text");
             assertThat(change.update()).isTrue();
         }
         assertThat(envelope("postgresql", "r", "1", row).row()).isEqualTo(json(row));
-        assertThat(envelope("mysql", "u", "1", row).row()).isEqualTo(json(row));
+        assertThat(envelope("mysql", "r", "1", row).row()).isEqualTo(json(row));
     }
 
     @Test

@@ -83,6 +83,23 @@ class MySqlCheckIT {
         assertOperations("shop.shop.blank", "c");
     }
 
+    @Test
+    void cascadesAndRareValuesAreNamed() {
+        mysql.sql("mysql", """
+                CREATE DATABASE tree;
+                USE tree;
+                CREATE TABLE parent (id int PRIMARY KEY, born datetime);
+                CREATE TABLE child (id int PRIMARY KEY, born datetime, Follows int, holds int,
+                    FOREIGN KEY (follows) REFERENCES parent (id) ON DELETE CASCADE,
+                    FOREIGN KEY (holds) REFERENCES parent (id));""");
+
+        Command.Result created = sluice.tryCreate(OwnConnectors.PASSWORD, "tree", "--from", server + "/tree");
+
+        assertThat(created.errors())
+                .contains("tree.child.Follows: a copy may miss", "tree.child.born, tree.parent.born: the snapshot")
+                .doesNotContain("holds");
+    }
+
     private static void assertOperations(String topic, String... operations) {
         assertThat(sluice.read(topic, operations.length))
                 .extracting(record ->

@@ -3,6 +3,7 @@ package io.sluice.connect.worker.secret;
 
 import io.sluice.connect.worker.check.SourceHost;
 import io.sluice.connect.worker.check.Sources;
+import io.sluice.connect.worker.check.column.ValueFailure;
 import io.sluice.connect.worker.mirror.LocalConnectors;
 import io.sluice.connect.worker.plugin.MissingClass;
 import io.sluice.connect.worker.plugin.PluginCheck;
@@ -200,7 +201,7 @@ final class RedactingHerder extends DistributedHerder implements SourceHost, Sin
     private Throwable redacted(Throwable cause) {
         StringWriter trace = new StringWriter();
         cause.printStackTrace(new PrintWriter(trace));
-        return new PrintedFailure(known.hide(trace.toString()));
+        return new PrintedFailure(ValueFailure.explain(known.hide(trace.toString())));
     }
 
     /** Connect stores what a failure prints. */

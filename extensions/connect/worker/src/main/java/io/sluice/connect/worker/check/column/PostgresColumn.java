@@ -46,6 +46,7 @@ record PostgresColumn(
                 COALESCE(e.typname, t.typname) AS base, COALESCE(e.typtype, t.typtype) AS kind,
                 COALESCE(d.modifier, a.atttypmod) AS modifier, d.oid IS NOT NULL AS is_domain,
                 e.oid IS NOT NULL AS is_array,
+                t.typname = 'money' AND (-1234.5)::money::text !~ '^-.1,234[.]50$' AS is_local_money,
                 e.oid IS NOT NULL AND NOT EXISTS (
                     SELECT FROM pg_constraint s WHERE s.conrelid = c.oid AND s.conkey = ARRAY[a.attnum]
                         AND s.convalidated
@@ -70,7 +71,7 @@ record PostgresColumn(
                     case "c", "m" -> PostgresType.COMPOUND;
                     case "d" -> "a domain";
                     case "r" -> PostgresType.range(row.getString("base"));
-                    default -> row.getString("base");
+                    default -> row.getBoolean("is_local_money") ? "money in a local format" : row.getString("base");
                 };
         var type = new PostgresType(
                 row.getString("declared"),
