@@ -31,6 +31,7 @@ final class Tables {
 
         private Set<String> fields;
         private Set<?> keyFields;
+        private DocumentFields documents;
 
         Target(Table table, boolean takesRows) {
             this.table = table;
@@ -106,6 +107,7 @@ final class Tables {
         }
         boolean onlyAdds = options.mode == Action.INSERT && !options.projection.deletes();
         boolean isWhole = change.row() == null
+                || change.origin().equals("mongodb")
                 || (SourceTable.isRelational(change) && change.unavailable().isEmpty());
         return new Row(
                 target.table.name().toString(),
@@ -142,7 +144,7 @@ final class Tables {
         while (true) {
             misfits.clear();
             try {
-                Write write = target.table.plan(change, options.mode, misfits);
+                Write write = target.table.plan(target.documents.complete(change), options.mode, misfits);
                 if ((misfits.isEmpty() || !mayHaveChanged(source, target, change))
                         && hasKnownFields(source, target, write)) {
                     return write;
@@ -217,6 +219,7 @@ final class Tables {
         // Tombstones follow the envelopes of their topic.
         targets.remove(new SourceTable(source.topic(), source.routed(), "", ""));
         var target = new Target(table, change.row() != null);
+        target.documents = new DocumentFields(evolution, source, table);
         targets.put(source, target);
         fresh.add(source);
         return target;
