@@ -11,7 +11,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 /**
  * What a record asks a sink to do. The record is a plain object, Debezium's envelope or a tombstone.
  *
- * @param key the decoded key, or null
+ * @param key the decoded key, an {@link OldRow}, or null
  * @param row the fields to write, or null to delete the key, or without a key to empty the table
  * @param origin the kind of database that an envelope names, such as {@code postgresql}; empty without an envelope
  * @param update whether an envelope or a placeholder says that the row exists already
@@ -44,6 +44,9 @@ public record Change(
                 && OPERATIONS.contains(operation)
                 && fields.get("source") instanceof Map<?, ?> source
                 && source.get("connector") instanceof String origin) {
+            if (key == null && (operation.equals("u") || operation.equals("d"))) {
+                key = OldRow.of(fields.get("before"));
+            }
             return ofEnvelope(record, key, operation, origin, fields.get("after"));
         }
         return new Change(record, key, fields, "", false, List.of()).withoutPlaceholders();
@@ -67,6 +70,9 @@ public record Change(
 
     /** The key as one value: an object with one field stands for that field. */
     public Object id() {
+        if (key instanceof OldRow) {
+            throw new Refusal(OldRow.NEEDS_KEY);
+        }
         return key instanceof Map<?, ?> fields && fields.size() == 1 && !isExtendedJson(fields)
                 ? fields.values().iterator().next()
                 : key;
@@ -101,9 +107,7 @@ public record Change(
     private static Change ofEnvelope(SinkRecord record, Object key, String operation, String origin, Object after) {
         boolean delete = operation.equals("d");
         boolean update = operation.equals("u");
-        if (key == null && (delete || update)) {
-            throw new Refusal("an update or a delete needs a key; give the source table a primary key");
-        } else if (delete) {
+        if (delete) {
             return new Change(record, key, null, origin, false, List.of());
         } else if (operation.equals("t")) {
             return new Change(record, null, null, origin, false, List.of());

@@ -45,7 +45,7 @@ class ChangeTest {
 
     @Test
     void whatNoSinkCanApplyIsRefused() {
-        assertThatThrownBy(() -> envelope("postgresql", "u", null, "{}")).hasMessageContaining("primary key");
+        assertThatThrownBy(() -> envelope("postgresql", "u", null, "{}").id()).hasMessageContaining("primary key");
         assertThatThrownBy(() -> change("1", "'text'")).isInstanceOf(Refusal.class);
     }
 

@@ -105,6 +105,13 @@ record Conversion(String origin, String target, SourceTypes types) {
 
     private static Object number(Column column, Object value) {
         String text = value instanceof Map || value instanceof List ? "" : value.toString();
+        if (value instanceof Number number
+                && column.kind() == Column.Kind.FLOAT
+                && column.type().startsWith("float")
+                && text.endsWith("3.4028235E38")) {
+            // MySQL reads a double, and the shortest text of the largest float is above that float.
+            return Double.toString(number.floatValue());
+        }
         return switch (text) {
             case "NaN", "NAN" -> "NaN";
             case "Infinity", "POSITIVE_INFINITY" -> "Infinity";

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
 import io.sluice.connectors.Change;
+import io.sluice.connectors.OldRow;
 import io.sluice.connectors.TableProblem;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,7 +37,7 @@ record TableDefinition(Dialect dialect) {
             Stream<String> names = fields.keySet().stream().map(Object::toString);
             return (fields instanceof LinkedHashMap ? names : names.sorted()).toList();
         }
-        return change.key() == null ? List.of() : List.of(RECORD_KEY);
+        return change.key() == null || change.key() instanceof OldRow ? List.of() : List.of(RECORD_KEY);
     }
 
     String of(Change change, Options options) {

@@ -56,6 +56,7 @@ class ConversionTest {
             postgresql | interval                       | 90000000001            | 25:00:00.000001
             postgresql | numeric(30,10)                 | '12345678901234567890.1' | 12345678901234567890.1
             postgresql | numeric                        | 'NAN'                  | NaN
+            mysql      | float                          | -3.4028235E38          | -3.4028234663852886E38
             mysql      | bigint unsigned                | -9223372036854775807   | 9223372036854775809
             ``         | integer                        | 2.0                    | 2
             postgresql | bit(10)                        | 'AQE='                 | 0100000001

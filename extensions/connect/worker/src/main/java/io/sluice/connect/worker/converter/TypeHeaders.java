@@ -43,9 +43,10 @@ public final class TypeHeaders implements Converter {
     public byte[] fromConnectData(String topic, Headers headers, Schema schema, Object value) {
         if (headers != null && value instanceof Struct struct) {
             String name = Attributes.name(struct.schema());
-            Field after = name.endsWith(".Envelope") ? struct.schema().field("after") : null;
-            if (after != null && struct.get(after) instanceof Struct row) {
-                describe(row, true, headers);
+            if (name.endsWith(".Envelope")) {
+                describeRow(struct, "after", headers);
+                // A sink finds the row of a table without a key by its old values.
+                describeRow(struct, "before", headers);
             } else if (name.endsWith(".Key") || name.endsWith(".Value")) {
                 describe(struct, false, headers);
             }
@@ -79,6 +80,13 @@ public final class TypeHeaders implements Converter {
     @Override
     public void close() throws IOException {
         json.close();
+    }
+
+    private static void describeRow(Struct envelope, String name, Headers headers) {
+        Field field = envelope.schema().field(name);
+        if (field != null && envelope.get(field) instanceof Struct row) {
+            describe(row, true, headers);
+        }
     }
 
     private static void describe(Struct row, boolean inEnvelope, Headers headers) {

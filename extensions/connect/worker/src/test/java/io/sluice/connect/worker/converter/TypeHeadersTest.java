@@ -12,6 +12,8 @@ import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.json.JsonConverter;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TypeHeadersTest {
     @Test
@@ -32,8 +34,9 @@ class TypeHeadersTest {
                 .isEqualTo(Map.of("id", 1L, "floats", List.of(0.0, -0.0)));
     }
 
-    @Test
-    void onlyTheFieldsThatASinkCouldMisreadGetAHeader() {
+    @ParameterizedTest
+    @ValueSource(strings = {"before", "after"})
+    void onlyTheFieldsThatASinkCouldMisreadGetAHeader(String part) {
         Schema micros =
                 SchemaBuilder.int64().name("io.debezium.time.MicroTimestamp").optional();
         Schema row = SchemaBuilder.struct()
@@ -42,12 +45,12 @@ class TypeHeadersTest {
                 .field("absent", micros)
                 .field("coarse", SchemaBuilder.int64().name("io.debezium.time.Timestamp"));
         Schema envelope =
-                SchemaBuilder.struct().name("shop.public.stock.Envelope").field("after", row);
-        Struct after = new Struct(row)
+                SchemaBuilder.struct().name("shop.public.stock.Envelope").field(part, row);
+        Struct fields = new Struct(row)
                 .put("recent", 1_700_000_000_000_000L)
                 .put("early", 1L)
                 .put("coarse", 1L);
-        Struct value = new Struct(envelope).put("after", after);
+        Struct value = new Struct(envelope).put(part, fields);
         var json = new JsonConverter();
         json.configure(Map.of("schemas.enable", "false"), false);
         var headers = new RecordHeaders();
