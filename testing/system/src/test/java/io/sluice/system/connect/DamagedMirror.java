@@ -67,6 +67,7 @@ record DamagedMirror(String from, MirrorPeer source, ConnectNode node, MirrorPee
 
     private List<String> create() {
         return LoadedCli.run(mirror("create", "--migrate", "--from", from, "--topics", "d-.*")
+                .with("refresh.topics.interval.seconds=1")
                 .with(MirrorPeer.shortWaits()));
     }
 

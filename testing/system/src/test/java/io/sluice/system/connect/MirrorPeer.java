@@ -47,11 +47,9 @@ final class MirrorPeer implements AutoCloseable {
         admin = Admin.create(settings);
     }
 
-    /** Settings for a mirror that finds topics soon. Its tasks stop only between two polls or checkpoints. */
+    /** Settings for a mirror that stops quickly. Its tasks stop only between two polls or checkpoints. */
     static String[] shortWaits() {
-        return new String[] {
-            "refresh.topics.interval.seconds=1", "consumer.poll.timeout.ms=100", "emit.checkpoints.interval.seconds=1"
-        };
+        return new String[] {"consumer.poll.timeout.ms=100", "emit.checkpoints.interval.seconds=1"};
     }
 
     Admin admin() {

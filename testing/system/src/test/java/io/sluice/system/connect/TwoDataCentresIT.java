@@ -71,7 +71,7 @@ class TwoDataCentresIT {
 
         LoadedCli.run(guide.command("mirror create east")
                 .with(MirrorPeer.shortWaits())
-                .with("source.consumer.default.api.timeout.ms=3000"));
+                .with("refresh.topics.interval.seconds=1", "source.consumer.default.api.timeout.ms=3000"));
         LoadedCli.run(guide.command("mirror create west"));
 
         assertThereIsNoLoop();
