@@ -61,13 +61,16 @@ public final class MirrorAge {
             throws InterruptedException {
         String alias = config.getString("source.cluster.alias");
         List<String> damage = null;
-        try (Consumer<byte[], byte[]> source = consumer(config);
-                Clusters clusters = new Clusters(config)) {
+        try (Consumer<byte[], byte[]> source = consumer(config)) {
             List<TopicPartition> partitions = partitions(config, source);
             Map<TopicPartition, Map<String, Object>> positions = positions(alias, partitions, offsets);
-            damage = clusters.ids(partitions)
-                    .map(ids -> new DamagedCopies(alias, ids, source.endOffsets(partitions)).lines(positions))
-                    .orElse(null);
+            // The consumer logs a warning for the end of each partition that is not assigned.
+            source.assign(partitions);
+            try (Clusters clusters = new Clusters(config)) {
+                damage = clusters.ids(partitions)
+                        .map(ids -> new DamagedCopies(alias, ids, source.endOffsets(partitions)).lines(positions))
+                        .orElse(null);
+            }
             Map<TopicPartition, Long> next = new HashMap<>();
             partitions.forEach(partition -> next.put(partition, 0L));
             positions.forEach(
