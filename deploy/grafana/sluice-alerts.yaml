@@ -143,8 +143,15 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.connector }} has refused {{ $value }} records{{ with $labels.topic }} of {{ . }}{{ end }}"
-          description: sluice connect list has the table and the reason. Correct it, and run sluice connect redeliver.
+          summary: "{{ $labels.connector }} has refused {{ $value }} records{{ with $labels.topic }} of {{ . }}{{ end }}{{ with $labels.table }} for {{ . }}{{ end }}{{ with $labels.reason }}, reason: {{ . }}{{ end }}"
+          description: sluice connect list has the whole message. Correct the cause, and run sluice connect redeliver.
+      - alert: SluiceConnectorFaults
+        expr: sum without (instance, node) (sluice_connector_faults) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.connector }} has {{ $value }} faults"
+          description: A database refuses updates or can't be checked, or a copy differs. sluice connect list has the remedy.
       - alert: SluiceConnectorDroppedRecords
         expr: sum without (instance, node) (sluice_connector_dropped_records) > 0
         labels: {severity: warning}

@@ -73,15 +73,19 @@ test('a node that has not reported', () => {
 test('a running connector is a finding if it refuses records, or if its slot is in trouble', () => {
   const connectors = [
     { name: 'fine', refused: 0, dropped: 0, slot: { state: 'ok', retainedBytes: 1 }, warnings: [] },
-    { name: 'copy', refused: 2, dropped: 1, warnings: ['a column differs'] },
+    { name: 'copy', refused: 2, dropped: 1, faults: 1, warnings: ['a column differs'] },
     { name: 'shop', direction: 'source', warnings: ['may differ'], slot: { state: 'behind', retainedBytes: 1_024 } },
+    { name: 'harm', direction: 'source', faults: 1, warnings: ['refuses updates', 'may differ'] },
+    { name: 'east.records', mirror: 'east', faults: 1, warnings: ['orders was created again'] },
     { name: 'old', slot: { state: 'lost', retainedBytes: 0 } },
   ];
   assert.deepEqual(found({ connectors: { connectors, warnings: [] } }), [
     'bad The replication slot of shop holds back 1.0 KiB',
+    'bad The mirror east has a damaged copy',
     'bad The replication slot of old is lost',
     'warn copy has refused 2 records',
     'warn copy has dropped 1 record',
-    'warn copy has 1 warning',
+    'warn copy has 1 fault',
+    'warn harm has 1 fault',
   ]);
 });

@@ -73,11 +73,16 @@ const STEPS = {
 
   async 'the form waits for a worker that is down, and says why'() {
     await page.route('**/connect/connector-plugins', (/** @type {any} */ route) => route.fulfill({ status: 503, json: { error_code: 503, message: 'The Connect worker is starting.' } }), { times: 1 });
+    // The sink for files needs no installed plugin.
+    const withoutPlugins = { json: { warnings: [], nodes: [{ node: 1, plugins: [] }] } };
+    await page.route('**/v1/connector-plugins', (/** @type {any} */ route) => route.fulfill(withoutPlugins),
+      { times: 1 });
     await page.keyboard.press('n');
     await page.getByText('The Connect worker is starting. This page continues by itself.').waitFor();
     // the real one starts meanwhile
     await Promise.all([pictures('connector-waiting'), eventually(() => rest('GET', '/connect/connector-plugins'))]);
     await page.getByLabel('Plugin').waitFor();
+    assert.strictEqual(await page.locator('[name=plugin] option[value$=FilesSinkConnector]').count(), 1);
     const installed = page.locator('[name=plugin] option:not([value$=FilesSinkConnector])');
     assert.deepStrictEqual(await installed.allTextContents(), ['Choose one', 'CountingSource', 'FileSink']);
   },

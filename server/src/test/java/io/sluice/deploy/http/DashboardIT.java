@@ -37,6 +37,7 @@ class DashboardIT {
     private static final Set<String> OF_CONNECTORS = Set.of(
             "sluice_connector_refused_records",
             "sluice_connector_dropped_records",
+            "sluice_connector_faults",
             "sluice_connector_slot_retained_bytes");
 
     private static Set<String> published;

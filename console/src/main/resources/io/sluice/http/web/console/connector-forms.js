@@ -80,7 +80,6 @@ export function newConnector() {
   const warnings = warningLines();
   const plugin = h('select', { name: 'plugin', onchange: () => choose().catch(fail) }, h('option', { value: '' }, 'Choose one'));
   const choice = h('div', { class: 'plugin', hidden: true }, field('Plugin', plugin, ['To get more, run ', h('code', null, 'sluice connect install'), ' on each node.']));
-  const none = h('p', { class: 'info', hidden: true }, 'No connector plugin is installed. Run for example ', h('code', null, 'sluice connect install postgres'), ' on each node, and reload this page.');
   const place = h('div', null, worker.element);
   const fail = (/** @type {Error} */ error) => problem.tell(error.message);
   let started = false;
@@ -89,9 +88,8 @@ export function newConnector() {
     if (!allowed('ALTER')) throw new Error(needs('ALTER', 'create a connector'));
     const folders = await get('v1/connector-plugins');
     warnings.tell([...folders.warnings, ...lacking(folders.nodes)]);
-    const hasAny = folders.nodes.some((/** @type {{ plugins: string[] }} */ node) => node.plugins.length > 0);
     /** @type {{ class: string, type: string }[]} */
-    const plugins = hasAny ? await worker.get('connector-plugins') : [];
+    const plugins = await worker.get('connector-plugins');
     for (const [type, label] of [['source', 'Sources: write into topics'], ['sink', 'Sinks: read from topics']]) {
       const classes = new Set(plugins.filter((each) => each.type === type && !each.class.startsWith(MIRROR_MAKER)).map((each) => each.class));
       if (classes.size) plugin.append(h('optgroup', { label }, [...classes].map((value) => h('option', { value }, pluginName(value)))));
@@ -100,8 +98,7 @@ export function newConnector() {
     const aliases = [...ALIASES].filter(([own, alias]) => loaded.includes(own) && !loaded.includes(alias))
       .map(([, value]) => h('option', { value }, value));
     if (aliases.length) plugin.append(h('optgroup', { label: 'Sinks with the defaults of Confluent\'s' }, aliases));
-    none.hidden = plugin.options.length > 1;
-    choice.hidden = !none.hidden;
+    choice.hidden = false;
   }
 
   async function choose() {
@@ -130,7 +127,7 @@ export function newConnector() {
   return {
     title: 'New connector',
     section: 'connectors',
-    element: h('div', null, h('p', { class: 'crumbs' }, h('a', { href: '#/connectors' }, 'Connectors'), ' /'), h('h1', null, 'New connector'), warnings.element, none, choice, problem.element, place),
+    element: h('div', null, h('p', { class: 'crumbs' }, h('a', { href: '#/connectors' }, 'Connectors'), ' /'), h('h1', null, 'New connector'), warnings.element, choice, problem.element, place),
     update() {
       if (!samples.cluster || started) return;
       started = true;

@@ -53,7 +53,13 @@ export function takeCheck(validation) {
 /** The values with which the form for a new connector begins. @param {string} plugin its class @param {string} name of the connector @returns {Config} */
 export function presets(plugin, name) {
   // with the last two, the worker creates topics also if the broker does not
-  const source = { 'exactly.once.support': 'required', 'topic.creation.default.partitions': '-1', 'topic.creation.default.replication.factor': '-1' };
+  const source = {
+    'exactly.once.support': 'required',
+    'producer.override.max.request.size': String(16 << 20),
+    'topic.creation.default.max.message.bytes': String(16 << 20),
+    'topic.creation.default.partitions': '-1',
+    'topic.creation.default.replication.factor': '-1',
+  };
   // Debezium's default appears as base64 in JSON
   const debezium = {
     ...source, 'topic.prefix': name, 'decimal.handling.mode': 'string', 'poll.interval.ms': '100',

@@ -52,7 +52,7 @@ export function connector(name, isMirror, tab) {
 
 /** The verdict has only the first reason and the first warning. @param {any} connector @returns {string[]} */
 function findingLines({ refusals = [], warnings = [], ...others }) {
-  const found = connectorFindings(others).map(({ title, advice }) => `${title}. ${advice}`);
+  const found = connectorFindings({ ...others, faults: 0 }).map(({ title, advice }) => `${title}. ${advice}`);
   return [...found, ...refusals.map(refusalLine), ...warnings];
 }
 

@@ -92,7 +92,7 @@ function connectors({ connectors: answer }) {
 }
 
 /** What is wrong with a connector that may well be running. @param {any} connector @returns {Finding[]} */
-export function connectorFindings({ name, refused, refusals = [], dropped, slot, warnings = [] }) {
+export function connectorFindings({ name, mirror, refused, refusals = [], dropped, slot, faults, warnings = [] }) {
   const page = [link(name, `#/connectors/${encodeURIComponent(name)}`)];
   const reason = refusals.find((/** @type {any} */ each) => each.reason);
   return [
@@ -104,7 +104,10 @@ export function connectorFindings({ name, refused, refusals = [], dropped, slot,
       `${reason ? `${refusalLine(reason)}. ` : ''}Correct the cause, and run sluice connect redeliver.`, page),
     dropped > 0 && finding('warn', `${name} has dropped ${plural(dropped, 'record')}`,
       'Set errors.tolerance=none, or give a sink a dead-letter topic that takes them.', page),
-    warnings.length > 0 && finding('warn', `${name} has ${plural(warnings.length, 'warning')}`, warnings[0], page),
+    faults > 0 && mirror && finding('bad', `The mirror ${mirror} has a damaged copy`, warnings[0], page),
+    faults > 0 && !mirror && finding('warn', `${name} has ${plural(faults, 'fault')}`, warnings[0], page),
+    !faults && warnings.length > 0
+      && finding('warn', `${name} has ${plural(warnings.length, 'warning')}`, warnings[0], page),
   ].filter(Boolean);
 }
 
@@ -112,13 +115,13 @@ export function connectorFindings({ name, refused, refusals = [], dropped, slot,
 export const refusalLine = ({ topic, records, reason }) =>
   `${plural(records, 'record')}${topic ? ` of ${topic}` : ''}${reason ? `: ${reason}` : ''}`;
 
-/** A source's warnings last as long as its columns, so the verdict would never be healthy. @param {any} connector */
-const withoutAdvice = (connector) => (connector.direction === 'source' ? { ...connector, warnings: [] } : connector);
+/** A source's notes last as long as its columns, so the verdict would never be healthy. @param {any} connector */
+const withoutNotes = (connector) => (connector.faults > 0 ? connector : { ...connector, warnings: [] });
 
 /** @param {Record<string, any>} facts */
 function copies({ connectors: answer }) {
   /** @type {Finding[]} */
-  const all = answer?.connectors.map(withoutAdvice).flatMap(connectorFindings) ?? [];
+  const all = answer?.connectors.map(withoutNotes).flatMap(connectorFindings) ?? [];
   const mild = all.filter(({ level }) => level !== 'bad');
   const more = mild.length - NAMED_MAX;
   return [

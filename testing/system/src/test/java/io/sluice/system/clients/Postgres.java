@@ -61,7 +61,7 @@ public final class Postgres implements AutoCloseable {
         start();
     }
 
-    private void start() {
+    public void start() {
         String options = "-h 127.0.0.1 -p %s -k %s -c wal_level=logical -c fsync=off".formatted(port, data);
         asOwner("pg_ctl").with("start", "--options", options).run("");
     }

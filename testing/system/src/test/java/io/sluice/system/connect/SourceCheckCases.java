@@ -48,7 +48,7 @@ abstract class SourceCheckCases {
 
         assertThat(refused(settings("table.include.list", "public.(deferred|PARTED|fine)")))
                 .contains("2 error", "public.deferred has a deferrable", "ALTER TABLE public.leaf REPLICA IDENTITY");
-        assertThat(refused(settings("table.include.list", "public.fine", "publication.autocreate.mode", "all_tables")))
+        assertThat(refused(settings("table.include.list", "public.f.*", "publication.autocreate.mode", "all_tables", "snapshot.mode", "no_data")))
                 .contains("would refuse to update or delete rows of public.deferred, public.leaf");
         assertThat(sql(PUBLISHED)).isEmpty();
     }
@@ -98,6 +98,48 @@ abstract class SourceCheckCases {
                 .isEqualTo(404);
         sluice.awaiting().untilAsserted(() -> assertThat(sluice.node.metric("sluice_connector_slot_retained_bytes"))
                 .isNotNegative());
+        assertThat(sluice.node.metric("sluice_connector_faults")).isNotNegative();
+    }
+
+    @Test
+    void debeziumsDefaultFollowsNewTablesWithoutHarmingAny() {
+        // Given a table that is safe and complete only with the identity from the settings
+        database("everything", "CREATE TABLE vectors (id int, v real[]); INSERT INTO vectors VALUES (1)");
+        Map<String, String> settings = settings(
+                "replica.identity.autoset.values", "public.vectors:FULL",
+                "sluice.check", "true",
+                "sluice.check.interval.ms", "200",
+                "poll.interval.ms", "50");
+        settings.remove("publication.autocreate.mode");
+        sluice.node.create(name, settings);
+        awaitChanges("vectors", "r1");
+
+        // When
+        sql("""
+                BEGIN;
+                CREATE TABLE keyless AS SELECT 1 id;
+                CREATE TABLE later (id int PRIMARY KEY);
+                INSERT INTO later VALUES (1);
+                COMMIT""");
+
+        // Then
+        awaitChanges("later", "r1");
+        sql("UPDATE keyless SET id = 2; UPDATE vectors SET id = 2; INSERT INTO later VALUES (2)");
+        awaitChanges("later", "r1", "c2");
+        sluice.awaiting().until(this::overview, source -> source.path("faults").asInt() == 1);
+        assertThat(overview().at("/warnings/0").asText()).startsWith("public.keyless has no primary key");
+    }
+
+    @Test
+    void aChangeThatTheBrokerRefusesFailsTheTaskBeforeItsTransactionTimesOut() {
+        database("large", "CREATE TABLE t (id int PRIMARY KEY, v text); INSERT INTO t VALUES (1, repeat('x', 2000000))");
+
+        sluice.node.create(name, settings(
+                "producer.override.max.request.size", "4000000",
+                "producer.override.transaction.timeout.ms", "600000"));
+
+        await().untilAsserted(() -> assertThat(overview().path("error").asText())
+                .contains("A change for large.public.t is too large", "max.message.bytes"));
     }
 
     @Test

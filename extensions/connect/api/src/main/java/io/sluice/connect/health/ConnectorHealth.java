@@ -35,6 +35,7 @@ public final class ConnectorHealth {
     private final GaugeFamily refused;
     private final GaugeFamily dropped;
     private final GaugeFamily warnings;
+    private final GaugeFamily faults;
     private final GaugeFamily slots;
     private volatile long dueMs = Long.MIN_VALUE;
 
@@ -47,6 +48,7 @@ public final class ConnectorHealth {
         this.refused = new GaugeFamily(context, "refused.records", "records in the dead-letter topic of a sink");
         this.dropped = new GaugeFamily(context, "dropped.records", "refused records that no dead-letter topic has");
         this.warnings = new GaugeFamily(context, "warnings", "warnings of a connector");
+        this.faults = new GaugeFamily(context, "faults", "warnings of a connector about what is wrong now");
         this.slots = new GaugeFamily(context, "slot.retained.bytes", "log that a replication slot holds back");
     }
 
@@ -59,7 +61,7 @@ public final class ConnectorHealth {
      * but the first may be missing.
      *
      * <pre>
-     *   [{"connector": "shop", "warnings": ["..."], "dropped": 2,
+     *   [{"connector": "shop", "warnings": ["..."], "notes": 1, "dropped": 2,
      *     "slot": "sluice_shop", "slotRetainedBytes": 123, "slotLost": false}]
      * </pre>
      */
@@ -90,25 +92,33 @@ public final class ConnectorHealth {
 
     private void publishRefusals() {
         Map<Tags, Long> records = new HashMap<>();
-        counted.forEach((connector, all) ->
-                all.forEach(one -> records.put(Tags.of("connector", connector, "topic", one.topic()), one.records())));
+        counted.forEach((connector, all) -> {
+            for (Refusals one : all) {
+                Tags tags = Tags.of("connector", connector, "topic", one.topic());
+                one.kinds().forEach((kind, count) ->
+                        records.put(tags.and("table", kind.table(), "reason", kind.reason()), count));
+            }
+        });
         refused.set(records);
     }
 
     private void publish(ArrayNode reports) {
         Map<Tags, Long> records = new HashMap<>();
         Map<Tags, Long> lines = new HashMap<>();
+        Map<Tags, Long> faultLines = new HashMap<>();
         Map<Tags, Long> bytes = new HashMap<>();
         for (JsonNode report : reports) {
             Tags connector = Tags.of("connector", report.path("connector").asText());
             records.merge(connector, report.path("dropped").asLong(), Long::sum);
             lines.merge(connector, (long) report.path("warnings").size(), Long::sum);
+            faultLines.merge(connector, Warnings.faults(report).count(), Long::sum);
             Slot.of(report, slotLimitBytes)
                     .ifPresent(slot ->
                             bytes.put(connector.and("slot", slot.name(), "state", slot.state()), slot.retainedBytes()));
         }
         dropped.set(records);
         warnings.set(lines);
+        faults.set(faultLines);
         slots.set(bytes);
     }
 

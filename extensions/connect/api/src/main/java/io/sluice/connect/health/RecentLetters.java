@@ -8,7 +8,7 @@ import io.sluice.log.batch.Record;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -17,12 +17,17 @@ final class RecentLetters {
     static final int LETTERS_MAX = 10_000;
     private static final int HEADER_BYTES_MAX = 1000;
 
-    private record Origin(String connector, String topic) {}
+    private record Origin(String connector, String topic, RefusalKind kind) {}
 
     private record Letter(long offset, Origin origin) {}
 
+    private record Count(long records, String lastReason) {}
+
     private final Deque<Letter> letters = new ArrayDeque<>();
-    private final Map<Origin, Refusals> byOrigin = new HashMap<>();
+
+    /** In the order of their last letters. */
+    private final Map<Origin, Count> byOrigin = new LinkedHashMap<>();
+
     private long start;
     private long end;
     private long next;
@@ -36,7 +41,7 @@ final class RecentLetters {
             byOrigin.compute(
                     letters.remove().origin(),
                     (origin, all) ->
-                            all.records() == 1 ? null : new Refusals(all.topic(), all.records() - 1, all.reason()));
+                            all.records() == 1 ? null : new Count(all.records() - 1, all.lastReason()));
         }
         next = Math.max(next, first);
         return next;
@@ -52,21 +57,21 @@ final class RecentLetters {
     }
 
     private void add(Record record) {
-        Origin origin = new Origin(header(record, "connector.name"), header(record, "topic"));
         String reason = header(record, "exception.message");
+        RefusalKind kind = RefusalKind.of(header(record, "stage"), reason);
+        Origin origin = new Origin(header(record, "connector.name"), header(record, "topic"), kind);
         letters.add(new Letter(record.offset(), origin));
-        byOrigin.compute(
-                origin,
-                (same, all) -> new Refusals(
-                        origin.topic(), all == null ? 1 : all.records() + 1, reason.isEmpty() ? null : reason));
+        Count earlier = byOrigin.remove(origin);
+        byOrigin.put(origin, new Count(earlier == null ? 1 : earlier.records() + 1, reason.isEmpty() ? null : reason));
     }
 
     /** Sinks may share a topic. A letter counts for each of them unless it is known to be another's. */
     synchronized List<Refusals> of(String connector) {
-        List<Refusals> found = new ArrayList<>(List.of(new Refusals("", end - start - letters.size(), null)));
-        byOrigin.forEach((origin, refusals) -> {
+        List<Refusals> found = new ArrayList<>();
+        found.add(new Refusals("", null, Map.of(RefusalKind.UNKNOWN, end - start - letters.size())));
+        byOrigin.forEach((origin, count) -> {
             if (origin.connector().isEmpty() || origin.connector().equals(oneLine(connector))) {
-                found.add(refusals);
+                found.add(new Refusals(origin.topic(), count.lastReason(), Map.of(origin.kind(), count.records())));
             }
         });
         return found;

@@ -6,11 +6,13 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sluice.connect.health.Refusals;
 import io.sluice.connect.health.Slot;
+import io.sluice.connect.health.Warnings;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Adds refusals, the slot and warnings to the entry of a connector. It asks nobody. */
 final class HealthMembers {
@@ -54,15 +56,14 @@ final class HealthMembers {
                 .forEach(slot -> entry.putObject("slot")
                         .put("retainedBytes", slot.retainedBytes())
                         .put("state", slot.state()));
-        warnings(reports).forEach(entry.putArray("warnings")::add);
-    }
-
-    private List<String> warnings(List<JsonNode> reports) {
-        List<String> all = reports.stream()
-                .flatMap(report -> report.path("warnings").valueStream())
-                .map(line -> line.asText().replaceAll("\\p{Cc}", " "))
+        List<String> faults = reports.stream().flatMap(Warnings::faults).distinct().toList();
+        List<String> all = Stream.concat(faults.stream(), reports.stream().flatMap(Warnings::all))
                 .distinct()
                 .toList();
+        shown(all).forEach(entry.put("faults", faults.size()).putArray("warnings")::add);
+    }
+
+    private List<String> shown(List<String> all) {
         if (!showsErrors && !all.isEmpty()) {
             return List.of("You need the right DESCRIBE_CONFIGS on the cluster to see its warnings.");
         }

@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.sluice.connect.health.RefusalKind;
 import io.sluice.connect.health.Refusals;
 import io.sluice.http.route.Json;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -19,8 +22,16 @@ class HealthMembersTest {
         JsonNode ofOlderBuild = Json.MAPPER.createObjectNode();
         ObjectNode entry = Json.MAPPER.createObjectNode().put("name", "a");
         new HealthMembers(List.of(node, node, ofOlderBuild), 100, showsErrors)
-                .addTo(entry, List.of(new Refusals("stock", 2, "pears")), mayRead);
+                .addTo(entry, List.of(new Refusals("stock", "pears", Map.of(new RefusalKind("", "check"), 2L))), mayRead);
         return entry;
+    }
+
+    @Test
+    void theFaultsOfAllReportsComeBeforeTheNotes() throws IOException {
+        JsonNode entry = entry("'warnings': ['harm', 'note'], 'notes': 1}, {'connector': 'a', 'warnings': ['gap']", true, true);
+
+        assertThat(entry.path("faults").asInt()).isEqualTo(2);
+        assertThat(entry.path("warnings")).extracting(JsonNode::asText).containsExactly("harm", "gap", "note");
     }
 
     @ParameterizedTest

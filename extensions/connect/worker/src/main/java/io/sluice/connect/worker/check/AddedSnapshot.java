@@ -2,16 +2,13 @@
 package io.sluice.connect.worker.check;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
-import org.apache.kafka.common.metrics.PluginMetrics;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.source.SourceTask;
 import org.apache.kafka.connect.source.SourceTaskContext;
-import org.apache.kafka.connect.storage.OffsetStorageReader;
 
 /**
  * The snapshot of tables that were added to a source, taken by a second task of Debezium that sees no offsets.
@@ -122,24 +119,6 @@ final class AddedSnapshot {
         @Override
         public int hashCode() {
             return System.identityHashCode(this);
-        }
-    }
-
-    private record WithoutOffsets(Map<String, String> configs, PluginMetrics pluginMetrics)
-            implements SourceTaskContext, OffsetStorageReader {
-        @Override
-        public OffsetStorageReader offsetStorageReader() {
-            return this;
-        }
-
-        @Override
-        public <T> Map<String, Object> offset(Map<String, T> partition) {
-            return null;
-        }
-
-        @Override
-        public <T> Map<Map<String, T>, Map<String, Object>> offsets(Collection<Map<String, T>> partitions) {
-            return Map.of();
         }
     }
 }

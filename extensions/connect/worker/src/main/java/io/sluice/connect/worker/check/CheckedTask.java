@@ -48,6 +48,7 @@ final class CheckedTask extends SourceTask {
     private final SourceTask stream;
     private final CoverageStore store;
     private final SourceMonitor monitor;
+    private final UnsentRecords unsent;
     private final TruncateFilter truncates;
     private final Map<String, String> forDebezium = new HashMap<>();
     private final Set<String> writers = new HashSet<>();
@@ -56,16 +57,20 @@ final class CheckedTask extends SourceTask {
     private List<Table> added = List.of();
     private AddedSnapshot snapshot;
     private Coverage afterSnapshot;
+    private NewTables newTables;
     private boolean isPrepared;
+    private boolean hasSentRecords;
     private boolean isInFirstSnapshot;
     private int failedSnapshots;
     private volatile boolean isStreaming;
+    private volatile List<SourceRecord> uncommitted = List.of();
 
-    CheckedTask(Supplier<SourceTask> tasks, CoverageStore store, SourceMonitor monitor, TruncateFilter truncates) {
+    CheckedTask(Supplier<SourceTask> tasks, CoverageStore store, SourceMonitor monitor, UnsentRecords unsent, TruncateFilter truncates) {
         this.tasks = tasks;
         this.stream = tasks.get();
         this.store = store;
         this.monitor = monitor;
+        this.unsent = unsent;
         this.truncates = truncates;
     }
 
@@ -109,6 +114,7 @@ final class CheckedTask extends SourceTask {
     }
 
     private void prepare(SourceDatabase database) throws SQLException {
+        requireUsableSlot(database);
         // These reads can take long, and the plan must be fresh when it is carried out.
         Optional<Coverage> stored = store.read(settings.name());
         Map<String, ?> offset =
@@ -139,9 +145,30 @@ final class CheckedTask extends SourceTask {
             writers.addAll(database.writers(added));
             LOG.info("The snapshot of {} begins after {} open transactions", Finding.names(added), writers.size());
         }
+        afterSnapshot = Coverage.of(settings, plan, hidingRows(incomplete));
         if (!readable.isEmpty()) {
             snapshot = new AddedSnapshot(tasks.get(), forDebezium, readable, offset);
-            afterSnapshot = Coverage.of(settings, plan, hidingRows(incomplete));
+        }
+        if (plan.followsNewTables()) {
+            newTables = monitor.newTables(settings, this::hasNewTables);
+        }
+    }
+
+    private boolean hasNewTables() throws SQLException {
+        Thread.currentThread().setContextClassLoader(stream.getClass().getClassLoader());
+        try (SourceDatabase database = open()) {
+            return afterSnapshot.incomplete(settings, database.plan()).stream().anyMatch(Table::showsAllRows);
+        }
+    }
+
+    /** Debezium would wait half an hour for a lost slot, while its task seems to run and can't be stopped. */
+    private void requireUsableSlot(SourceDatabase database) throws SQLException {
+        Optional<SourceDatabase.Slot> lost = database.slot().filter(SourceDatabase.Slot::lost);
+        if (lost.isPresent()) {
+            monitor.refresh(settings.name());
+            throw new ConnectException("The replication slot is lost, and so are changes; run SELECT"
+                    + " pg_drop_replication_slot('" + lost.get().name() + "'), empty the copies, and take a new"
+                    + " snapshot with sluice connect offsets --reset");
         }
     }
 
@@ -176,9 +203,16 @@ final class CheckedTask extends SourceTask {
     public List<SourceRecord> poll() throws InterruptedException {
         try {
             List<SourceRecord> records = nextRecords();
-            if (isInFirstSnapshot && !records.isEmpty()) {
-                isInFirstSnapshot = AddedSnapshot.isBeforeStream(
-                        records.get(records.size() - 1).sourceOffset());
+            if (records != null && !records.isEmpty()) {
+                uncommitted = records;
+                hasSentRecords = true;
+                isInFirstSnapshot = isInFirstSnapshot
+                        && AddedSnapshot.isBeforeStream(
+                                records.get(records.size() - 1).sourceOffset());
+            }
+            // The snapshot of empty tables has no record that tells its end.
+            if (newTables != null && isStreaming && snapshot == null && !(isInFirstSnapshot && hasSentRecords)) {
+                newTables.poll();
             }
             return records;
         } catch (RetriableException e) {
@@ -187,6 +221,13 @@ final class CheckedTask extends SourceTask {
                     && !isUnavailable(e)
                     && ++failedSnapshots >= SNAPSHOT_ATTEMPTS_MAX) {
                 throw new ConnectException("The snapshot has failed " + failedSnapshots + " times", e);
+            }
+            if (settings.isDebezium() && settings.isPostgres()) {
+                try (SourceDatabase database = open()) {
+                    requireUsableSlot(database);
+                } catch (SQLException unchecked) {
+                    monitor.refresh(settings.name());
+                }
             }
             throw e;
         }
@@ -215,7 +256,9 @@ final class CheckedTask extends SourceTask {
             try (SourceDatabase database = open()) {
                 writers.retainAll(database.writers(added));
             } catch (SQLException e) {
-                throw new ConnectException(DatabaseCheck.notChecked(e), e);
+                if (!isUnavailable(e)) {
+                    throw new ConnectException(DatabaseCheck.notChecked(e), e);
+                }
             }
         }
         return writers.isEmpty();
@@ -240,6 +283,7 @@ final class CheckedTask extends SourceTask {
 
     @Override
     public void commit() throws InterruptedException {
+        uncommitted = List.of();
         if (isStreaming) {
             stream.commit();
         }
@@ -247,6 +291,11 @@ final class CheckedTask extends SourceTask {
 
     @Override
     public void stop() {
+        if (!uncommitted.isEmpty()) {
+            unsent.remember(settings.name(), uncommitted);
+            // Debezium reads its offsets when it stops, which would wait for this task's own failed transaction.
+            stream.initialize(new WithoutOffsets(forDebezium, context.pluginMetrics()));
+        }
         if (isStreaming) {
             stream.stop();
         } else if (snapshot != null) {

@@ -109,6 +109,15 @@ final class DatabaseCheck {
                 .toList();
     }
 
+    /** What is wrong now, be it a problem or a warning. */
+    List<String> faults() {
+        return findings.stream().filter(finding -> !finding.isNote()).map(Finding::line).toList();
+    }
+
+    List<String> notes() {
+        return findings.stream().filter(Finding::isNote).map(Finding::line).toList();
+    }
+
     private boolean refuses(Finding finding) {
         boolean isNamed = settings.all().get(TABLES) != null;
         boolean applies =
@@ -130,7 +139,7 @@ final class DatabaseCheck {
                         "plugin.name",
                         "publication.name",
                         DebeziumSettings.PUBLICATION_MODE,
-                        "replica.identity.autoset.values")
+                        IdentityRules.SETTING)
                 .anyMatch(key ->
                         !settings.get(key, "").equals(stored.orElse(settings).get(key, "")));
     }
@@ -195,12 +204,22 @@ final class DatabaseCheck {
             return;
         }
         try {
-            database.checkColumns(tables)
-                    .forEach(found -> add(found.refuses() ? refuses : Refuses.NEVER, found.line()));
+            for (var found : database.checkColumns(tables)) {
+                if (!found.refuses()) {
+                    findings.add(Finding.note(found.line()));
+                } else if (refuses == Refuses.NEVER || !isRemedyPlanned(found.line())) {
+                    add(refuses, found.line());
+                }
+            }
         } catch (SQLException e) {
             // A task does not need this check, so its failure must not lock the settings of a running source.
             add(refuses, notChecked(e));
         }
+    }
+
+    private boolean isRemedyPlanned(String line) {
+        String[] parts = line.split("; run ", 2);
+        return parts.length == 2 && plan.statements().containsAll(List.of(parts[1].split("; ", -1)));
     }
 
     private void add(Refuses refuses, String line) {

@@ -2,6 +2,7 @@
 package io.sluice.connect.worker.check;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -78,7 +79,23 @@ record DebeziumSettings(Map<String, String> all) {
 
     /** The tables that get a snapshot when they are added. Who has a signal table asks for snapshots there. */
     Predicate<Table> snapshotsWhenAdded() {
-        return snapshotMode().matches("initial|when_needed") && !has(SIGNAL_TABLE) ? snapshotFilter() : table -> false;
+        return takesAddedSnapshots() ? snapshotFilter() : table -> false;
+    }
+
+    private boolean takesAddedSnapshots() {
+        return snapshotMode().matches("initial|when_needed") && !has(SIGNAL_TABLE);
+    }
+
+    /** Whether a snapshot can replace the first changes of any new table. The rows of an outbox may be gone by then. */
+    boolean canCatchUp() {
+        return takesAddedSnapshots() && !has(SNAPSHOT_LIST) && !all.containsValue(OUTBOX_ROUTER);
+    }
+
+    /** The heartbeat moves the slot only if its table is published, although no filter needs to select it. */
+    Predicate<Table> heartbeatFilter() {
+        List<String> words = List.of(choice("heartbeat.action.query", "").split("(?U)\\W+", -1));
+        return table -> words.contains(
+                table.name().substring(table.schema().length() + 1).toLowerCase(Locale.ROOT));
     }
 
     Predicate<Table> snapshotFilter() {

@@ -8,8 +8,9 @@ import java.util.stream.Collectors;
  * One line of a check. It is a warning wherever it does not refuse.
  *
  * @param tables what it is about; empty for the whole source
+ * @param isNote whether it only says what could happen. Any other warning is a fault, and counts in the verdict
  */
-record Finding(Refuses refuses, List<Table> tables, String line) {
+record Finding(Refuses refuses, List<Table> tables, String line, boolean isNote) {
     /** Each level also refuses the requests of the levels below it. */
     enum Refuses {
         ALWAYS,
@@ -21,6 +22,14 @@ record Finding(Refuses refuses, List<Table> tables, String line) {
     }
 
     private static final int NAMES_MAX = 20;
+
+    Finding(Refuses refuses, List<Table> tables, String line) {
+        this(refuses, tables, line, false);
+    }
+
+    static Finding note(String line) {
+        return new Finding(Refuses.NEVER, List.of(), line, true);
+    }
 
     static Finding of(Refuses refuses, String line) {
         return new Finding(refuses, List.of(), line);

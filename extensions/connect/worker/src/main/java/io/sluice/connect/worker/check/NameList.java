@@ -15,6 +15,7 @@ final class NameList {
     private static final Pattern COMMA = Pattern.compile("(?<!\\\\),");
     private static final Pattern SPECIAL = Pattern.compile("[\\p{ASCII}&&[^\\w.]]");
     private static final Pattern EXACT = Pattern.compile("\\(\\?-i\\)(?:[\\w\\P{ASCII}]|\\\\\\.)++");
+    private static final Pattern PLAIN = Pattern.compile("[\\w\\P{ASCII}]++\\\\?\\.[\\w\\P{ASCII}]++");
 
     private final Set<String> names = new HashSet<>();
     private final List<Pattern> patterns = new ArrayList<>();
@@ -52,6 +53,13 @@ final class NameList {
     boolean matches(String name) {
         return names.contains(name)
                 || patterns.stream().anyMatch(pattern -> pattern.matcher(name).matches());
+    }
+
+    /** Whether it names some of these tables, and is meant for no other. */
+    boolean namesOnly(Set<String> existing) {
+        return !isEmpty()
+                && patterns.stream().map(Pattern::pattern).allMatch(PLAIN.asMatchPredicate())
+                && unmatched(existing).isEmpty();
     }
 
     /** The elements that match none of these names. */

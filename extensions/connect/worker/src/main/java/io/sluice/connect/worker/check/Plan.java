@@ -12,6 +12,7 @@ import java.util.Set;
  * @param leftOut those that the settings select, but whose snapshot would never be followed by a change
  * @param statements what brings the publication up to date
  * @param canStart false if no publication can be made that is safe and has a table
+ * @param followsNewTables whether the task must look for new tables, which PostgreSQL would have published unchecked
  */
 record Plan(
         List<Table> tables,
@@ -19,9 +20,10 @@ record Plan(
         Set<Table> leftOut,
         List<String> statements,
         boolean canStart,
+        boolean followsNewTables,
         List<Finding> findings) {
     static Plan withoutPublication(DebeziumSettings settings, List<Table> tables) {
         List<Table> selected = tables.stream().filter(settings.tableFilter()).toList();
-        return new Plan(tables, selected, Set.of(), List.of(), true, TableCheck.findings(settings, selected));
+        return new Plan(tables, selected, Set.of(), List.of(), true, false, TableCheck.findings(settings, selected));
     }
 }

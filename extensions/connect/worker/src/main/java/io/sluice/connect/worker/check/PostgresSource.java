@@ -8,6 +8,7 @@ import io.sluice.connect.worker.check.Table.Trait;
 import io.sluice.connect.worker.check.column.ColumnCheck;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -17,6 +18,9 @@ import java.util.stream.Collectors;
 
 /** The catalog of PostgreSQL. Columns that older versions lack are read through {@code to_jsonb}. */
 record PostgresSource(DebeziumSettings settings, Connection connection) implements SourceDatabase {
+    /** The application's queries queue behind a statement that waits for its lock. */
+    private static final String LOCK_TIMEOUT = "SET LOCAL lock_timeout = '5s'";
+
     private static final String TABLES = """
             WITH policy AS (SELECT polrelid, polpermissive, pg_get_expr(polqual, polrelid) = 'true' AS shows_all
                 FROM pg_policy WHERE polcmd IN ('r', '*') AND EXISTS (SELECT FROM unnest(polroles) r
@@ -39,6 +43,7 @@ record PostgresSource(DebeziumSettings settings, Connection connection) implemen
                         OR c.relreplident = 'i'
                             AND c.oid IN (SELECT indrelid FROM pg_index WHERE indisreplident AND indisvalid))
                         IS NOT TRUE THEN 'NO_IDENTITY' END,
+                    CASE WHEN c.relreplident = 'f' THEN 'FULL_IDENTITY' END,
                     CASE WHEN CAST(? AS boolean) AND format('%I.%I', n.nspname, c.relname) NOT IN
                         (SELECT format('%I.%I', schemaname, tablename) FROM pg_publication_tables WHERE pubname = ?)
                         THEN 'UNPUBLISHED' END,
@@ -56,8 +61,15 @@ record PostgresSource(DebeziumSettings settings, Connection connection) implemen
             SELECT quote_ident(wanted), p.oid IS NOT NULL,
                 COALESCE(pg_has_role(p.pubowner, 'USAGE'), has_database_privilege(current_database(), 'CREATE'))
                     AND NOT pg_is_in_recovery(),
-                p.puballtables, to_jsonb(p) ->> 'pubviaroot', p.pubupdate OR p.pubdelete
+                p.puballtables, to_jsonb(p) ->> 'pubviaroot', p.pubupdate OR p.pubdelete,
+                obj_description(p.oid, 'pg_publication') = ?
             FROM CAST(? AS text) wanted LEFT JOIN pg_publication p ON p.pubname = wanted""";
+
+    private static final String OMITTED = """
+            SELECT quote_ident(pubname), string_agg(word, ' and ')
+            FROM pg_publication, LATERAL (VALUES ('c', 'inserts', pubinsert), ('u', 'updates', pubupdate),
+                ('d', 'deletes', pubdelete)) operation(code, word, published)
+            WHERE pubname = ? AND NOT published AND strpos(?, code) = 0 GROUP BY pubname""";
 
     private static final String SLOT = """
             SELECT slot_name, GREATEST(0,
@@ -89,28 +101,32 @@ record PostgresSource(DebeziumSettings settings, Connection connection) implemen
 
     @Override
     public Plan plan() throws SQLException {
-        boolean publishes =
-                settings.streams() && settings.choice("plugin.name", "").equals("pgoutput");
         boolean omitsColumns = settings.has("column.include.list") || settings.has("column.exclude.list");
-        // Debezium does not quote the name, so PostgreSQL folds it.
-        String name = settings.choice("publication.name", "dbz_publication");
+        String name = publicationName();
         List<Table> tables =
-                rows(connection, TABLES, String.valueOf(omitsColumns), String.valueOf(publishes), name, name).stream()
+                rows(connection, TABLES, String.valueOf(omitsColumns), String.valueOf(publishes()), name, name).stream()
                         .map(PostgresSource::table)
                         .toList();
-        if (!publishes) {
+        if (!publishes()) {
             return Plan.withoutPublication(settings, tables);
         }
-        List<String> row = rows(connection, PUBLICATION, name).get(0);
+        List<String> row = rows(connection, PUBLICATION, Publication.SHARED_COMMENT, name).get(0);
         Publication publication = new Publication(
-                row.get(0), isTrue(row, 1), isTrue(row, 2), isTrue(row, 3), isTrue(row, 4), isTrue(row, 5));
+                row.get(0), isTrue(row, 1), isTrue(row, 2), isTrue(row, 3), isTrue(row, 4), isTrue(row, 5), isTrue(row, 6));
         return PublicationPlanner.plan(settings, publication, tables);
     }
 
+    private boolean publishes() {
+        return settings.streams() && settings.choice("plugin.name", "").equals("pgoutput");
+    }
+
+    /** Debezium does not quote the name, so PostgreSQL folds it. */
+    private String publicationName() {
+        return settings.choice("publication.name", "dbz_publication");
+    }
+
     private static Table table(List<String> row) {
-        Set<Trait> traits =
-                NameList.split(row.get(4)).stream().map(Trait::valueOf).collect(Collectors.toSet());
-        return new Table(row.get(0), row.get(1), row.get(2), row.get(3), traits);
+        return new Table(row.get(0), row.get(1), row.get(2), row.get(3), Trait.parse(row.get(4)));
     }
 
     @Override
@@ -125,11 +141,23 @@ record PostgresSource(DebeziumSettings settings, Connection connection) implemen
     public List<Finding> checkServer() throws SQLException {
         String level = rows(connection, "SHOW wal_level").get(0).get(0);
         return level.equals("logical") || !settings.streams()
-                ? List.of()
+                ? checkOperations()
                 : List.of(Finding.of(
                         Refuses.IF_ASKED,
                         "PostgreSQL has wal_level=" + level
                                 + "; run ALTER SYSTEM SET wal_level = logical, and restart it"));
+    }
+
+    private List<Finding> checkOperations() throws SQLException {
+        if (!publishes()) {
+            return List.of();
+        }
+        return rows(connection, OMITTED, publicationName(), settings.choice("skipped.operations", "")).stream()
+                .map(row -> Finding.of(
+                        Refuses.NEVER,
+                        "the publication " + row.get(0) + " leaves out " + row.get(1)
+                                + "; choose another with publication.name, or list them in skipped.operations"))
+                .toList();
     }
 
     @Override
@@ -149,6 +177,19 @@ record PostgresSource(DebeziumSettings settings, Connection connection) implemen
                 .filter(row -> names.contains(row.get(1)))
                 .map(row -> row.get(0))
                 .collect(Collectors.toSet());
+    }
+
+    @Override
+    public void execute(List<String> statements) throws SQLException {
+        connection.setAutoCommit(false);
+        try (Statement statement = connection.createStatement()) {
+            statement.setQueryTimeout(QUERY_SECONDS);
+            for (String sql : statements) {
+                statement.execute(LOCK_TIMEOUT + "; " + sql);
+                connection.commit();
+            }
+        }
+        connection.setAutoCommit(true);
     }
 
     private static boolean isTrue(List<String> row, int column) {

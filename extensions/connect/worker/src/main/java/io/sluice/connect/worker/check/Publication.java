@@ -11,9 +11,18 @@ import java.util.stream.Collectors;
  * @param changeable whether the connector's role may create or alter it
  * @param viaRoot whether the changes of a partition have the name of its published ancestor
  * @param needsIdentity whether it has updates or deletes
+ * @param shared whether the worker has created it instead of one for all tables. Any source may add tables to it
  */
 record Publication(
-        String quoted, boolean exists, boolean changeable, boolean allTables, boolean viaRoot, boolean needsIdentity) {
+        String quoted,
+        boolean exists,
+        boolean changeable,
+        boolean allTables,
+        boolean viaRoot,
+        boolean needsIdentity,
+        boolean shared) {
+    static final String SHARED_COMMENT = "Created by Sluice";
+
     /** The statement that publishes these tables too, and none that merely inherits from them. */
     String add(List<Table> tables) {
         return (exists ? "ALTER PUBLICATION " + quoted + " ADD" : create() + " FOR") + list(tables);
@@ -25,6 +34,10 @@ record Publication(
 
     String create() {
         return "CREATE PUBLICATION " + quoted;
+    }
+
+    String markAsShared() {
+        return "COMMENT ON PUBLICATION " + quoted + " IS '" + SHARED_COMMENT + "'";
     }
 
     private static String list(List<Table> tables) {

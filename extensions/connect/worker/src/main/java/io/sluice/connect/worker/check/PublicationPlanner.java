@@ -15,10 +15,14 @@ import java.util.stream.Collectors;
 /**
  * Decides what {@code publication.autocreate.mode} may do. PostgreSQL refuses the application's updates and deletes in a
  * published table without a replica identity, and Debezium would publish whatever its filters select.
+ *
+ * <p>A publication for all tables, or for a partitioned table without a key, would cover later tables unchecked. The
+ * planner lists the present ones instead wherever that loses no row.
  */
 final class PublicationPlanner {
     private static final String VIA_ROOT = "publish.via.partition.root";
     private static final String ROOT_OPTION = "publish_via_partition_root = true";
+    private static final String USE_FILTER = "set " + DebeziumSettings.PUBLICATION_MODE + "=filtered";
     private static final Map<String, String> OPERATIONS =
             Map.of("c", "insert", "u", "update", "d", "delete", "t", "truncate");
 
@@ -29,6 +33,8 @@ final class PublicationPlanner {
     private final Set<Table> selected;
     private final String mode;
     private final List<String> skipped;
+    private final IdentityRules identities;
+    private final boolean shares;
     private final boolean rewrites;
     private final boolean createsForAll;
     private final boolean viaRoot;
@@ -43,8 +49,10 @@ final class PublicationPlanner {
         selected = tables.stream().filter(settings.tableFilter()).collect(Collectors.toSet());
         mode = settings.choice(DebeziumSettings.PUBLICATION_MODE, "all_tables");
         skipped = NameList.split(settings.choice("skipped.operations", ""));
-        rewrites = mode.equals("filtered") && publication.changeable() && !publication.allTables();
-        createsForAll = mode.equals("all_tables") && !publication.exists();
+        identities = new IdentityRules(settings);
+        shares = mode.equals("all_tables") && (publication.exists() ? publication.shared() : listSuffices());
+        rewrites = (shares || mode.equals("filtered")) && publication.changeable() && !publication.allTables();
+        createsForAll = mode.equals("all_tables") && !publication.exists() && !shares;
         boolean selectsOnlyRoots = selected.stream().anyMatch(table -> table.is(Trait.PARTITIONED))
                 && selected.stream().allMatch(table -> table.parent() == null);
         boolean wantsRoots = settings.has(VIA_ROOT) ? settings.isTrue(VIA_ROOT) : selectsOnlyRoots;
@@ -56,19 +64,33 @@ final class PublicationPlanner {
         return new PublicationPlanner(settings, publication, tables).plan();
     }
 
+    /** Some hosted databases let a role publish all tables, although it owns none. */
+    private boolean listSuffices() {
+        return publication.changeable()
+                && selected.stream().noneMatch(table -> table.is(Trait.NOT_OWNED))
+                && (settings.canCatchUp() || !selectsLaterTables());
+    }
+
+    private boolean selectsLaterTables() {
+        return !new NameList(settings.get(DebeziumSettings.TABLE_LIST, ""))
+                .namesOnly(tables.stream().map(Table::name).collect(Collectors.toSet()));
+    }
+
     private Plan plan() {
         List<Table> wanted = where(table -> selected.contains(table) && !isRedundant(table));
         findings.addAll(TableCheck.findings(settings, wanted));
         wanted.forEach(this::check);
         Set<Table> failed = findings.stream()
-                .filter(finding -> finding.refuses() != Refuses.NEVER)
+                .filter(finding -> finding.refuses() != Refuses.NEVER && !finding.isNote())
                 .flatMap(finding -> finding.tables().stream())
                 .collect(Collectors.toSet());
         boolean isSafe = checkOtherTables(wanted);
         checkRights(wanted);
+        noteLaterTables();
 
         List<Table> added = where(table -> isMissing(table)
                 && mayAdd(table)
+                && !isReplacedByPartitions(table)
                 && !failed.contains(table)
                 && partitions.leaves(table).noneMatch(failed::contains));
         Set<Table> arriving = new HashSet<>(added);
@@ -81,6 +103,7 @@ final class PublicationPlanner {
                         .collect(Collectors.toSet()),
                 statements(added),
                 isSafe && (publication.exists() || !mode.equals("filtered") || !added.isEmpty()),
+                (shares && settings.canCatchUp()) || selected.stream().anyMatch(this::isReplacedByPartitions),
                 findings);
     }
 
@@ -109,12 +132,25 @@ final class PublicationPlanner {
                 && (!isPublished(table) || partitions.above(table).anyMatch(this::isDropped));
     }
 
+    private boolean isReplacedByPartitions(Table table) {
+        return isKeylessParent(table) && rewrites && !viaRoot && !table.is(Trait.LISTED) && settings.canCatchUp();
+    }
+
+    private boolean isKeylessParent(Table table) {
+        return needsIdentity && table.is(Trait.PARTITIONED) && table.lacksKey();
+    }
+
+    /** Whether PostgreSQL demands an identity of it already. */
+    private boolean isCovered(Table table) {
+        return !table.is(Trait.UNPUBLISHED) || partitions.above(table).anyMatch(above -> !above.is(Trait.UNPUBLISHED));
+    }
+
     private boolean mayAdd(Table table) {
         return rewrites && !table.is(Trait.NOT_OWNED);
     }
 
     private boolean isDropped(Table table) {
-        return rewrites && table.is(Trait.LISTED) && !selected.contains(table) && !selected.isEmpty();
+        return rewrites && !publication.shared() && table.is(Trait.LISTED) && !selected.contains(table) && !selected.isEmpty();
     }
 
     private void check(Table table) {
@@ -129,7 +165,7 @@ final class PublicationPlanner {
         partitions.leaves(table).filter(this::lacksIdentity).forEach(leaf -> {
             if (table.is(Trait.UNPUBLISHED)) {
                 report(
-                        mode.equals("filtered") || createsForAll ? Refuses.ALWAYS : Refuses.IF_NAMED,
+                        mode.equals("filtered") || shares || createsForAll ? Refuses.ALWAYS : Refuses.IF_NAMED,
                         table,
                         identityLine(leaf, "would refuse to update or delete its rows once it is published"));
             } else {
@@ -146,11 +182,11 @@ final class PublicationPlanner {
                                     ? "run ALTER PUBLICATION " + publication.quoted() + " SET (" + ROOT_OPTION + ")"
                                     : "set " + VIA_ROOT + "=true"));
         }
-        if (needsIdentity && losesIdentity(table)) {
+        if (needsIdentity && identities.removesIdentity(table)) {
             report(
                     Refuses.ALWAYS,
                     table,
-                    "replica.identity.autoset.values leaves " + table.quoted()
+                    IdentityRules.SETTING + " leaves " + table.quoted()
                             + " without a replica identity, so PostgreSQL would refuse to update or delete its rows; choose FULL");
         }
     }
@@ -159,18 +195,8 @@ final class PublicationPlanner {
         return needsIdentity
                 && table.is(Trait.NO_IDENTITY)
                 && !table.is(Trait.UNLOGGED)
-                && !table.is(Trait.PARTITIONED);
-    }
-
-    private static boolean lacksKey(Table table) {
-        return table.is(Trait.NO_KEY) || table.is(Trait.DEFERRABLE_KEY);
-    }
-
-    private boolean losesIdentity(Table table) {
-        String harmful = lacksKey(table) ? "(?i).*:\\s*(NOTHING|DEFAULT)" : "(?i).*:\\s*NOTHING";
-        return NameList.split(settings.get("replica.identity.autoset.values", "")).stream()
-                .filter(rule -> rule.matches(harmful))
-                .anyMatch(rule -> new NameList(rule.substring(0, rule.lastIndexOf(':'))).matches(table.name()));
+                && !table.is(Trait.PARTITIONED)
+                && (isCovered(table) || !selected.contains(table) || identities.statement(table).isEmpty());
     }
 
     private static String identityLine(Table table, String effect) {
@@ -181,34 +207,39 @@ final class PublicationPlanner {
                 + " REPLICA IDENTITY FULL";
     }
 
-    /** Looks at what the publication covers besides, now or later, and tells whether it may be created. */
+    /** Looks at what the publication covers besides, and tells whether it may be created. */
     private boolean checkOtherTables(List<Table> wanted) {
-        where(table -> needsIdentity && selected.contains(table) && table.is(Trait.PARTITIONED) && lacksKey(table))
-                .forEach(table -> report(
-                        Refuses.NEVER,
-                        table,
-                        table.quoted()
-                                + " has no key that is a replica identity, so PostgreSQL will refuse updates and deletes in a new"
-                                + " partition; give the table and each new partition REPLICA IDENTITY FULL"));
-        if (!createsForAll && !publication.allTables()) {
-            return true;
-        }
         Set<Table> checked = wanted.stream().flatMap(partitions::leaves).collect(Collectors.toSet());
-        List<Table> others = where(table -> lacksIdentity(table) && !checked.contains(table));
-        String remedy = "; set " + DebeziumSettings.PUBLICATION_MODE + "=filtered";
-        String begin = "the publication " + publication.quoted() + " is for all tables, so PostgreSQL ";
+        List<Table> others =
+                where(table -> lacksIdentity(table) && !checked.contains(table) && (createsForAll || isCovered(table)));
         if (!others.isEmpty()) {
             findings.add(Finding.of(
                     createsForAll ? Refuses.ALWAYS : Refuses.NEVER,
-                    begin + (createsForAll ? "would refuse" : "refuses") + " to update or delete rows of "
-                            + Finding.names(others) + (createsForAll ? remedy + ", or" : ";")
+                    "PostgreSQL " + (createsForAll ? "would refuse" : "refuses") + " to update or delete rows of "
+                            + Finding.names(others) + ", which the publication " + publication.quoted()
+                            + (createsForAll ? " would cover; " + USE_FILTER + ", or" : " covers;")
                             + " give each a primary key or REPLICA IDENTITY FULL"));
-        } else if (createsForAll && needsIdentity) {
-            findings.add(Finding.of(
-                    Refuses.NEVER,
-                    begin + "will refuse updates and deletes in any later table without a primary key" + remedy));
         }
         return !createsForAll || tables.stream().noneMatch(this::lacksIdentity);
+    }
+
+    private void noteLaterTables() {
+        for (Table parent : where(table -> selected.contains(table) && isKeylessParent(table))) {
+            findings.add(Finding.note(parent.quoted() + " has no key that is a replica identity, so "
+                    + (isReplacedByPartitions(parent)
+                            ? "a new partition is copied only after its check"
+                            : "PostgreSQL will refuse updates and deletes in a new partition")
+                    + "; give the table and each new partition REPLICA IDENTITY FULL"));
+        }
+        String begin = "the publication " + publication.quoted();
+        if (needsIdentity && (createsForAll || publication.allTables())) {
+            findings.add(Finding.note(begin + " is for all tables, so PostgreSQL will refuse updates and deletes in any"
+                    + " later table without a primary key; " + (createsForAll ? USE_FILTER : "create each with one")));
+        } else if (shares && selectsLaterTables()) {
+            findings.add(Finding.note(begin + " has only checked tables, so a later table "
+                    + (settings.canCatchUp() ? "begins with a snapshot at the next check" : "needs a restart")
+                    + "; if you need its first changes, name a publication FOR ALL TABLES in publication.name"));
+        }
     }
 
     private void checkRights(List<Table> wanted) {
@@ -237,10 +268,16 @@ final class PublicationPlanner {
         }
     }
 
-    private List<String> statements(List<Table> added) {
+    private List<String> statements(List<Table> copied) {
+        List<Table> added = new ArrayList<>(copied);
+        added.addAll(heartbeatTables());
         List<String> statements = new ArrayList<>();
+        where(selected::contains).forEach(table -> identities.statement(table).ifPresent(statements::add));
         if (createsForAll) {
             statements.add(publication.create() + " FOR ALL TABLES" + options());
+        } else if (shares && !publication.exists()) {
+            String create = added.isEmpty() ? publication.create() : publication.add(added);
+            statements.add(create + options() + "; " + publication.markAsShared());
         } else if (mode.equals("no_tables") && !publication.exists()) {
             statements.add(publication.create() + options());
         } else if (!added.isEmpty()) {
@@ -251,6 +288,12 @@ final class PublicationPlanner {
             statements.add(publication.drop(dropped));
         }
         return statements;
+    }
+
+    private List<Table> heartbeatTables() {
+        return where(settings.heartbeatFilter()
+                .and(table -> shares && mayAdd(table) && !selected.contains(table) && !isCovered(table))
+                .and(table -> !table.is(Trait.PARTITIONED) && !table.is(Trait.UNLOGGED) && !lacksIdentity(table)));
     }
 
     private String options() {

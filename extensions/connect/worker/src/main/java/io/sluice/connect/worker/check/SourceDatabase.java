@@ -7,7 +7,6 @@ import java.sql.Driver;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -74,14 +73,8 @@ interface SourceDatabase extends AutoCloseable {
         return Set.of();
     }
 
-    default void execute(List<String> statements) throws SQLException {
-        try (Statement statement = connection().createStatement()) {
-            statement.setQueryTimeout(QUERY_SECONDS);
-            for (String sql : statements) {
-                statement.execute(sql);
-            }
-        }
-    }
+    /** Runs each element of {@link Plan#statements} in a transaction of its own. */
+    default void execute(List<String> statements) throws SQLException {}
 
     @Override
     default void close() throws SQLException {

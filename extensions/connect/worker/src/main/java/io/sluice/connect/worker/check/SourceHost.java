@@ -17,6 +17,9 @@ public interface SourceHost {
     /** With its secrets resolved. Empty unless the connector is assigned to this worker. */
     Optional<Map<String, String>> settingsOf(String connector);
 
+    /** Asks for a restart of the source's only task, which runs on this worker. A rebalance can prevent it. */
+    void restartSource(String connector);
+
     ClassLoader pluginOf(String connectorClass);
 
     String withoutSecrets(String text);

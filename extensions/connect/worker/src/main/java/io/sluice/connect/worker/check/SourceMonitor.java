@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -48,6 +49,14 @@ final class SourceMonitor {
         outdated.add(connector);
     }
 
+    /** The task looks for them, because only it knows whether a restart would interrupt a snapshot. */
+    NewTables newTables(DebeziumSettings settings, Callable<Boolean> exist) {
+        return new NewTables(
+                interval(settings).orElse(DEFAULT_INTERVAL),
+                () -> checks.submit(exist),
+                () -> host.restartSource(settings.name()));
+    }
+
     List<SourceReports.Report> reports() {
         return List.copyOf(new TreeMap<>(reports).values());
     }
@@ -80,7 +89,8 @@ final class SourceMonitor {
 
     private void check(String name) {
         Optional<SourceDatabase.Slot> slot = Optional.empty();
-        List<String> warnings;
+        List<String> faults;
+        List<String> notes = List.of();
         try {
             Optional<DebeziumSettings> settings = host.settingsOf(name).map(DebeziumSettings::new);
             if (settings.isEmpty()) {
@@ -90,10 +100,16 @@ final class SourceMonitor {
             Thread.currentThread().setContextClassLoader(plugin);
             try (SourceDatabase database = SourceDatabase.open(settings.get(), plugin)) {
                 slot = database.slot();
-                warnings = warnings(settings.get(), database);
+                Optional<Coverage> coverage = store.read(name);
+                Plan plan = database.plan();
+                DatabaseCheck check = new DatabaseCheck(settings.get(), settings, plan);
+                check.examine(database);
+                faults = new ArrayList<>(limited(check.faults()));
+                coverage.flatMap(known -> uncopied(known, settings.get(), plan)).ifPresent(faults::add);
+                notes = limited(check.notes());
             }
         } catch (SQLException | RuntimeException e) {
-            warnings = List.of(host.withoutSecrets(DatabaseCheck.notChecked(e)));
+            faults = List.of(host.withoutSecrets(DatabaseCheck.notChecked(e)));
         }
         reports.put(
                 name,
@@ -102,27 +118,23 @@ final class SourceMonitor {
                         slot.map(SourceDatabase.Slot::name).orElse(null),
                         slot.map(SourceDatabase.Slot::retainedBytes).orElse(null),
                         slot.map(SourceDatabase.Slot::lost).orElse(false),
-                        warnings));
+                        Stream.concat(faults.stream(), notes.stream()).toList(),
+                        notes.size()));
     }
 
-    private List<String> warnings(DebeziumSettings settings, SourceDatabase database) throws SQLException {
-        Optional<Coverage> coverage = store.read(settings.name());
-        Plan plan = database.plan();
-        DatabaseCheck check = new DatabaseCheck(settings, Optional.of(settings), plan);
-        check.examine(database);
-        List<String> lines = new ArrayList<>(check.problems());
-        coverage.ifPresent(known -> {
-            List<Table> waiting = Stream.concat(
-                            known.incomplete(settings, plan).stream(),
-                            plan.copied().stream().filter(table -> table.is(Trait.UNPUBLISHED)))
-                    .distinct()
-                    .toList();
-            if (!waiting.isEmpty()) {
-                lines.add("the source has not copied " + Finding.names(waiting)
-                        + " yet; unless it is taking that snapshot, run sluice connect restart");
-            }
-        });
-        lines.addAll(check.warnings());
+    private static Optional<String> uncopied(Coverage coverage, DebeziumSettings settings, Plan plan) {
+        List<Table> waiting = Stream.concat(
+                        coverage.incomplete(settings, plan).stream(),
+                        plan.copied().stream().filter(table -> table.is(Trait.UNPUBLISHED)))
+                .distinct()
+                .toList();
+        return waiting.isEmpty()
+                ? Optional.empty()
+                : Optional.of("the source has not copied " + Finding.names(waiting)
+                        + " yet; unless it is taking that snapshot, empty any earlier copy and run sluice connect restart");
+    }
+
+    private static List<String> limited(List<String> lines) {
         int more = lines.size() - WARNINGS_MAX;
         return more <= 0
                 ? lines

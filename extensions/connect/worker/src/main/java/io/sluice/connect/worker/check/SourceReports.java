@@ -13,9 +13,13 @@ import org.apache.kafka.connect.runtime.Herder;
 @Path("/sluice/sources")
 @Produces(MediaType.APPLICATION_JSON)
 public final class SourceReports {
-    /** The slot and its size are null if there is none, or if the database did not answer. */
+    /**
+     * The slot and its size are null if there is none, or if the database did not answer.
+     *
+     * @param notes how many of the warnings, at their end, only say what could happen
+     */
     public record Report(
-            String connector, String slot, Long slotRetainedBytes, boolean slotLost, List<String> warnings) {}
+            String connector, String slot, Long slotRetainedBytes, boolean slotLost, List<String> warnings, int notes) {}
 
     @GET
     public List<Report> list(@Context Herder herder) {

@@ -26,6 +26,7 @@ public final class Sources {
     private final SourceHost host;
     private final CoverageStore store;
     private final SourceMonitor monitor;
+    private final UnsentRecords unsent = new UnsentRecords();
 
     public Sources(SourceHost host, OffsetBackingStore offsets) {
         this.host = host;
@@ -44,8 +45,13 @@ public final class Sources {
     /** Returns one of the plugin's own tasks, or a checked one around those of Debezium. */
     public Task newTask(Class<?> type, Supplier<Task> tasks, TruncateFilter truncates) {
         return TASKS.contains(type.getName())
-                ? new CheckedTask(() -> (SourceTask) tasks.get(), store, monitor, truncates)
+                ? new CheckedTask(() -> (SourceTask) tasks.get(), store, monitor, unsent, truncates)
                 : tasks.get();
+    }
+
+    /** Returns the failure of a task, or one that says more. */
+    public Throwable explain(String connector, Throwable failure) {
+        return unsent.explain(connector, failure);
     }
 
     /** Returns the results of a validation, with those of the check. */

@@ -2,6 +2,7 @@
 package io.sluice.connect.worker.check;
 
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * What the catalog says about a table.
@@ -24,14 +25,25 @@ record Table(String schema, String name, String quoted, String parent, Set<Trait
         NO_KEY,
         DEFERRABLE_KEY,
         NO_IDENTITY,
+        FULL_IDENTITY,
+        /** A foreign key of MySQL changes its rows. */
+        CASCADES,
         /** The publication sends no changes under its name. */
         UNPUBLISHED,
         /** The publication names it, and does not merely cover its parent, schema or database. */
-        LISTED
+        LISTED;
+
+        static Set<Trait> parse(String list) {
+            return NameList.split(list).stream().map(Trait::valueOf).collect(Collectors.toSet());
+        }
     }
 
     boolean is(Trait trait) {
         return traits.contains(trait);
+    }
+
+    boolean lacksKey() {
+        return is(Trait.NO_KEY) || is(Trait.DEFERRABLE_KEY);
     }
 
     boolean showsAllRows() {

@@ -28,6 +28,11 @@ final class TableCheck {
                     .filter(sharing -> sharing.size() > 1)
                     .forEach(sharing -> findings.add(sharedTopic(settings, sharing)));
         }
+        List<Table> cascading = tables.stream().filter(table -> table.is(Trait.CASCADES)).toList();
+        if (settings.streams() && !cascading.isEmpty()) {
+            findings.add(Finding.note("the binary log can lack what a foreign key deletes or updates in "
+                    + Finding.names(cascading) + "; change those rows with statements of their own"));
+        }
         return findings;
     }
 
@@ -47,9 +52,7 @@ final class TableCheck {
                             + " ALTER ROLE \"" + user.replace("\"", "\"\"") + "\" BYPASSRLS"));
         }
         if (table.is(Trait.INHERITED)) {
-            findings.add(new Finding(
-                    Refuses.NEVER,
-                    List.of(table),
+            findings.add(Finding.note(
                     "the snapshot of " + table.quoted() + " has the rows of the tables that inherit from it, but its"
                             + " topic gets none of their changes; copy those tables instead"));
         }
@@ -69,6 +72,7 @@ final class TableCheck {
                 "the tables " + Finding.names(tables) + " map to one topic, " + settings.get("topic.prefix", "") + "."
                         + topic(tables.get(0)) + "; create a source for them with"
                         + " topic.naming.strategy=io.debezium.schema." + (settings.isPostgres() ? "Schema" : "Default")
-                        + "UnicodeTopicNamingStrategy");
+                        + "UnicodeTopicNamingStrategy",
+                settings.has("transforms"));
     }
 }

@@ -110,6 +110,11 @@ final class RedactingHerder extends DistributedHerder implements SourceHost, Sin
     }
 
     @Override
+    public void restartSource(String connector) {
+        restartTask(new ConnectorTaskId(connector, 0), (error, result) -> {});
+    }
+
+    @Override
     public ClassLoader pluginOf(String connectorClass) {
         return plugins().connectorClass(connectorClass).getClassLoader();
     }
@@ -182,7 +187,7 @@ final class RedactingHerder extends DistributedHerder implements SourceHost, Sin
 
     @Override
     public void onFailure(ConnectorTaskId task, Throwable cause) {
-        Throwable printed = redacted(cause);
+        Throwable printed = redacted(sources.explain(task.connector(), cause));
         Map<String, String> settings = configBackingStore.snapshot().rawConnectorConfig(task.connector());
         compactedTopics().failed(task.connector(), settings, printed.getMessage());
         super.onFailure(task, printed);

@@ -17,9 +17,10 @@ import org.junit.jupiter.api.Test;
 
 /** From a catalog to statements, problems, warnings and snapshots. */
 class PlanTest {
-    private static final Publication NONE = new Publication("p", false, true, false, false, false);
-    private static final Publication OWN = new Publication("p", true, true, false, false, true);
-    private static final Publication FOREIGN = new Publication("p", true, false, false, false, true);
+    private static final Publication NONE = new Publication("p", false, true, false, false, false, false);
+    private static final Publication OWN = new Publication("p", true, true, false, false, true, false);
+    private static final Publication FOREIGN = new Publication("p", true, false, false, false, true, false);
+    private static final Publication SHARED = new Publication("p", true, true, false, false, true, true);
     private static final Table OLD = table("old", null, Trait.LISTED);
     private static final Table FRESH = table("fresh", null, Trait.UNPUBLISHED);
     private static final Table KEYLESS = table("keyless", null, Trait.UNPUBLISHED, Trait.NO_KEY, Trait.NO_IDENTITY);
@@ -38,8 +39,68 @@ class PlanTest {
     }
 
     @Test
+    void aListOfCheckedTablesReplacesThePublicationForAll() {
+        var settings = settings("publication.autocreate.mode=", "table.include.list=s.f.*");
+
+        assertThat(plan(settings, NONE, FRESH, KEYLESS).statements())
+                .containsExactly("CREATE PUBLICATION p FOR TABLE s.fresh; " + NONE.markAsShared());
+        assertThat(plan(settings, NONE).statements()).containsExactly("CREATE PUBLICATION p; " + NONE.markAsShared());
+        assertThat(plan(settings, SHARED, OLD, FRESH).statements()).containsExactly("ALTER PUBLICATION p ADD TABLE s.fresh");
+        assertThat(plan(settings, SHARED, OLD).followsNewTables()).isTrue();
+        assertThat(plan(settings, OWN, OLD, FRESH).statements()).isEmpty();
+    }
+
+    @Test
+    void namedTablesNeedNoSnapshotToBeListedAndTheHeartbeatIsPublishedToo() {
+        var settings = settings(
+                "publication.autocreate.mode=",
+                "table.include.list=s.fresh",
+                "snapshot.mode=no_data",
+                "heartbeat.action.query=UPDATE s.beat SET at = now()");
+
+        Plan plan = plan(settings, NONE, FRESH, table("beat", null, Trait.UNPUBLISHED));
+
+        assertThat(plan.statements()).singleElement().asString().contains("FOR TABLE s.fresh, s.beat;");
+        assertThat(plan.copied()).containsExactly(FRESH);
+    }
+
+    @Test
+    void aParentWithoutAKeyIsPublishedOnlyForItsOwnTopic() {
+        Table root = table("root", null, Trait.UNPUBLISHED, Trait.PARTITIONED, Trait.NO_KEY);
+
+        assertThat(plan(settings(), NONE, root, LEAF).statements()).containsExactly("CREATE PUBLICATION p FOR TABLE s.leaf");
+        assertThat(plan(settings(), NONE, root, LEAF).followsNewTables()).isTrue();
+        assertThat(plan(settings("table.include.list=s.root"), NONE, root, LEAF).findings())
+                .singleElement()
+                .matches(finding -> finding.isNote() && finding.line().contains("will refuse updates"));
+    }
+
+    @Test
+    void harmToATableThatIsNotSelectedIsAFault() {
+        var settings = settings("table.include.list=s.old");
+        var forAll = new Publication("p", true, true, true, false, true, false);
+
+        var check = new DatabaseCheck(
+                settings, Optional.of(settings), plan(settings, forAll, OLD, table("bad", null, Trait.NO_IDENTITY)));
+
+        assertThat(check.faults()).singleElement().asString().contains("refuses to update or delete rows of s.bad");
+        assertThat(check.notes()).singleElement().asString().contains("any later table");
+    }
+
+    @Test
+    void anIdentityFromTheSettingsIsSetBeforeTheTableIsPublished() {
+        var settings = settings("replica.identity.autoset.values=s.key.*:FULL");
+        Table foreign = table("keyless", null, Trait.UNPUBLISHED, Trait.NO_IDENTITY, Trait.NOT_OWNED);
+
+        assertThat(plan(settings, NONE, KEYLESS).statements())
+                .containsExactly("ALTER TABLE s.keyless REPLICA IDENTITY FULL", "CREATE PUBLICATION p FOR TABLE s.keyless");
+        assertThat(problems(settings, NONE, foreign)).hasSize(1);
+        assertThat(problems(settings("replica.identity.autoset.values=s.*:FULL,.*:FULL"), NONE, KEYLESS)).hasSize(1);
+    }
+
+    @Test
     void aPublicationForAllTablesIsCreatedOnlyIfAllHaveAnIdentity() {
-        var settings = settings("publication.autocreate.mode=", "table.include.list=s.fresh");
+        var settings = settings("publication.autocreate.mode=", "table.include.list=s.f.*", "snapshot.mode=no_data");
 
         assertThat(plan(settings, NONE, FRESH).statements()).containsExactly("CREATE PUBLICATION p FOR ALL TABLES");
         assertThat(problems(settings, NONE, FRESH)).isEmpty();
@@ -106,6 +167,8 @@ class PlanTest {
 
         assertThat(problems(settings(), OWN, tables)).singleElement().asString().endsWith(remedy);
         assertThat(problems(settings(remedy), OWN, tables)).isEmpty();
+        assertThat(plan(settings("transforms=route"), OWN, tables[0], table("订单", null, Trait.UNPUBLISHED)).copied())
+                .hasSize(2);
     }
 
     @Test
