@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.connect.health;
 
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,16 +20,16 @@ public record RefusalKind(String table, String reason) {
             Pattern.compile("The record \\S+ was refused: (?:table|index|collection) (.{1,255}?): ");
 
     /** The words of PostgreSQL, MySQL, MongoDB, Elasticsearch and Sluice's sinks. */
-    private static final Map<String, Pattern> REASONS = Map.of(
-            "foreign_key", words("foreign key constraint"),
-            "unique", words("duplicate (key|entry)|unique column|exclusion constraint"),
-            "not_null", words("not-null constraint|cannot be null|not allow null|have a default value"),
-            "check", words("check constraint|failed validation"),
-            "too_large", words("too long|out of range|overflow|larger than|deeper than|immense term|34 digits"),
-            "unknown_column", words("has no column|dynamic introduction"),
-            "missing_value", words("did not send|has lost the elements"),
-            "key", words("its key|no key|needs a key|key of a delete|primary key"),
-            "invalid_value", words("invalid|incorrect|malformed|not valid|failed to parse|\" needs |not an object"));
+    private static final Map<String, List<String>> REASONS = Map.of(
+            "foreign_key", List.of("foreign key constraint"),
+            "unique", List.of("duplicate key", "duplicate entry", "unique column", "exclusion constraint"),
+            "not_null", List.of("not-null constraint", "cannot be null", "not allow null", "have a default value"),
+            "check", List.of("check constraint", "failed validation"),
+            "too_large", List.of("too long", "out of range", "overflow", "larger than", "deeper than", "immense term", "34 digits"),
+            "unknown_column", List.of("has no column", "dynamic introduction"),
+            "missing_value", List.of("did not send", "has lost the elements"),
+            "key", List.of("its key", "no key", "needs a key", "key of a delete", "primary key"),
+            "invalid_value", List.of("invalid", "incorrect", "malformed", "not valid", "failed to parse", "\" needs ", "not an object"));
 
     /** @param stage where Connect has met the error, such as {@code VALUE_CONVERTER} */
     static RefusalKind of(String stage, String message) {
@@ -44,18 +46,17 @@ public record RefusalKind(String table, String reason) {
     /** The earliest words count, because quoted values follow them. */
     private static String reason(String message) {
         String reason = UNKNOWN.reason;
-        int end = message.length();
-        for (Map.Entry<String, Pattern> candidate : REASONS.entrySet()) {
-            Matcher found = candidate.getValue().matcher(message).region(0, end);
-            if (found.find()) {
-                reason = candidate.getKey();
-                end = found.start();
+        String text = message.toLowerCase(Locale.ROOT);
+        int earliest = text.length();
+        for (Map.Entry<String, List<String>> candidate : REASONS.entrySet()) {
+            for (String words : candidate.getValue()) {
+                int at = text.indexOf(words);
+                if (at >= 0 && at < earliest) {
+                    reason = candidate.getKey();
+                    earliest = at;
+                }
             }
         }
         return reason;
-    }
-
-    private static Pattern words(String alternatives) {
-        return Pattern.compile(alternatives, Pattern.CASE_INSENSITIVE);
     }
 }

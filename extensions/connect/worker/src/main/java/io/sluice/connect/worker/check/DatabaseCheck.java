@@ -35,6 +35,7 @@ final class DatabaseCheck {
     private final Set<String> named;
     private final Predicate<Table> wasSelected;
     private final List<Finding> findings = new ArrayList<>();
+    private final List<String> rareValues = new ArrayList<>();
 
     DatabaseCheck(DebeziumSettings settings, Optional<DebeziumSettings> stored, Plan plan) {
         this.settings = settings;
@@ -102,11 +103,10 @@ final class DatabaseCheck {
         return findings.stream().filter(this::refuses).map(Finding::line).toList();
     }
 
+    /** Only these have the rare values of ordinary types, of which nearly every running source would warn. */
     List<String> warnings() {
-        return findings.stream()
-                .filter(finding -> !refuses(finding))
-                .map(Finding::line)
-                .toList();
+        Stream<String> lines = findings.stream().filter(finding -> !refuses(finding)).map(Finding::line);
+        return Stream.concat(lines, rareValues.stream()).toList();
     }
 
     /** What is wrong now, be it a problem or a warning. */
@@ -205,7 +205,9 @@ final class DatabaseCheck {
         }
         try {
             for (var found : database.checkColumns(tables)) {
-                if (!found.refuses()) {
+                if (found.rare()) {
+                    rareValues.add(found.line());
+                } else if (!found.refuses()) {
                     findings.add(Finding.note(found.line()));
                 } else if (refuses == Refuses.NEVER || !isRemedyPlanned(found.line())) {
                     add(refuses, found.line());

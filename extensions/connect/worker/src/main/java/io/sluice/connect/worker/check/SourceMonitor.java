@@ -131,7 +131,8 @@ final class SourceMonitor {
         return waiting.isEmpty()
                 ? Optional.empty()
                 : Optional.of("the source has not copied " + Finding.names(waiting)
-                        + " yet; unless it is taking that snapshot, empty any earlier copy and run sluice connect restart");
+                        + " yet; unless it is taking that snapshot, run sluice connect restart."
+                        + " A snapshot deletes no rows of an earlier copy");
     }
 
     private static List<String> limited(List<String> lines) {
