@@ -2,11 +2,16 @@
 package io.sluice.connectors.document;
 
 import io.sluice.connectors.Change;
+import io.sluice.connectors.ForeignSettings;
 import io.sluice.connectors.Settings;
+import io.sluice.connectors.SourceTable;
 import io.sluice.connectors.TableProblem;
 import io.sluice.connectors.redelivery.RedeliveringTask;
+import io.sluice.connectors.redelivery.Row;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -18,16 +23,42 @@ import org.slf4j.LoggerFactory;
 public abstract class DocumentSinkTask extends RedeliveringTask {
     private static final Logger LOG = LoggerFactory.getLogger(DocumentSinkTask.class);
 
+    private final Set<String> redelivered = new HashSet<>();
     private Notes notes;
+    private SourceColumns columns;
     private boolean waits;
+    private boolean waitsForTypes;
 
     /** Does not wait for the server. */
     protected abstract NoteStore connect(Settings settings);
 
+    /** The document that a change touches, or null if the sink ignores the change. */
+    protected abstract Row documentOf(Change change);
+
+    @Override
+    protected final Row rowOf(Change change) {
+        Row row = documentOf(change);
+        if (row != null) {
+            redelivered.add(row.table());
+        }
+        return row;
+    }
+
+    @Override
+    protected final Set<String> mergedTopics() {
+        var merged = new HashSet<String>();
+        redelivered.stream().map(columns::topics).forEach(merged::addAll);
+        return merged;
+    }
+
     @Override
     protected final void start(Settings settings) {
         waits = settings.text(DocumentSinkConnector.MISMATCH).equals("wait");
-        notes = new Notes(connect(settings), settings, this::notice);
+        waitsForTypes = !new ForeignSettings(settings).isLegacy()
+                || settings.originals().containsKey(DocumentSinkConnector.MISMATCH);
+        NoteStore store = connect(settings);
+        notes = new Notes(store, settings, this::notice);
+        columns = new SourceColumns(store, Notes.connector(settings), notes::warn);
     }
 
     @Override
@@ -43,6 +74,25 @@ public abstract class DocumentSinkTask extends RedeliveringTask {
 
     protected final Notes notes() {
         return notes;
+    }
+
+    protected final SourceColumns columns() {
+        return columns;
+    }
+
+    /** A table's column has the same name and type in all rows, so its mismatch is not the fault of one record. */
+    protected final void waitForColumn(String target, Change change, String reason) {
+        if (waitsForTypes && SourceTable.isRelational(change)) {
+            waitForMismatch(target, change.record(), reason);
+        }
+    }
+
+    /** The same for a column whose name no document can have. */
+    protected final void waitForRenaming(String target, Change change, Object column) {
+        if (waits && waitsForTypes && SourceTable.isRelational(change)) {
+            throw new TableProblem("The " + target + " cannot have the column " + column + " of "
+                    + SourceTable.of(change) + ". Rename it with a transformation, or set table.mismatch=refuse");
+        }
     }
 
     /** Returns only if the user prefers to refuse the records that the target's definition does not allow. */

@@ -5,12 +5,18 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.sluice.connectors.Json;
 import io.sluice.connectors.SourceTable;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 
-/** What a sink remembers in its target: a source of an index or a collection, or a warning. */
+/** What a sink remembers in its target: a source of an index or a collection, its columns, or a warning. */
 public record Note(Map<String, ?> fields) {
+    /** With this before its target, a note of columns does not count as a claim. */
+    static final String COLUMNS_OF = "columns of ";
+
     static Note ofSource(String connector, SourceTable source, String target) {
         return new Note(Map.of(
                 "kind",
@@ -27,6 +33,13 @@ public record Note(Map<String, ?> fields) {
                 source.table()));
     }
 
+    static Note ofColumns(String connector, SourceTable source, String target, Set<?> columns) {
+        var fields = new HashMap<String, Object>(ofSource(connector, source, COLUMNS_OF + target).fields());
+        fields.put("kind", "columns");
+        fields.put("columns", columns.stream().map(Object::toString).sorted().toList());
+        return new Note(fields);
+    }
+
     static Note ofWarning(String connector, String message) {
         return new Note(Map.of("kind", "warning", "connector", connector, "message", message));
     }
@@ -38,6 +51,10 @@ public record Note(Map<String, ?> fields) {
 
     String text(String field) {
         return Objects.toString(fields.get(field), "");
+    }
+
+    Set<?> columns() {
+        return fields.get("columns") instanceof List<?> names ? Set.copyOf(names) : Set.of();
     }
 
     SourceTable source() {

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
+import org.apache.kafka.connect.errors.ConnectException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -104,6 +105,17 @@ public final class Notes {
     public void warn(String message) {
         if (!shown.containsKey(message) && shown.size() < NoteStore.MAX_FOUND) {
             show(message, store.add(Note.ofWarning(connector, message)));
+        }
+    }
+
+    /** Takes back a warning whose cause has ended by itself. */
+    public void withdraw(String message) {
+        try {
+            store.remove(Map.of("_id", Note.ofWarning(connector, message).id()));
+            shown.remove(message);
+            notices.accept(message, null);
+        } catch (ConnectException e) {
+            LOG.warn("A warning stays in {}, although its cause has ended: {}", NoteStore.NAME, e.getMessage());
         }
     }
 

@@ -6,9 +6,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.sluice.connectors.Change;
 import io.sluice.connectors.Json;
 import io.sluice.connectors.Refusal;
+import io.sluice.connectors.document.DamagedText;
 import java.time.Instant;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.apache.kafka.connect.header.Header;
@@ -18,11 +18,11 @@ import org.apache.kafka.connect.sink.SinkRecord;
  * The lines of one record in a bulk request. Index and id are JSON strings there, so they never become a path.
  *
  * <pre>
- * {"index":{"_id":"7","_index":"stock","version":OFFSET,"version_type":"external"}}
+ * {"index":{"_id":"7","_index":"stock","version":OFFSET,"version_type":"external_gte"}}
  * {"item":"apples"}
  * </pre>
  */
-record Action(SinkRecord record, String index, byte[] lines) {
+record Action(SinkRecord record, String index, String id, byte[] lines) {
     /** For a longer or an empty id, the server refuses the whole request. */
     private static final int MAX_ID_BYTES = 512;
 
@@ -39,7 +39,8 @@ record Action(SinkRecord record, String index, byte[] lines) {
         }
         if (!stream && !options.generatesIds && !options.upserts) {
             target.put("version", version(record, options.versionHeader));
-            target.put("version_type", "external");
+            // An equal offset need not be a repeat: its topic may have been created again.
+            target.put("version_type", options.versionHeader.isEmpty() ? "external_gte" : "external");
         }
         String lines;
         if (change.isDelete()) {
@@ -50,12 +51,12 @@ record Action(SinkRecord record, String index, byte[] lines) {
         } else {
             Map<?, ?> document = document(change, id);
             if (stream || !options.timestampFields.isEmpty()) {
-                document = withTimestamp(document, record, options.timestampFields);
+                document = withTimestamp(document, record, options);
             }
             lines = Json.write(Map.of(stream ? "create" : options.upserts ? "update" : "index", target)) + "\n"
                     + Json.write(options.upserts ? Map.of("doc", document, "doc_as_upsert", true) : document);
         }
-        return new Action(record, index, (lines + "\n").getBytes(UTF_8));
+        return new Action(record, index, id, (lines + "\n").getBytes(UTF_8));
     }
 
     static String id(Change change, boolean stream, Options options) {
@@ -92,9 +93,13 @@ record Action(SinkRecord record, String index, byte[] lines) {
         return Long.parseLong(text);
     }
 
-    private static Map<?, ?> withTimestamp(Map<?, ?> document, SinkRecord record, List<String> fields) {
+    private static Map<?, ?> withTimestamp(Map<?, ?> document, SinkRecord record, Options options) {
         var stamped = new HashMap<Object, Object>(document);
-        fields.stream()
+        if (options.confluent && options.names.areStreams && options.timestampFields.isEmpty()) {
+            // Confluent's manual takes the document's own field only if the setting lists it.
+            stamped.remove(TIMESTAMP);
+        }
+        options.timestampFields.stream()
                 .filter(field -> document.get(field) != null)
                 .findFirst()
                 .ifPresent(field -> stamped.put(TIMESTAMP, document.get(field)));
@@ -110,6 +115,7 @@ record Action(SinkRecord record, String index, byte[] lines) {
     /** A document may not have a field {@code _id}. Those of MongoDB repeat their key in it. */
     private static Map<?, ?> document(Change change, String id) {
         change.requireWholeRow();
+        DamagedText.refuse(change);
         if (!change.row().containsKey("_id")) {
             return change.row();
         }

@@ -9,6 +9,7 @@ import io.sluice.connectors.Settings;
 import io.sluice.connectors.SourceTable;
 import io.sluice.connectors.TableProblem;
 import io.sluice.connectors.document.DocumentSinkTask;
+import io.sluice.connectors.document.LargeValues;
 import io.sluice.connectors.document.NoteStore;
 import io.sluice.connectors.redelivery.Row;
 import java.util.ArrayList;
@@ -17,6 +18,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -32,6 +34,8 @@ public final class ElasticsearchSinkTask extends DocumentSinkTask {
     private final Map<String, String> indexes = new HashMap<>();
     private final Map<String, Boolean> streams = new HashMap<>();
     private final Set<String> mapped = new HashSet<>();
+    private final Set<String> existing = new HashSet<>();
+    private final Conflicts conflicts = new Conflicts();
     private Options options;
     private Verbatim verbatim;
     private Server server;
@@ -70,11 +74,12 @@ public final class ElasticsearchSinkTask extends DocumentSinkTask {
             throw new TableProblem(
                     "The data stream " + forStreams.get(0).index() + " does not even take new documents");
         }
+        conflicts.report(notes()::warn, notes()::withdraw);
         batch.reportRefusals();
     }
 
     @Override
-    protected Row rowOf(Change original) {
+    protected Row documentOf(Change original) {
         Change change = read(original.record());
         if (change == null) {
             return null;
@@ -119,6 +124,8 @@ public final class ElasticsearchSinkTask extends DocumentSinkTask {
 
     private List<Action> plan(Collection<SinkRecord> records, Batch batch) {
         var actions = new ArrayList<Action>(records.size());
+        var large = new LargeValues(
+                this::documentOf, change -> server.document(index(change.record()), Action.id(change, false, options)));
         for (SinkRecord record : records) {
             if (record.value() == null && options.onNull.equals("fail")) {
                 throw new ConnectException("The record " + Change.position(record) + " has no value. To go on, set "
@@ -130,8 +137,11 @@ public final class ElasticsearchSinkTask extends DocumentSinkTask {
                 if (change != null && change.isTruncate()) {
                     notes().keepRows(SourceTable.of(change), "index " + index, "the sink never empties an index");
                 } else if (change != null) {
-                    actions.add(Action.of(change, index, isStream(index), options));
-                    prepare(index, change);
+                    // A header may give an update a version that does not follow that of the stored document.
+                    boolean follows = replaces(record, index) && options.versionHeader.isEmpty();
+                    Change whole = follows ? large.complete(change) : change;
+                    actions.add(action(whole, index));
+                    prepare(index, whole);
                 }
             } catch (Refusal e) {
                 refuse(record, e.getMessage(), options.onInvalid, "drop.invalid.message=true", batch);
@@ -140,14 +150,35 @@ public final class ElasticsearchSinkTask extends DocumentSinkTask {
         return actions;
     }
 
+    private boolean replaces(SinkRecord record, String index) {
+        return !isStream(index) && !options.ignoresKey(record);
+    }
+
+    private Action action(Change change, String index) {
+        try {
+            return Action.of(change, index, isStream(index), options);
+        } catch (Refusal e) {
+            if (change.row() != null
+                    && change.row().containsKey("_id")
+                    && !Objects.deepEquals(change.id(), change.row().get("_id"))) {
+                waitForRenaming("index " + index, change, "_id");
+            }
+            throw e;
+        }
+    }
+
     private void prepare(String index, Change change) {
         SinkRecord record = change.record();
+        SourceTable source = SourceTable.of(change);
+        if (options.names.external && !existing.contains(index)) {
+            server.requireTarget(index);
+            existing.add(index);
+        }
         if (!options.names.isChosen(record.topic()) && !options.ignoresKey(record)) {
-            notes().claim(
-                            SourceTable.of(change),
-                            index,
-                            false,
-                            "Give each its own index, as with topic.index.map=TOPIC:INDEX");
+            notes().claim(source, index, false, "Give each its own index, as with topic.index.map=TOPIC:INDEX");
+        }
+        if (replaces(record, index)) {
+            columns().see(source, index, change);
         }
         if (options.usesSchema(record) && !change.isDelete() && !isStream(index) && !mapped.contains(index)) {
             server.provideMapping(index, verbatim.mapping(record.valueSchema()));
@@ -181,13 +212,18 @@ public final class ElasticsearchSinkTask extends DocumentSinkTask {
             Action action = actions.get(i);
             String reason = outcomes.get(i).reason();
             switch (outcomes.get(i).kind()) {
-                case WRITTEN -> {}
+                case WRITTEN -> conflicts.written(action);
                 case OUTDATED -> {
                     acceptConflict(action, reason);
                     outdated++;
                 }
                 case DATA_STREAM -> forStreams.add(action);
-                case REFUSED -> refuseMalformed(action, reason, batch);
+                case REFUSED -> {
+                    if (outcomes.get(i).isAboutAColumn()) {
+                        waitForColumn("index " + action.index(), read(action.record()), reason);
+                    }
+                    refuseMalformed(action, reason, batch);
+                }
                 case MISMATCH -> {
                     waitForMismatch("index " + action.index(), action.record(), reason);
                     refuseMalformed(action, reason, batch);
@@ -211,6 +247,8 @@ public final class ElasticsearchSinkTask extends DocumentSinkTask {
         } else if (options.confluent && isStream(action.index()) && !options.ignoresKey(action.record())) {
             notes().warn("The data stream " + action.index()
                     + " keeps only the first record of each key. Accept this, or set key.ignore=true");
+        } else if (!isStream(action.index()) && options.versionHeader.isEmpty()) {
+            conflicts.skipped(action);
         }
     }
 

@@ -23,8 +23,10 @@ final class IndexNames {
     /** Whether the settings say so. Otherwise the server does, when it refuses the first write. */
     final boolean areStreams;
 
+    /** Whether the user creates the targets. */
+    final boolean external;
+
     private final Map<String, String> byTopic = new HashMap<>();
-    private final boolean external;
     private final String format;
 
     IndexNames(Settings settings, ForeignSettings given) {

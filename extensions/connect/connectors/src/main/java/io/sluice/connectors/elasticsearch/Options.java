@@ -24,6 +24,7 @@ final class Options {
     private static final List<Limit> LIMITS = List.of(
             new Limit("proxy.port", "8080", "the sink uses the proxy of the worker's JVM"),
             new Limit("proxy.", "", "the sink uses the proxy of the worker's JVM"),
+            new Limit("csfle.enabled", "false", "the sink does not decrypt fields"),
             new Limit("kerberos.", "", "the sink logs in with connection.user and connection.password"),
             new Limit(
                     "elastic.https.ssl.endpoint.identification.algorithm", "https", "the sink checks the host's name"),

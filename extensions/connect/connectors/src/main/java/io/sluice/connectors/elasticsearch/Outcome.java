@@ -23,9 +23,14 @@ record Outcome(Kind kind, String reason) {
                     + "|^(mapper \\[|can't merge|Document contains|DocValuesField|Limit of mapping depth|Field name \\["
                     + "|startOffset|name cannot be empty|the document timestamp)");
 
+    /** A wider type, text in a field for numbers or dates, or a reserved name. NaN and infinity are single values. */
+    private static final Pattern ABOUT_A_COLUMN = Pattern.compile(
+            "out of range (for an?|of) (byte|short|int)|For input string: \"(?!NaN|-?Infinity)|is a metadata field"
+                    + "|failed to parse date field \\[(?![-+\\d]|infinity|after the year)|only \\[true] or \\[false]");
+
     enum Kind {
         WRITTEN,
-        /** The document has this version or a higher one. */
+        /** The document exists in a data stream, or has a version that this one does not replace. */
         OUTDATED,
         REFUSED,
         /** The definition of the index does not allow the document, or the cause is unknown. */
@@ -59,6 +64,10 @@ record Outcome(Kind kind, String reason) {
             kind = ofDocument && !ABOUT_THE_MAPPING.matcher(reason).find() ? Kind.REFUSED : Kind.MISMATCH;
         }
         return new Outcome(kind, reason);
+    }
+
+    boolean isAboutAColumn() {
+        return ABOUT_A_COLUMN.matcher(reason).find();
     }
 
     static boolean isRetriable(int status) {

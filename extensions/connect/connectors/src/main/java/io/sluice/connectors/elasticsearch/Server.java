@@ -142,6 +142,24 @@ final class Server {
         }
     }
 
+    /** A write would create an index under the name of a missing alias or data stream. */
+    void requireTarget(String index) {
+        if (call("GET", path(index) + "/_settings", "").status() == 404) {
+            throw new TableProblem("Create " + index + ". With external.resource.usage, the sink creates no target");
+        }
+    }
+
+    /** Empty if there is none, or if this user or this kind of target cannot read a document by its id. */
+    Map<?, ?> document(String index, String id) {
+        Answer answer = call("POST", path(index) + "/_mget", Json.write(Map.of("ids", List.of(id))));
+        Map<?, ?> found = answer.body().get("docs") instanceof List<?> all ? (Map<?, ?>) all.get(0) : answer.body();
+        if (found.get("error") instanceof Map<?, ?> error
+                && !String.valueOf(error.get("type")).matches("(index_not_found|illegal_argument|security)_exception")) {
+            throw new TableProblem("The sink waits until it can read the index " + index + ": " + Outcome.reason(error));
+        }
+        return found.get("_source") instanceof Map<?, ?> source ? source : Map.of();
+    }
+
     /** False also if the user may not ask. */
     boolean isDataStream(String index) {
         return call("GET", "/_data_stream" + path(index), "").body().get("data_streams") instanceof List<?> found

@@ -36,7 +36,7 @@ record Verbatim(Options options) {
         }
         // This finds the placeholders that would replace a stored value.
         Change change = Change.of(new SinkRecord(record.topic(), 0, null, key, null, value, 0));
-        return change == null ? null : new Change(record, key, change.row(), "", false, change.unavailable());
+        return change == null ? null : new Change(record, key, change.row(), "", change.update(), change.unavailable());
     }
 
     Map<String, ?> mapping(Schema schema) {

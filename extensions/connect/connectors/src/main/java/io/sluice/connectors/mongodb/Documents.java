@@ -79,6 +79,8 @@ final class Documents {
     static BsonValue toBson(Object value) {
         if (value == null) {
             return BsonNull.VALUE;
+        } else if (value instanceof BsonValue stored) {
+            return stored;
         } else if (value instanceof Map<?, ?> fields) {
             boolean typed =
                     fields.size() == 1 ? TYPES.containsAll(fields.keySet()) : CODE_WITH_SCOPE.equals(fields.keySet());

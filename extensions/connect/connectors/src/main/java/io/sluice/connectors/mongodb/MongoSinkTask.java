@@ -5,8 +5,9 @@ import static java.util.stream.Collectors.groupingBy;
 
 import com.mongodb.MongoBulkWriteException;
 import com.mongodb.MongoException;
+import com.mongodb.ReadPreference;
 import com.mongodb.bulk.BulkWriteError;
-import com.mongodb.client.model.DeleteManyModel;
+import com.mongodb.client.MongoCollection;
 import io.sluice.connectors.Batch;
 import io.sluice.connectors.Change;
 import io.sluice.connectors.ForeignSettings;
@@ -16,6 +17,7 @@ import io.sluice.connectors.SourceTable;
 import io.sluice.connectors.TableProblem;
 import io.sluice.connectors.TopicIds;
 import io.sluice.connectors.document.DocumentSinkTask;
+import io.sluice.connectors.document.LargeValues;
 import io.sluice.connectors.document.NoteStore;
 import io.sluice.connectors.redelivery.Row;
 import java.util.Collection;
@@ -23,8 +25,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.RetriableException;
@@ -43,6 +46,7 @@ public final class MongoSinkTask extends DocumentSinkTask {
     private static final Set<Integer> REFUSED = Set.of(
             2, 14, 15, 52, 53, 54, 55, 56, 57, 66, 121, 171, 10334, 11000, 16755, 16766, 17262, 17280, 17419, 17420);
 
+    private static final Pattern OTHER_TYPE = Pattern.compile("\"consideredType\": \"(?!null)");
     private static final String TOPIC = "${topic}";
 
     private final Map<String, String> collections = new HashMap<>();
@@ -71,14 +75,15 @@ public final class MongoSinkTask extends DocumentSinkTask {
     @Override
     protected void write(Collection<SinkRecord> records) {
         Batch batch = batch(records);
-        batch.convert(this::plan).stream()
+        var large = new LargeValues(this::documentOf, this::stored);
+        batch.convert(change -> plan(change, large)).stream()
                 .collect(groupingBy(write -> collection(write.record())))
                 .forEach((collection, writes) -> write(collection, writes, batch));
         batch.reportRefusals();
     }
 
     @Override
-    protected Row rowOf(Change change) {
+    protected Row documentOf(Change change) {
         String id = change.isTruncate() ? null : new BsonDocument(Write.ID, Write.id(withExactKey(change))).toJson();
         return new Row(collection(change.record()), id, null);
     }
@@ -92,7 +97,7 @@ public final class MongoSinkTask extends DocumentSinkTask {
 
     private String collection(SinkRecord record) {
         return collections.computeIfAbsent(record.topic(), topic -> {
-            String name = settings.nameOrEndOfTopic(Mongo.COLLECTION, topic).replace(TOPIC, topic);
+            String name = nameFor(topic);
             if (name.isEmpty() || name.equals(NoteStore.NAME)) {
                 throw new TableProblem(
                         "The topic " + topic + " cannot go to a collection \"" + name + "\". Set \"collection\"");
@@ -101,12 +106,37 @@ public final class MongoSinkTask extends DocumentSinkTask {
         });
     }
 
-    private Write plan(Change change) {
+    private String nameFor(String topic) {
+        return settings.nameOrEndOfTopic(Mongo.COLLECTION, topic).replace(TOPIC, topic);
+    }
+
+    private MongoCollection<RawBsonDocument> documents(String collection) {
+        return mongo.database()
+                .getCollection(collection, RawBsonDocument.class)
+                .withReadPreference(ReadPreference.primary());
+    }
+
+    private Map<?, ?> stored(Change change) {
+        String collection = collection(change.record());
+        try {
+            BsonDocument found = documents(collection)
+                    .find(Write.filter(change, Write.id(withExactKey(change))), BsonDocument.class)
+                    .first();
+            return found == null ? Map.of() : found;
+        } catch (MongoException e) {
+            if (e.getCode() == Mongo.UNAUTHORIZED) {
+                return Map.of();
+            }
+            throw failure(collection, e);
+        }
+    }
+
+    private Write plan(Change change, LargeValues large) {
         String collection = collection(change.record());
         SourceTable source = SourceTable.of(change);
         notes().claim(source, collection, merges, "Give each its own collection, as with collection=${topic}");
         if (change.isTruncate()) {
-            return truncate(source, collection, change);
+            return new Write(change.record(), null);
         }
         if (change.row() != null && change.record().valueSchema() != null) {
             change.row().forEach((field, value) -> {
@@ -118,8 +148,14 @@ public final class MongoSinkTask extends DocumentSinkTask {
             });
         }
         try {
-            return Write.of(withExactKey(change));
+            Change whole = large.complete(change);
+            Write write = Write.of(withExactKey(whole));
+            columns().see(source, collection, whole);
+            return write;
         } catch (Refusal e) {
+            if (change.row() != null) {
+                Write.reservedField(change).ifPresent(name -> waitForRenaming("collection " + collection, change, name));
+            }
             throw new Refusal("collection " + collection + ": " + e.getMessage());
         }
     }
@@ -137,39 +173,62 @@ public final class MongoSinkTask extends DocumentSinkTask {
                         change.unavailable());
     }
 
-    private Write truncate(SourceTable source, String collection, Change change) {
+    private void truncate(String collection, SinkRecord record, Batch batch) {
+        SourceTable source = SourceTable.of(Change.of(record));
         String obstacle;
         if (!truncates) {
-            obstacle = "truncate.enabled is false";
-        } else if (!notes().isOnlySource(source, collection)) {
-            obstacle = "it may also have documents of another source";
+            obstacle = "truncate.enabled is not true";
         } else if (!new TopicIds(settings).hasOnePartition(source.topic())) {
             obstacle = "partitions have no common order";
+        } else if ((legacy && mayHaveOtherTopic(source, collection))
+                || !Truncation.run(documents(collection), () -> notes().isOnlySource(source, collection))) {
+            obstacle = "it may also have documents of another source";
         } else {
-            return new Write(change.record(), new DeleteManyModel<>(new BsonDocument()));
+            return;
         }
-        notes().keepRows(source, "collection " + collection, obstacle);
-        return null;
+        try {
+            notes().keepRows(source, "collection " + collection, obstacle);
+        } catch (Refusal e) {
+            batch.refuse(record, e.getMessage());
+        }
+    }
+
+    /** An earlier build has left no notes of what it wrote, so only the settings can tell. */
+    private boolean mayHaveOtherTopic(SourceTable source, String collection) {
+        String topics = Objects.toString(settings.originals().get("topics"), "");
+        boolean routes = settings.originals().containsKey("transforms");
+        return topics.isBlank()
+                || Stream.of(topics.split(",", -1))
+                        .map(String::strip)
+                        .filter(topic -> !topic.equals(source.topic()))
+                        .anyMatch(topic -> routes || nameFor(topic).equals(collection));
     }
 
     private void write(String collection, List<Write> writes, Batch batch) {
         try {
             for (int done = 0; done < writes.size(); ) {
-                done += writeUntilRefused(collection, writes.subList(done, writes.size()), batch);
+                if (writes.get(done).model() == null) {
+                    truncate(collection, writes.get(done++).record(), batch);
+                } else {
+                    done += writeUntilRefused(collection, writes.subList(done, writes.size()), batch);
+                }
             }
         } catch (MongoException e) {
-            ConnectException failure = mongo.failure(e);
-            throw failure instanceof RetriableException ? failure : problem(collection, failure.getMessage());
+            throw failure(collection, e);
         }
     }
 
-    /** An ordered bulk write ends at its first error. Returns the number of writes that are settled. */
+    private ConnectException failure(String collection, MongoException e) {
+        ConnectException failure = mongo.failure(e);
+        return failure instanceof RetriableException ? failure : problem(collection, failure.getMessage());
+    }
+
+    /** An ordered bulk write ends at its first error, or before a TRUNCATE. Returns how many writes are settled. */
     private int writeUntilRefused(String collection, List<Write> writes, Batch batch) {
         try {
-            mongo.database()
-                    .getCollection(collection, RawBsonDocument.class)
-                    .bulkWrite(writes.stream().map(Write::model).toList());
-            return writes.size();
+            var models = writes.stream().map(Write::model).takeWhile(Objects::nonNull).toList();
+            documents(collection).bulkWrite(models);
+            return models.size();
         } catch (MongoBulkWriteException e) {
             if (e.getWriteConcernError() != null) {
                 throw new RetriableException("MongoDB did not confirm a write: "
@@ -180,23 +239,25 @@ public final class MongoSinkTask extends DocumentSinkTask {
                 throw problem(collection, error.getMessage());
             }
             SinkRecord record = writes.get(error.getIndex()).record();
-            mismatch(error, record).ifPresent(reason -> waitForMismatch("collection " + collection, record, reason));
+            waitForValidator("collection " + collection, error, record);
             batch.refuse(record, "collection " + collection + ": " + error.getMessage());
             return error.getIndex() + 1;
         }
     }
 
-    /** After a table has gained or lost a column, a validator that lists the fields refuses all of its rows. */
-    private static Optional<String> mismatch(BulkWriteError error, SinkRecord record) {
+    /** After a table has gained, lost or changed a column, a validator that lists the fields refuses all of its rows. */
+    private void waitForValidator(String target, BulkWriteError error, SinkRecord record) {
         BsonDocument details = error.getDetails().getDocument("details", new BsonDocument());
         for (BsonValue broken : details.getArray("schemaRulesNotSatisfied", new BsonArray())) {
             BsonDocument rule = broken.asDocument();
+            String reason = "its validator reports " + rule.toJson();
             if (rule.containsKey("additionalProperties")
                     || (rule.containsKey("missingProperties") && SourceTable.isRelational(Change.of(record)))) {
-                return Optional.of("its validator reports " + rule.toJson());
+                waitForMismatch(target, record, reason);
+            } else if (OTHER_TYPE.matcher(reason).find()) {
+                waitForColumn(target, Change.of(record), reason);
             }
         }
-        return Optional.empty();
     }
 
     private static TableProblem problem(String collection, String reason) {

@@ -7,8 +7,11 @@ import com.mongodb.client.model.ReplaceOptions;
 import com.mongodb.client.model.WriteModel;
 import io.sluice.connectors.Change;
 import io.sluice.connectors.Refusal;
+import io.sluice.connectors.document.DamagedText;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.bson.BSONException;
 import org.bson.BsonDocument;
@@ -19,7 +22,7 @@ import org.bson.BsonValue;
 import org.bson.RawBsonDocument;
 import org.bson.codecs.BsonDocumentCodec;
 
-/** The replacement or the deletion of one document, or the deletion of all. */
+/** The replacement or the deletion of one document. A TRUNCATE has no model. */
 record Write(SinkRecord record, WriteModel<RawBsonDocument> model) {
     static final String ID = "_id";
 
@@ -36,6 +39,7 @@ record Write(SinkRecord record, WriteModel<RawBsonDocument> model) {
             return new Write(change.record(), new DeleteOneModel<>(filter(change, id)));
         }
         change.requireWholeRow();
+        DamagedText.refuse(change);
         BsonDocument fields = Documents.toDocument(change.row());
         BsonValue own = fields.remove(ID);
         if (own != null && !id.equals(own)) {
@@ -49,6 +53,17 @@ record Write(SinkRecord record, WriteModel<RawBsonDocument> model) {
         document.putAll(fields);
         var options = new ReplaceOptions().upsert(true);
         return new Write(change.record(), new ReplaceOneModel<>(filter(change, id), encode(document), options));
+    }
+
+    /** A field whose name the document cannot have. */
+    static Optional<String> reservedField(Change change) {
+        return change.row().keySet().stream()
+                .map(Object::toString)
+                .filter(name -> name.startsWith("$")
+                        || (name.equals(ID)
+                                && change.id() != null
+                                && !Objects.deepEquals(change.id(), change.row().get(ID))))
+                .findFirst();
     }
 
     /** Null is a valid {@code _id}, but any other field of a key is missing if it is null. */
@@ -66,7 +81,7 @@ record Write(SinkRecord record, WriteModel<RawBsonDocument> model) {
     }
 
     /** Under {@code $eq} every value is a literal, also a regular expression. */
-    private static BsonDocument filter(Change change, BsonValue id) {
+    static BsonDocument filter(Change change, BsonValue id) {
         if (id.isDocument()) {
             refuseOperators(id.asDocument(), change.key() == null ? "_id" : "key");
         }

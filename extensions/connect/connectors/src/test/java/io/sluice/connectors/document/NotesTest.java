@@ -4,10 +4,12 @@ package io.sluice.connectors.document;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sluice.connectors.Records;
 import io.sluice.connectors.Refusal;
 import io.sluice.connectors.Settings;
 import io.sluice.connectors.SourceTable;
 import io.sluice.connectors.TableProblem;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -76,6 +78,20 @@ class NotesTest {
         assertThat(task.isOnlySource(EU, "users")).isFalse();
         assertThatThrownBy(() -> claim(task, US)).isInstanceOf(TableProblem.class);
         assertThatThrownBy(() -> task.keepRows(EU, "index users", "it must")).isInstanceOf(Refusal.class);
+    }
+
+    @Test
+    void aChangeOfColumnsIsAnnouncedOnceAlsoByAnotherTask() {
+        var warnings = new ArrayList<String>();
+        for (String row : List.of("{'a':1,'b':1}", "{'a':1,'c':null}", "{'a':2,'c':2}")) {
+            var task = new SourceColumns(store, "copy", warnings::add);
+            task.see(EU, "users", Records.envelope("mysql", "d", "1", null));
+            task.see(EU, "users", Records.envelope("mysql", "c", "1", row));
+            task.see(US, "users", Records.envelope("mongodb", "c", "1", row));
+            assertThat(task.topics("users")).containsOnly(EU.topic(), US.topic());
+        }
+
+        assertThat(warnings).singleElement().asString().contains("eu.users", "columns b, c.");
     }
 
     private Notes task(String... flags) {

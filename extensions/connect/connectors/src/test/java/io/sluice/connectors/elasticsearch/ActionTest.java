@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.connectors.Change;
+import io.sluice.connectors.Records;
 import io.sluice.connectors.Refusal;
 import io.sluice.connectors.Settings;
 import java.util.List;
@@ -19,14 +20,14 @@ class ActionTest {
     void anIdWithSlashesAndLineBreaksStaysInItsLine() {
         assertThat(lines(change("'../a\\nb'", "{'text':'x\\ny'}")))
                 .containsExactly(
-                        "{'index':{'_id':'../a\\nb','_index':'stock','version':17,'version_type':'external'}}",
+                        "{'index':{'_id':'../a\\nb','_index':'stock','version':17,'version_type':'external_gte'}}",
                         "{'text':'x\\ny'}");
     }
 
     @Test
     void aTombstoneIsADeleteWithAVersion() {
         assertThat(lines(change("{'id':7}", null)))
-                .containsExactly("{'delete':{'_id':'7','_index':'stock','version':17,'version_type':'external'}}");
+                .containsExactly("{'delete':{'_id':'7','_index':'stock','version':17,'version_type':'external_gte'}}");
     }
 
     @Test
@@ -51,6 +52,17 @@ class ActionTest {
         assertThatThrownBy(() -> lines(change("''", "{}"))).isInstanceOf(Refusal.class);
         assertThatThrownBy(() -> lines(change("'" + "ä".repeat(257) + "'", "{}")))
                 .hasMessageContaining("514 bytes");
+    }
+
+    @Test
+    void damagedTextIsRefused() {
+        String inner = "{'a':['[Ljava.lang.String;@1f']}";
+
+        assertThatThrownBy(() -> lines(Records.envelope("postgresql", "c", "1", inner)))
+                .hasMessageContaining("several dimensions");
+        assertThatThrownBy(() -> lines(change("1", "{'a':[{'b':'\\ud83d'}]}"))).hasMessageContaining("Unicode");
+        assertThat(lines(change("1", inner))).endsWith(inner);
+        assertThat(lines(change("1", "{'a':'\\ud83d\\ude00'}"))).hasSize(2);
     }
 
     @Test

@@ -33,6 +33,7 @@ class ConfluentSettingsTest {
                 "proxy.host=hunter2",
                 "kerberos.keytab.path=hunter2",
                 "elastic.https.ssl.truststore.password=hunter2",
+                "csfle.enabled=true",
                 "key.ignore=yes",
                 "data.stream.dataset=app",
                 "external.resource.usage=index",
@@ -79,6 +80,15 @@ class ConfluentSettingsTest {
                         "key.ignore=true data.stream.type=LOGS data.stream.dataset=app data.stream.timestamp.field=no,at",
                         record("1", "{'at':5}")))
                 .isEqualTo("{'create':{'_id':'shop+2+17','_index':'logs-app-shop'}}\n{'@timestamp':5,'at':5}\n");
+    }
+
+    @Test
+    void theTimestampOfADocumentCountsOnlyIfItIsListed() {
+        String stream = "data.stream.type=logs data.stream.dataset=app";
+        SinkRecord record = record("1", "{}").newRecord("shop", 0, null, 1, null, Map.of("@timestamp", 5), 0L);
+
+        assertThat(lines(stream, record)).contains("'@timestamp':'1970-01-01T00:00:00Z'");
+        assertThat(lines(stream + " data.stream.timestamp.field=@timestamp", record)).contains("'@timestamp':5");
     }
 
     @Test

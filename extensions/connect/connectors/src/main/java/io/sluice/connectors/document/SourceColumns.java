@@ -1,0 +1,75 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.connectors.document;
+
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toSet;
+
+import io.sluice.connectors.Change;
+import io.sluice.connectors.Messages;
+import io.sluice.connectors.SourceTable;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Remembers the columns of each source. ALTER TABLE changes all rows without a record, so the sink can only warn. */
+public final class SourceColumns {
+    private final NoteStore store;
+    private final String connector;
+    private final Consumer<String> warnings;
+    private final Map<SourceTable, Set<?>> latest = new HashMap<>();
+
+    SourceColumns(NoteStore store, String connector, Consumer<String> warnings) {
+        this.store = store;
+        this.connector = connector;
+        this.warnings = warnings;
+    }
+
+    /** A source that is no table has no columns, because its records may all differ. */
+    public void see(SourceTable source, String target, Change change) {
+        Set<?> columns = change.row() != null && SourceTable.isRelational(change)
+                ? change.row().keySet()
+                : Set.of();
+        Set<?> before = latest.get(source);
+        if (before != null && (columns.isEmpty() || before.equals(columns))) {
+            return;
+        }
+        List<Set<?>> known = before == null || before.isEmpty() ? stored(source, target) : List.of(before);
+        if (!known.contains(columns)) {
+            known.stream()
+                    .filter(other -> !other.isEmpty() && !columns.isEmpty())
+                    .reduce((older, newer) -> newer)
+                    .ifPresent(other -> warnings.accept("Older documents in " + target
+                            + " keep their fields, although " + source + " has gained or lost the columns "
+                            + difference(other, columns) + ". Accept this, or update these rows in the source"));
+            store.add(Note.ofColumns(connector, source, target, columns));
+        }
+        latest.put(source, Set.copyOf(columns));
+    }
+
+    /** The topics from which this connector has written to a target. */
+    Set<String> topics(String target) {
+        return notes(target).map(note -> note.text("topic")).collect(toSet());
+    }
+
+    private List<Set<?>> stored(SourceTable source, String target) {
+        return notes(target)
+                .filter(note -> note.text("topic").equals(source.topic()) && !source.differsFrom(note.source()))
+                .<Set<?>>map(Note::columns)
+                .toList();
+    }
+
+    private Stream<Note> notes(String target) {
+        return store.find(Map.of("connector", connector, "target", Note.COLUMNS_OF + target)).stream();
+    }
+
+    private static String difference(Set<?> one, Set<?> other) {
+        return Messages.oneLine(Stream.<Object>concat(one.stream(), other.stream())
+                .filter(column -> one.contains(column) != other.contains(column))
+                .map(Object::toString)
+                .sorted()
+                .collect(joining(", ")));
+    }
+}
