@@ -52,12 +52,12 @@ record DocumentSink(OwnConnectors sluice, String name) implements AutoCloseable 
     }
 
     void awaitWarning(String... words) {
-        await().untilAsserted(() -> assertThat(sluice.node
-                        .get("/v1/connectors")
-                        .json()
-                        .findValues("warnings")
-                        .toString())
-                .contains(words));
+        await().untilAsserted(() -> assertThat(warnings()).contains(words));
+    }
+
+    /** Those of all connectors. */
+    String warnings() {
+        return sluice.node.get("/v1/connectors").json().findValues("warnings").toString();
     }
 
     /** Saves the wait for the node's own restart. */

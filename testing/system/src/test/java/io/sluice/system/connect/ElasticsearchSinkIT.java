@@ -71,12 +71,62 @@ class ElasticsearchSinkIT {
     }
 
     @Test
-    void aRepeatedRecordDoesNotReplaceANewerDocument() throws Exception {
-        search.call("PUT", "/newer/_doc/1?version=5&version_type=external", "{\"n\":5}");
+    void aSkippedRecordIsAnnouncedUntilItsDocumentIsWrittenAgain() throws Exception {
+        search.call("PUT", "/newer/_doc/1?version=2&version_type=external", "{\"n\":5}");
 
         sluice.send("newer", "1", "{'n':0}", "2", "{'n':2}");
 
         awaitDocuments("newer", Map.of("1", 5, "2", 2));
+        var sink = new DocumentSink(sluice, "search");
+        sink.awaitWarning("index newer skips records from newer-0@0");
+
+        sluice.send("newer", "1", "{'n':6}");
+
+        awaitDocuments("newer", Map.of("1", 6, "2", 2));
+        await().untilAsserted(() -> assertThat(sink.warnings()).doesNotContain("skips records"));
+        assertThat(search.call("GET", "/sluice_notes/_search?q=kind:warning", "").toString())
+                .doesNotContain("skips records");
+    }
+
+    @Test
+    void aRenamedColumnIsAnnouncedAndAWiderOneWaits() throws Exception {
+        search.call("PUT", "/altered", "{\"mappings\":{\"properties\":{\"w\":{\"type\":\"integer\"}}}}");
+        try (var sink = sink("altered", "altered")) {
+            sluice.send("altered", "1", DocumentSink.envelope("c", "eu", "{'n':1,'v':1}"));
+            awaitDocuments("altered", Map.of("1", 1));
+            sink.restart();
+
+            sluice.send("altered", "1", DocumentSink.envelope("u", "eu", "{'n':'__debezium_unavailable_value','w':1}"));
+            sink.awaitWarning("documents in altered", "columns v, w");
+            sluice.send("altered", "2", DocumentSink.envelope("c", "eu", "{'n':2,'w':3000000000}"));
+
+            sink.awaitProblem("index altered", "out of range");
+            assertThat(search.call("GET", "/altered/_doc/1", "").get("_source")).hasToString("{\"n\":1,\"w\":1}");
+        }
+    }
+
+    @Test
+    void aColumnWithAReservedNameWaits() {
+        try (var sink = sink("reserved", "reserved")) {
+            sluice.send("reserved", "1", DocumentSink.envelope("c", "eu", "{'_id':2}"));
+
+            sink.awaitProblem("index reserved", "column _id");
+        }
+    }
+
+    @Test
+    void anExternalTargetIsNotCreated() throws Exception {
+        try (var sink = sink(
+                "outer", "outer", "external.resource.usage=datastream", "topic.to.external.resource.mapping=outer:own")) {
+            sluice.send("outer", "1", "{'n':1}");
+            sink.awaitProblem("Create own");
+
+            search.call("PUT", "/_index_template/own", "{\"index_patterns\":[\"own\"],\"data_stream\":{}}");
+            search.call("PUT", "/_data_stream/own", "");
+            sink.restart();
+
+            await().until(() -> search.call("GET", "/own/_count", "").path("count").asInt() == 1);
+        }
     }
 
     @Test
@@ -241,10 +291,10 @@ class ElasticsearchSinkIT {
         }
     }
 
-    private static DocumentSink sink(String name, String topics) {
+    private static DocumentSink sink(String name, String topics, String... settings) {
         sluice.createTopics(topics.split(",", -1));
         return DocumentSink.create(
-                sluice, name, DocumentSink.ELASTICSEARCH, "http://127.0.0.1:" + search.port(), topics);
+                sluice, name, DocumentSink.ELASTICSEARCH, "http://127.0.0.1:" + search.port(), topics, settings);
     }
 
     private static void awaitDocuments(String index, Map<String, Integer> expected) {

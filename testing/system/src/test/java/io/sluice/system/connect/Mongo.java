@@ -25,7 +25,8 @@ public final class Mongo implements AutoCloseable {
                 "mongodb-" + port,
                 Command.of(Installed.folder("mongodb").resolve("bin/mongod").toString(), "--dbpath", folder.toString())
                         .with("--bind_ip", "127.0.0.1", "--port", port, "--nounixsocket", "--replSet", "test")
-                        .with("--wiredTigerCacheSizeGB", "0.25", "--oplogSize", "200"));
+                        .with("--wiredTigerCacheSizeGB", "0.25", "--oplogSize", "200")
+                        .with("--setParameter", "enableTestCommands=1"));
         server.awaiting("MongoDB").until(() -> server.output().contains("Waiting for connections"));
         client = MongoClients.create("mongodb://127.0.0.1:" + port + "/?directConnection=true");
         var member = new Document("_id", 0).append("host", "127.0.0.1:" + port);

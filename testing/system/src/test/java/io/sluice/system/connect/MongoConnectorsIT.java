@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.mongodb.client.MongoCollection;
 import io.sluice.system.clients.Command;
+import io.sluice.testing.Patience;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -201,6 +202,75 @@ class MongoConnectorsIT {
 
             awaitDocuments("merged", List.of(bson("{_id:1}"), bson("{_id:2}")));
             sink.awaitWarning("collection merged", "TRUNCATE", "another source");
+        }
+    }
+
+    @Test
+    void aTruncateSparesASourceThatBeginsMeanwhile() {
+        try (var sink = sink("race", "race", "collection=race")) {
+            sluice.send("race", "1", DocumentSink.envelope("c", "a", "{}"));
+            awaitDocuments("race", List.of(bson("{_id:1}")));
+            int entered = mongo.database("admin")
+                    .runCommand(bson("""
+                            {configureFailPoint:'failCommand', mode:{times:1}, data:{failCommands:['delete'],
+                             appName:'sluice', blockConnection:true, blockTimeMS:2000}}"""))
+                    .get("count", Number.class)
+                    .intValue();
+
+            sluice.send(
+                    "race", null, DocumentSink.envelope("t", "a", null), "3", DocumentSink.envelope("c", "a", "{}"));
+            mongo.database("admin")
+                    .runCommand(bson("{waitForFailPoint:'failCommand', timesEntered:%d, maxTimeMS:%d}"
+                            .formatted(entered + 1, Patience.WITHIN.toMillis())));
+            collection("copy", "race").insertOne(bson("{_id:2}"));
+
+            awaitDocuments("race", List.of(bson("{_id:2}"), bson("{_id:3}")));
+            assertThat(sink.warnings()).doesNotContain("collection race");
+        }
+    }
+
+    @Test
+    void aRenamedColumnIsAnnouncedAndAWiderOneWaits() {
+        mongo.database("copy")
+                .runCommand(bson("{create:'altered', validator:{$jsonSchema:{properties:{w:{bsonType:'int'}}}}}"));
+        try (var sink = sink("altered", "altered")) {
+            sluice.send("altered", "1", DocumentSink.envelope("c", "eu", "{'n':[1],'v':1}"));
+            awaitDocuments("altered", List.of(bson("{_id:1, n:[1], v:1}")));
+            sink.restart();
+
+            sluice.send("altered", "1", DocumentSink.envelope("u", "eu", "{'n':'__debezium_unavailable_value','w':1}"));
+            awaitDocuments("altered", List.of(bson("{_id:1, n:[1], w:1}")));
+            sink.awaitWarning("documents in altered", "columns v, w");
+            sluice.send("altered", "2", DocumentSink.envelope("c", "eu", "{'n':2,'w':3000000000}"));
+
+            sink.awaitProblem("collection altered", "bsonType");
+        }
+    }
+
+    @Test
+    void aColumnWithAReservedNameWaits() {
+        try (var sink = sink("reserved", "reserved")) {
+            sluice.send("reserved", "1", DocumentSink.envelope("c", "eu", "{'$n':2}"));
+
+            sink.awaitProblem("collection reserved", "column $n");
+        }
+    }
+
+    @Test
+    void aRedeliveryKeepsTheNewerDocumentOfAnotherTopic() {
+        mongo.database("copy").runCommand(bson("{create:'both', validator:{n:{$gt:0}}}"));
+        try (var sink = sink("both", "early,late", "collection=both")) {
+            sluice.send("early", "1", "{'n':0}");
+            sluice.deadLetters(sink.name(), 1);
+            sluice.send("late", "1", "{'n':1}");
+            awaitDocuments("both", List.of(bson("{_id:1, n:1}")));
+            mongo.database("copy").runCommand(bson("{collMod:'both', validator:{}}"));
+
+            Command.Result result = sluice.node.sluice("connect", "redeliver", sink.name());
+
+            assertThat(result.exitCode()).as("%s", result).isOne();
+            assertThat(sluice.deadLetters(sink.name(), 1)).last().asString().contains("a newer row");
+            assertThat(documents(collection("copy", "both"))).containsExactly(bson("{_id:1, n:1}"));
         }
     }
 

@@ -45,13 +45,16 @@ public final class OpenSearch implements AutoCloseable {
 
     /** Sends a request and returns the body of the response, whatever its status. */
     public JsonNode call(String method, String path, String body) throws IOException, InterruptedException {
+        return JSON.readTree(text(method, path, body));
+    }
+
+    String text(String method, String path, String body) throws IOException, InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
                 .method(method, HttpRequest.BodyPublishers.ofString(body))
                 .header("Content-Type", "application/json")
                 .timeout(Patience.WITHIN)
                 .build();
-        return JSON.readTree(
-                client.send(request, HttpResponse.BodyHandlers.ofString()).body());
+        return client.send(request, HttpResponse.BodyHandlers.ofString()).body();
     }
 
     @Override
