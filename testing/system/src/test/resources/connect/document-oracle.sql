@@ -1,5 +1,6 @@
--- DocumentValuesIT fills these tables. The view "failures" then has what is neither equal nor announced.
+-- DocumentValuesIT fills these tables. The view "results" then compares each value with its copies.
 CREATE TABLE originals (id int PRIMARY KEY, name text, type text, value text);
+CREATE TABLE sinks (sink text);
 CREATE TABLE copies (sink text, id int, field text);
 CREATE TABLE refusals (sink text, id int, reason text);
 CREATE TABLE warnings (connector text, line text);
@@ -13,13 +14,15 @@ CREATE FUNCTION from_iso(iso text) RETURNS text LANGUAGE sql AS $$
 
 -- Debezium sends infinity as one of these numbers.
 CREATE FUNCTION from_epoch(number numeric, unit numeric) RETURNS text LANGUAGE sql AS $$
-    SELECT CASE WHEN number = 9223372036825200000 THEN 'infinity' WHEN number = -9223372036832400000 THEN '-infinity'
+    SELECT CASE WHEN number IN (2146033979, 9223372036825200000, 9223372036854775807) THEN 'infinity'
+        WHEN number IN (-2147472691, -9223372036832400000, -9223372036854775808) THEN '-infinity'
         ELSE regexp_replace((date 'epoch' + days::int)::text, '( BC)?$',
             ' ' || (number * unit - days * 864e8)::float8 * interval '1 microsecond' || '\1') END
     FROM floor((number * unit)::numeric(60, 20) / 864e8) days $$;
 
 CREATE FUNCTION from_bits(number numeric, width int) RETURNS text LANGUAGE sql AS $$
-    SELECT string_agg(mod(div(number, trunc(2::numeric ^ i)), 2)::text, '' ORDER BY i DESC) FROM generate_series(0, width - 1) i $$;
+    SELECT string_agg(mod(div(number, trunc(2::numeric ^ i)), 2)::text, '' ORDER BY i DESC)
+    FROM generate_series(0, width - 1) i $$;
 
 -- This is a field as PostgreSQL's input. Debezium sends the text of a type that it does not know as bytes.
 CREATE FUNCTION from_field(field jsonb, type text, unknown boolean) RETURNS text LANGUAGE plpgsql AS $$
@@ -36,6 +39,8 @@ BEGIN
         RETURN ARRAY(SELECT from_field(jsonb_array_elements(field), rtrim(type, '[]'), unknown));
     ELSIF unknown THEN
         RETURN convert_from(decode(plain, 'base64'), 'UTF8');
+    ELSIF type = 'numeric' THEN
+        RETURN replace(replace(plain, 'POSITIVE_', ''), 'NEGATIVE_', '-');
     ELSIF type = 'bytea' THEN
         RETURN decode(plain, 'base64');
     ELSIF type ~ '^bit' AND jsonb_typeof(field) = 'boolean' THEN
@@ -69,11 +74,48 @@ EXCEPTION WHEN OTHERS THEN
     RETURN NULL;
 END $$;
 
-CREATE VIEW results AS
-SELECT sink, name, type, value, field, reason, CASE
-    WHEN value = read_back(field, type, false) OR value = read_back(field, type, true) THEN 'equal'
-    WHEN reason IS NOT NULL THEN 'refused' ELSE 'wrong' END AS result
-FROM (originals CROSS JOIN (SELECT DISTINCT sink FROM copies) sinks)
-    LEFT JOIN copies USING (sink, id) LEFT JOIN refusals USING (sink, id);
+-- A warning with the phrase excuses only these values of its columns, and only if they become such a field.
+CREATE TABLE losses (phrase, of_value, to_field) AS VALUES
+    ('may not arrive', '', '^(null|\[])$'),
+    ('dimensions', '^\{\{', '^(null|\[null,null])$'),
+    ('NaN', 'NaN|Infinity', '^null$'),
+    ('an array with a NULL', '\{NULL', '^null$'),
+    ('trailing zeros', '1\.500', '1\.5\M'),
+    ('leading zeros', '^0', ''),
+    ('in UTC', '[-+]\d\d:\d\d', 'Z"'),
+    ('months and days', 'year|mon|day|\d{10}:', '\d'),
+    ('repeats the first', '^\(\(0,0\)\)$', 'wkb'),
+    ('the year 294247', '294276-', '922337\d{13}'),
+    ('loses microseconds', '\.\d{6}', '\$date');
 
-CREATE VIEW failures AS SELECT sink, name, left(value, 60) AS value, left(field, 60) AS field, reason FROM results WHERE result = 'wrong';
+-- A sink may refuse only what its target cannot hold. The pattern matches the column, a space and the value.
+CREATE TABLE limits (of_sink, phrase, of_value) AS VALUES
+    ('', 'several dimensions', '^\S+ \{\{'),
+    ('avro', 'the year 294246', '294276-'),
+    ('mongo-avro', '34 digits', '\d{35}'),
+    ('(index|stream)-avro', 'out of range|Number value length', '\d{35}'),
+    ('index|stream', 'only finite values', 'NaN|Infinity|e\+308'),
+    ('index|stream', 'failed to parse date', 'infinity'),
+    ('stream', 'REPLICA IDENTITY FULL', '^kept');
+
+CREATE FUNCTION is_announced(sink text, name text, phrase text) RETURNS boolean LANGUAGE sql AS $$
+    SELECT EXISTS (SELECT FROM warnings WHERE strpos(line, phrase) > 0 AND CASE connector
+        WHEN sink THEN strpos(line, ' ' || split_part(name, '.', 2) || ' ') > 0
+        WHEN split_part(sink, '-', 2) THEN strpos(line, name || ',') + strpos(line, name || ':') > 0 END) $$;
+
+CREATE MATERIALIZED VIEW results AS
+WITH readings AS MATERIALIZED (
+    SELECT id, field, regexp_replace(value, '^\[0:1]=', '') IN (
+        SELECT read_back(field, type, unknown) FROM unnest('{f,t}'::boolean[]) unknown) AS same_elements
+    FROM (SELECT DISTINCT id, field FROM copies) fields JOIN originals USING (id))
+SELECT sink, name, left(value, 60) AS value, left(field, 60) AS field, reason, CASE
+    WHEN same_elements AND value !~ '^\[0:1]=' THEN 'equal'
+    WHEN same_elements AND is_announced(sink, name, 'begins at 1') THEN 'announced'
+    WHEN EXISTS (SELECT FROM limits WHERE sink ~ of_sink AND reason ~ phrase AND name || ' ' || value ~ of_value)
+        THEN 'refused'
+    WHEN EXISTS (SELECT FROM losses WHERE value ~ of_value AND field ~ to_field AND is_announced(sink, name, phrase))
+        THEN 'announced'
+    ELSE 'wrong' END AS result
+FROM (originals CROSS JOIN sinks) LEFT JOIN copies USING (sink, id) LEFT JOIN refusals USING (sink, id)
+    LEFT JOIN readings USING (id, field)
+WITH NO DATA;

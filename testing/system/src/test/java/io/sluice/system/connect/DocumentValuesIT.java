@@ -80,6 +80,7 @@ class DocumentValuesIT {
             search.call("PUT", "/_index_template/streams", "{\"index_patterns\":[\"stream-*\"],\"data_stream\":{}}");
             createTables();
             FORMATS.forEach(this::createConnectors);
+            sql(tables.keySet().stream().map(this::ordinaryRow).collect(joining()) + inserts(true));
             awaitSinks();
 
             sql(inserts(false) + "UPDATE " + KEPT + " SET updated = true WHERE id >= 0;");
@@ -91,9 +92,11 @@ class DocumentValuesIT {
                 collectDocuments(sink);
                 collectRefusals(sink);
             }
+            sql("ANALYZE originals, sinks, copies; SET jit = off; REFRESH MATERIALIZED VIEW results;");
             sql("SELECT sink, result, count(*) FROM results GROUP BY 1, 2 ORDER BY 1, 2;")
                     .forEach(System.out::println);
-            assertThat(sql("TABLE failures;")).isEmpty();
+            assertThat(sql("SELECT count(*) FROM results;")).containsExactly("" + rows.size() * SINKS.size());
+            assertThat(sql("SELECT * FROM results WHERE result = 'wrong';")).isEmpty();
         }
     }
 
@@ -117,12 +120,19 @@ class DocumentValuesIT {
             types.forEach(type -> script.append(column.formatted(type.name(), type.sql())));
             script.append(';');
         });
-        sql(script + inserts(true));
+        sql(script.toString());
     }
 
     private void addColumn(String table, HardType type, List<String> values) {
         tables.computeIfAbsent(table, first -> new ArrayList<>()).add(type);
         values.forEach(value -> rows.add(new Row(rows.size(), table, type, value)));
+    }
+
+    /** The server then extends its mapping once for each table instead of each column, which is slow. */
+    private String ordinaryRow(String table) {
+        return tables.get(table).stream()
+                .map(type -> type.sql().equals("bit(70)") ? "NULL" : type.ordinary())
+                .collect(joining(", ", "INSERT INTO " + table + " VALUES (" + -(++markers) + ", NULL, ", ");"));
     }
 
     private String inserts(boolean kept) {
@@ -194,7 +204,7 @@ class DocumentValuesIT {
                         .into(new ArrayList<>())
                         .toString()
                 : search.text("GET", "/" + sink + "/_search?size=10000", "");
-        var script = new StringBuilder();
+        var script = new StringBuilder(insert("sinks", sink));
         // An exact decimal has no negative zero.
         JsonNode all = OpenSearch.JSON.readTree(json.replaceAll("(?<=[:,\\[ ])-0\\.0(?=[,\\]}])", "\"-0\""));
         for (JsonNode document : all.findValues("_source")) {

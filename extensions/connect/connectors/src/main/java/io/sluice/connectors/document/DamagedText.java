@@ -3,6 +3,8 @@ package io.sluice.connectors.document;
 
 import io.sluice.connectors.Change;
 import io.sluice.connectors.Refusal;
+import io.sluice.connectors.Values;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -11,6 +13,8 @@ import java.util.regex.Pattern;
 public final class DamagedText {
     /** Debezium sends the address of an inner array in place of its elements. */
     private static final Pattern INNER_ARRAY = Pattern.compile("\\[+L(java|org)\\.[\\w.]+;@\\p{XDigit}+");
+
+    private static final Object OVERFLOW = Values.timestamp(Long.MIN_VALUE + 1, ChronoUnit.MICROS);
 
     private DamagedText() {}
 
@@ -22,6 +26,9 @@ public final class DamagedText {
             if (postgres && hasInnerArrays(value)) {
                 throw new Refusal("Debezium has lost the elements of \"" + field
                         + "\", because the array has several dimensions; store it as jsonb");
+            } else if (postgres && isOverflow(value)) {
+                throw new Refusal("Debezium has lost the time of \"" + field + "\", which is " + OVERFLOW
+                        + "; store it as timestamptz");
             } else if (hasLoneSurrogate(value)) {
                 throw new Refusal("the text of \"" + field + "\" is not valid Unicode");
             }
@@ -33,6 +40,10 @@ public final class DamagedText {
                 && !items.isEmpty()
                 && items.get(0) instanceof String first
                 && INNER_ARRAY.matcher(first).matches();
+    }
+
+    private static boolean isOverflow(Object value) {
+        return value instanceof List<?> items ? items.contains(OVERFLOW) : OVERFLOW.equals(value);
     }
 
     private static boolean hasLoneSurrogate(Object value) {

@@ -3,6 +3,7 @@ package io.sluice.connectors.document;
 
 import io.sluice.connectors.Change;
 import io.sluice.connectors.ForeignSettings;
+import io.sluice.connectors.OldRow;
 import io.sluice.connectors.Settings;
 import io.sluice.connectors.SourceTable;
 import io.sluice.connectors.TableProblem;
@@ -11,7 +12,9 @@ import io.sluice.connectors.redelivery.Row;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -87,11 +90,27 @@ public abstract class DocumentSinkTask extends RedeliveringTask {
         }
     }
 
-    /** The same for a column whose name no document can have. */
-    protected final void waitForRenaming(String target, Change change, Object column) {
-        if (waits && waitsForTypes && SourceTable.isRelational(change)) {
-            throw new TableProblem("The " + target + " cannot have the column " + column + " of "
-                    + SourceTable.of(change) + ". Rename it with a transformation, or set table.mismatch=refuse");
+    /**
+     * The same for a refusal whose cause is the definition of the source table.
+     *
+     * @param reserved the names besides {@code _id} that no field can have
+     */
+    protected final void waitForSource(String target, Change change, Predicate<String> reserved) {
+        if (!waits || !waitsForTypes || !SourceTable.isRelational(change)) {
+            return;
+        }
+        String start = "The " + target + " cannot follow " + SourceTable.of(change) + ": ";
+        if (change.key() instanceof OldRow) {
+            throw new TableProblem(start + "an update or a delete needs a key. Give the source table a primary key,"
+                    + " and set table.mismatch=refuse to pass the records without one");
+        } else if (change.row() != null) {
+            change.row().forEach((name, value) -> {
+                boolean otherId = name.equals("_id") && !Objects.deepEquals(change.id(), value);
+                if (otherId || reserved.test(name.toString())) {
+                    throw new TableProblem(start + "the name of its column " + name
+                            + " is reserved. Rename it with a transformation, or set table.mismatch=refuse");
+                }
+            });
         }
     }
 

@@ -18,7 +18,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -137,11 +136,7 @@ public final class ElasticsearchSinkTask extends DocumentSinkTask {
                 if (change != null && change.isTruncate()) {
                     notes().keepRows(SourceTable.of(change), "index " + index, "the sink never empties an index");
                 } else if (change != null) {
-                    // A header may give an update a version that does not follow that of the stored document.
-                    boolean follows = replaces(record, index) && options.versionHeader.isEmpty();
-                    Change whole = follows ? large.complete(change) : change;
-                    actions.add(action(whole, index));
-                    prepare(index, whole);
+                    actions.add(action(change, index, large));
                 }
             } catch (Refusal e) {
                 refuse(record, e.getMessage(), options.onInvalid, "drop.invalid.message=true", batch);
@@ -154,15 +149,16 @@ public final class ElasticsearchSinkTask extends DocumentSinkTask {
         return !isStream(index) && !options.ignoresKey(record);
     }
 
-    private Action action(Change change, String index) {
+    private Action action(Change change, String index, LargeValues large) {
         try {
-            return Action.of(change, index, isStream(index), options);
+            // A header may give an update a version that does not follow that of the stored document.
+            boolean follows = replaces(change.record(), index) && options.versionHeader.isEmpty();
+            Change whole = follows ? large.complete(change) : change;
+            Action action = Action.of(whole, index, isStream(index), options);
+            prepare(index, whole);
+            return action;
         } catch (Refusal e) {
-            if (change.row() != null
-                    && change.row().containsKey("_id")
-                    && !Objects.deepEquals(change.id(), change.row().get("_id"))) {
-                waitForRenaming("index " + index, change, "_id");
-            }
+            waitForSource("index " + index, change, name -> false);
             throw e;
         }
     }

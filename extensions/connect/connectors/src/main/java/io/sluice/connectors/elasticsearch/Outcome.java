@@ -25,8 +25,8 @@ record Outcome(Kind kind, String reason) {
 
     /** A wider type, text in a field for numbers or dates, or a reserved name. NaN and infinity are single values. */
     private static final Pattern ABOUT_A_COLUMN = Pattern.compile(
-            "out of range (for an?|of) (byte|short|int)|For input string: \"(?!NaN|-?Infinity)|is a metadata field"
-                    + "|failed to parse date field \\[(?![-+\\d]|infinity|after the year)|only \\[true] or \\[false]");
+            "out of range (for an?|of) (byte|short|int|long)|For input string: \"(?!NaN|-?Infinity)|is a metadata field"
+                    + "|failed to parse date field \\[(?![-+\\d]|infinity)|only \\[true] or \\[false]");
 
     enum Kind {
         WRITTEN,

@@ -132,7 +132,7 @@ final class Documents {
             try {
                 return new BsonDecimal128(Decimal128.parse(number.toString()));
             } catch (NumberFormatException e) {
-                throw new Refusal("a number has more than the 34 digits that MongoDB stores");
+                throw new Refusal("a number has more than the 34 digits that MongoDB stores; send it as text");
             }
         } else if (number instanceof Double || number instanceof Float) {
             return new BsonDouble(Double.parseDouble(number.toString())); // a cast would turn 0.1f into 0.100000001

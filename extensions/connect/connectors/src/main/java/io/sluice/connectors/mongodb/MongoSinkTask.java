@@ -153,9 +153,7 @@ public final class MongoSinkTask extends DocumentSinkTask {
             columns().see(source, collection, whole);
             return write;
         } catch (Refusal e) {
-            if (change.row() != null) {
-                Write.reservedField(change).ifPresent(name -> waitForRenaming("collection " + collection, change, name));
-            }
+            waitForSource("collection " + collection, change, name -> name.startsWith("$"));
             throw new Refusal("collection " + collection + ": " + e.getMessage());
         }
     }

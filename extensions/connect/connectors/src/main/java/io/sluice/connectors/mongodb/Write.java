@@ -10,8 +10,6 @@ import io.sluice.connectors.Refusal;
 import io.sluice.connectors.document.DamagedText;
 import java.util.Collection;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.bson.BSONException;
 import org.bson.BsonDocument;
@@ -53,17 +51,6 @@ record Write(SinkRecord record, WriteModel<RawBsonDocument> model) {
         document.putAll(fields);
         var options = new ReplaceOptions().upsert(true);
         return new Write(change.record(), new ReplaceOneModel<>(filter(change, id), encode(document), options));
-    }
-
-    /** A field whose name the document cannot have. */
-    static Optional<String> reservedField(Change change) {
-        return change.row().keySet().stream()
-                .map(Object::toString)
-                .filter(name -> name.startsWith("$")
-                        || (name.equals(ID)
-                                && change.id() != null
-                                && !Objects.deepEquals(change.id(), change.row().get(ID))))
-                .findFirst();
     }
 
     /** Null is a valid {@code _id}, but any other field of a key is missing if it is null. */
