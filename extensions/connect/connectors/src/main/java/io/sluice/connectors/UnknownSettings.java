@@ -15,9 +15,9 @@ final class UnknownSettings {
     /** These concern only speed, logs, licences or other servers. */
     private static final Pattern WITHOUT_EFFECT = Pattern.compile(
             "(connection\\.pool|mssql)\\..*|confluent\\.(license|topic).*|trim\\.sensitive\\.log|log\\.sensitive\\.data"
-                    + "|type\\.name|linger\\.ms|flush\\.(timeout\\.ms|synchronously)|auto\\.create\\.indices\\.at\\.start"
+                    + "|type\\.name|linger\\.ms|flush\\.(timeout\\.ms|synchronously)"
                     + "|max\\.(in\\.flight\\.requests|buffered\\.records|connection\\.idle\\.time\\.ms)"
-                    + "|max\\.external\\.resource\\.mappings");
+                    + "|max\\.external\\.resource\\.mappings|auto\\.create\\.indices\\.at\\.start");
 
     private UnknownSettings() {}
 

@@ -18,20 +18,20 @@ import java.util.List;
  * Runs commands of the distribution in the test's JVM, which saves seconds for each. They get neither an input nor
  * their environment.
  */
-final class LoadedCli {
+public final class LoadedCli {
     private static final ClassLoader LOADER = load();
 
     private LoadedCli() {}
 
     /** Like {@link Command#run}. */
-    static List<String> run(Command command) {
+    public static List<String> run(Command command) {
         Command.Result result = tryRun(command);
         assertThat(result.exitCode()).as("exit code of %s", result).isZero();
         return result.lines();
     }
 
     /** Like {@link Command#tryRun}. */
-    static Command.Result tryRun(Command command) {
+    public static Command.Result tryRun(Command command) {
         String[] words = command.words().stream().skip(1).toArray(String[]::new);
         var out = new StringWriter();
         var err = new StringWriter();

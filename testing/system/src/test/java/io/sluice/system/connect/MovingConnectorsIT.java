@@ -84,6 +84,7 @@ class MovingConnectorsIT {
             throws IOException {
         postgres.sql("postgres", "CREATE TABLE lines (line text)");
         target.createTopics("lines");
+        Path in = Files.writeString(folder.resolve("in"), "one\n");
         String script = """
                 CREATE SOURCE CONNECTOR reader WITH ('connector.class' = 'FileStreamSource', 'file' = '%s',
                   'topic' = 'lines', 'value.converter' = 'io.confluent.connect.json.JsonSchemaConverter',
@@ -93,7 +94,7 @@ class MovingConnectorsIT {
                   'topics' = 'lines', 'value.converter' = 'io.confluent.connect.json.JsonSchemaConverter',
                   'connection.url' = 'jdbc:postgresql://127.0.0.1:%s/postgres', 'connection.user' = 'postgres',
                   'connection.password' = '%s');
-                """.formatted(Files.writeString(folder.resolve("in"), "one\n"), postgres.port(), OwnConnectors.PASSWORD);
+                """.formatted(in, postgres.port(), OwnConnectors.PASSWORD);
 
         var answer = await().until(
                         () -> target.node.send("POST", "/v1/sql", Map.of("sql", script)), one -> one.status() != 503);
