@@ -193,12 +193,14 @@ class ConnectorsIT {
                 changed the offsets of my-own
                 reset the offsets of my-own
                 2
+                sluice: no record is sent when a partition of public.a+ is truncated...
                 changed my-own: 1 task running
                   sluice.secrets = database.password
                 restarted my-own: 1 task running
                 a+
                 """));
         refused(List.of("./sluice connect configure my-own slot.name=other"), """
+                sluice: no record is sent when a partition of public.a+ is truncated...
                 sluice: my-own was changed, but has failed and will be retried: ...trying to read change stream...
                 """);
     }

@@ -3,6 +3,7 @@ package io.sluice.connect.worker.check;
 
 import io.sluice.connect.worker.check.Finding.Refuses;
 import io.sluice.connect.worker.truncate.TruncateFilter;
+import io.sluice.connect.worker.truncate.TruncateSettings;
 import java.sql.SQLException;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -180,8 +181,9 @@ final class CheckedTask extends SourceTask {
         if (settings.isPostgres()) {
             forDebezium.put(DebeziumSettings.PUBLICATION_MODE, "disabled");
         }
-        if (settings.failsAtTruncate()) {
-            forDebezium.put("skipped.operations", "t");
+        var truncate = new TruncateSettings(settings.all());
+        if (truncate.sends() && truncate.isOutbox()) {
+            forDebezium.put(TruncateSettings.SKIPPED, truncate.skipping());
         }
         if (!plan.leftOut().isEmpty()) {
             List<Table> read = plan.tables().stream()

@@ -61,6 +61,9 @@ final class DatabaseCheck {
         }
         checkColumns(database, this::isNew, Refuses.IF_ASKED);
         checkColumns(database, table -> !isNew(table), Refuses.NEVER);
+        new TruncateCheck(settings, database.connection())
+                .warnings(plan.copied())
+                .forEach(line -> findings.add(Finding.note(line)));
     }
 
     /** @param hasRun whether a task has recorded the tables with which the next one can compare */

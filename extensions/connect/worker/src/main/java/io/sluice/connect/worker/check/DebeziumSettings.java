@@ -15,8 +15,6 @@ record DebeziumSettings(Map<String, String> all) {
     static final String SIGNAL_TABLE = "signal.data.collection";
     static final String PUBLICATION_MODE = "publication.autocreate.mode";
 
-    private static final String OUTBOX_ROUTER = "io.debezium.transforms.outbox.EventRouter";
-
     /** Connect also accepts a class without its package, and without the word Connector. */
     private static final Pattern CLASSES =
             Pattern.compile("(io\\.debezium\\.connector\\.\\w+\\.)?(Postgres|MySql)(Connector)?");
@@ -62,15 +60,6 @@ record DebeziumSettings(Map<String, String> all) {
 
     boolean streams() {
         return !snapshotMode().equals("initial_only");
-    }
-
-    /** The outbox router demands a row, so a task would fail for ever at a TRUNCATE. A predicate may keep that away. */
-    boolean failsAtTruncate() {
-        return choice("skipped.operations", "").equals("none")
-                && NameList.split(all.get("transforms")).stream()
-                        .map(alias -> "transforms." + alias)
-                        .anyMatch(prefix ->
-                                get(prefix + ".type", "").equals(OUTBOX_ROUTER) && !has(prefix + ".predicate"));
     }
 
     boolean readsRows() {

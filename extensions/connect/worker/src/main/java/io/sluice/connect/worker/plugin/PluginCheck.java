@@ -2,6 +2,7 @@
 package io.sluice.connect.worker.plugin;
 
 import io.sluice.connect.worker.converter.ConverterCheck;
+import io.sluice.connect.worker.truncate.TruncateSettings;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -44,6 +45,9 @@ public final class PluginCheck {
                 check.warning(source).ifPresent(line -> warn(all.computeIfAbsent(WARNINGS, ConfigValue::new), line));
             }
         }
+        new TruncateSettings(settings)
+                .sinkWarning()
+                .ifPresent(line -> warn(all.computeIfAbsent(WARNINGS, ConfigValue::new), line));
         return all;
     }
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.connect.worker.refusal;
 
+import io.sluice.connect.worker.truncate.TruncateSettings;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
@@ -41,8 +42,13 @@ public final class TaskWarnings {
             }
         });
         ClusterConfigState stored = sinks.stored();
+        errors.keySet().retainAll(stored.connectors());
+        for (String connector : errors.keySet()) {
+            new TruncateSettings(stored.rawConnectorConfig(connector))
+                    .sinkWarning()
+                    .ifPresent(notices.computeIfAbsent(connector, added -> new TreeSet<>())::add);
+        }
         return errors.keySet().stream()
-                .filter(stored::contains)
                 .map(connector -> new Report(
                         connector,
                         dropped(stored.rawConnectorConfig(connector), errors.get(connector)),

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.connect.worker.truncate;
 
+import static io.sluice.connect.worker.truncate.TruncateSettings.SKIPPED;
+
 import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -19,7 +21,6 @@ public final class CompactedTopics {
     private static final Logger LOG = LoggerFactory.getLogger(CompactedTopics.class);
     private static final String NOTICES = "sluice-notices";
     private static final String GROUP = "sluice-truncate";
-    private static final String SKIPPED = "skipped.operations";
 
     /** The broker's words, and the producer's for the other records of that batch. */
     private static final Pattern REFUSAL = Pattern.compile("the topic is compacted|part of a batch which had one more");
@@ -67,7 +68,7 @@ public final class CompactedTopics {
             return settings;
         }
         Map<String, String> adjusted = new HashMap<>(settings);
-        adjusted.put(SKIPPED, "t");
+        adjusted.put(SKIPPED, new TruncateSettings(settings).skipping());
         return adjusted;
     }
 
@@ -79,7 +80,7 @@ public final class CompactedTopics {
     }
 
     private static boolean sendsTruncate(Map<String, String> settings) {
-        return "none".equals(settings.get(SKIPPED));
+        return new TruncateSettings(settings).sends();
     }
 
     private MetricName name(String connector) {

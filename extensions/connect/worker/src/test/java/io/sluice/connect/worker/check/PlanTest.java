@@ -214,7 +214,7 @@ class PlanTest {
             }
         }
         var database = new HiddenColumns(null, plan(settings(), OWN, OLD));
-        var stored = new DatabaseCheck(settings(), Optional.of(settings()), database.plan());
+        var stored = new DatabaseCheck(settings("skipped.operations=t"), Optional.of(settings()), database.plan());
         var created = new DatabaseCheck(settings("sluice.check=true"), Optional.empty(), database.plan());
 
         stored.examine(database);
@@ -222,18 +222,6 @@ class PlanTest {
 
         assertThat(stored.problems()).isEmpty();
         assertThat(stored.warnings()).hasSize(1).isEqualTo(created.problems());
-    }
-
-    @Test
-    void onlyAnOutboxRouterThatGetsAllRecordsFailsAtTruncate() {
-        String router = "transforms.b.type=io.debezium.transforms.outbox.EventRouter";
-        String none = "skipped.operations=none";
-
-        assertThat(settings(none, router, "transforms=a, b").failsAtTruncate()).isTrue();
-        assertThat(settings(none, router, "transforms=a").failsAtTruncate()).isFalse();
-        assertThat(settings(none, router, "transforms=b", "transforms.b.predicate=p")
-                        .failsAtTruncate())
-                .isFalse();
     }
 
     private static Table table(String name, String parent, Trait... traits) {
