@@ -27,7 +27,12 @@ record MySqlColumn(String base, String declared, String charset, int digits, boo
                 extra LIKE '%auto_increment%' AS counter,
                 is_nullable = 'YES' AND column_default IS NOT NULL AS optional_default,
                 @@GLOBAL.sql_mode NOT LIKE '%STRICT%NO_ZERO_IN_DATE%NO_ZERO_DATE%' AS zero_dates,
-                FALSE AS cascades
+                CAST(CONCAT_WS('.', table_schema, table_name, LOWER(column_name)) AS CHAR(200)) IN (
+                    SELECT CAST(CONCAT_WS('.', k.table_schema, k.table_name, LOWER(k.column_name)) AS CHAR(200))
+                    FROM information_schema.referential_constraints r
+                    JOIN information_schema.key_column_usage k USING (constraint_schema, table_name, constraint_name)
+                    WHERE r.delete_rule IN ('CASCADE', 'SET NULL') OR r.update_rule IN ('CASCADE', 'SET NULL')
+                ) AS cascades
             FROM information_schema.columns
             WHERE table_schema NOT IN ('information_schema', 'performance_schema', 'mysql', 'sys')
             ORDER BY relation, ordinal_position""";
