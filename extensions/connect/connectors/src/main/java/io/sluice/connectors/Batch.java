@@ -55,6 +55,10 @@ public final class Batch {
         refused.add(new Refused(record, Messages.oneLine(reason)));
     }
 
+    public List<SinkRecord> refusedRecords() {
+        return refused.stream().map(Refused::record).toList();
+    }
+
     /** Returns when the dead-letter topic has the refused records. Fails the task if the connector tolerates none. */
     public void reportRefusals() {
         refused.sort(Comparator.comparingLong(one -> one.record().originalKafkaOffset()));

@@ -17,9 +17,9 @@ public final class TableProblem extends ConnectException {
         super(line(reason));
     }
 
-    /** The statement is left out if one line cannot show it as it is. */
+    /** The statement is left out if it is null, or if one line cannot show it as it is. */
     public TableProblem(String reason, String statement) {
-        super(line(reason, statement));
+        super(statement == null ? line(reason) : line(reason, statement));
     }
 
     private static String line(String reason, String statement) {

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("connect")
 @Tag("soak")
-class MySqlSinkIT extends TableChangeCases {
+class MySqlSinkIT extends WholeTableCases {
     private MySql mysql;
 
     @BeforeAll

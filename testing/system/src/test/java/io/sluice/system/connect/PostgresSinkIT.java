@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("connect")
-class PostgresSinkIT extends TableChangeCases {
+class PostgresSinkIT extends WholeTableCases {
     private Postgres postgres;
 
     /** A second cluster. Sinks that must fail run here, because a failed task ends every wait of the first. */

@@ -13,6 +13,7 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Refused records are visible, and can be delivered again. Each case has a topic, a table and a sink of one name. */
@@ -99,12 +100,85 @@ abstract class RefusalCases {
     }
 
     @Test
+    void aRowWithoutAKeyThatTheSinkHasWrittenSinceIsNotDoubled() {
+        // Given 1, which is refused only until its commit has failed, and 3, which is written after a reset
+        startSink("twice", "n int CONSTRAINT small CHECK (n < 3)", Map.of());
+        sql("""
+                CREATE SEQUENCE commits;
+                CREATE FUNCTION stumble() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+                    IF TG_TABLE_NAME = 'twice' THEN
+                        IF NOT (SELECT is_called FROM commits) THEN RAISE 'not yet'; END IF;
+                    ELSIF TG_WHEN = 'BEFORE' THEN SET CONSTRAINTS ALL DEFERRED;
+                    ELSIF nextval('commits') = 1 THEN RAISE deadlock_detected;
+                    END IF;
+                    RETURN NEW;
+                END $$;
+                CREATE TRIGGER refuse BEFORE INSERT ON twice FOR EACH ROW EXECUTE FUNCTION stumble();""");
+        sluice.awaiting().until(() -> sql("SELECT to_regclass('sluice_offsets') IS NULL"), List.of("f")::equals);
+        sql("""
+                CREATE TRIGGER defer BEFORE UPDATE ON sluice_offsets FOR EACH ROW
+                    WHEN (NEW.topic = 'twice') EXECUTE FUNCTION stumble();
+                CREATE CONSTRAINT TRIGGER fail AFTER UPDATE ON sluice_offsets DEFERRABLE FOR EACH ROW
+                    WHEN (NEW.topic = 'twice') EXECUTE FUNCTION stumble();""");
+        sluice.send("twice", null, "{'n':1}");
+        awaitRows("twice", "1");
+        sluice.send("twice", null, "{'n':3}");
+        stopAfter("twice", 2);
+        sql("""
+                ALTER TABLE twice DROP CONSTRAINT small;
+                UPDATE sluice_offsets SET next_offset = 1 WHERE topic = 'twice'""");
+        call("PUT", "twice/resume");
+        awaitRows("twice", "1", "3");
+        stopAfter("twice", 2);
+
+        // When
+        JsonNode job = redeliver("twice", "");
+
+        // Then
+        assertThat(sql("SELECT n FROM twice ORDER BY n")).as("%s", job).containsExactly("1", "3");
+        assertThat(job.path("refused").asInt()).isEqualTo(2);
+        assertThat(entry("twice").at("/refusals/0/reason").asText()).contains("read it again", "--force");
+    }
+
+    @Test
+    @Tag("soak")
+    void aSinkThatIsResumedGetsNoTaskDuringTheBatchOfARedelivery() {
+        // Given
+        startSink("hasty", "id int PRIMARY KEY, n int CONSTRAINT never CHECK (n < 0)", Map.of());
+        sluice.send("hasty", "1", "{'n':1}");
+        stopAfter("hasty", 1);
+        sluice.send("hasty", "1", "{'n':2}");
+        sql("""
+                ALTER TABLE hasty DROP CONSTRAINT never;
+                CREATE SEQUENCE released;
+                CREATE FUNCTION hold() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+                    WHILE NOT (SELECT is_called FROM released) LOOP PERFORM pg_sleep(0.05); END LOOP;
+                    RETURN NEW;
+                END $$;
+                CREATE TRIGGER hold BEFORE INSERT ON hasty FOR EACH ROW EXECUTE FUNCTION hold();""");
+        call("POST", "hasty/refused/redelivery");
+        sluice.awaiting().until(() -> !sql("SELECT 1 FROM pg_stat_activity WHERE wait_event = 'PgSleep'").isEmpty());
+
+        // When
+        call("PUT", "hasty/resume");
+
+        // Then
+        sluice.awaiting().until(() -> node.workerLog().contains("hasty starts after the end of its redelivery"));
+        assertThat(call("GET", "hasty/refused/redelivery").path("state").asText()).isEqualTo("RUNNING");
+        assertThat(call("GET", "hasty/tasks")).isEmpty();
+        sql("SELECT nextval('released')");
+        awaitRows("hasty", "2");
+    }
+
+    @Test
     void aLetterOutlivesItsRecordButThenNeedsForce() throws Exception {
         // Given
-        startSink("aged", "id int PRIMARY KEY, n int CONSTRAINT never CHECK (n < 0)", Map.of());
+        sql("CREATE TABLE ages (n int PRIMARY KEY)");
+        startSink("aged", "id int PRIMARY KEY, n int REFERENCES ages", Map.of());
         sluice.send("aged", "1", "{'n':1}");
         stopAfter("aged", 1);
-        sql("ALTER TABLE aged DROP CONSTRAINT never");
+        assertThat(entry("aged").at("/refusals/0/reason").asText()).contains("aged: ", "foreign key");
+        sql("INSERT INTO ages VALUES (1)");
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", node.bootstrap()))) {
             admin.deleteRecords(Map.of(new TopicPartition("aged", 0), RecordsToDelete.beforeOffset(1)))
                     .all()
@@ -213,6 +287,10 @@ abstract class RefusalCases {
         return sluice.awaiting()
                 .until(() -> node.send(method, "/connect/connectors/" + path, null), answer -> answer.status() != 409)
                 .ok();
+    }
+
+    private void awaitRows(String table, String... numbers) {
+        sluice.awaiting().until(() -> sql("SELECT n FROM " + table + " ORDER BY n"), List.of(numbers)::equals);
     }
 
     private void awaitMetric(String series, double value) {

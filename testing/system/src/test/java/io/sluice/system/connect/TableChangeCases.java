@@ -215,12 +215,12 @@ abstract class TableChangeCases extends JdbcSinkCases {
         }
     }
 
-    private boolean isMySql() {
+    boolean isMySql() {
         return url("copy").startsWith("mysql");
     }
 
     /** The sink tolerates refusals, so a record that it refused would be missing. */
-    private void createSink(String name, String topics, String... namesAndValues) {
+    void createSink(String name, String topics, String... namesAndValues) {
         URI url = URI.create(url("copy"));
         var settings = new HashMap<>(Map.of(
                 "connector.class",
@@ -246,7 +246,7 @@ abstract class TableChangeCases extends JdbcSinkCases {
         sink = name;
     }
 
-    private void send(String topic, String table, String operation, int id, String fields) {
+    void send(String topic, String table, String operation, int id, String fields) {
         String source = "{'connector':'postgresql','schema':'" + table.replace(".", "','table':'") + "'}";
         String value = "{'op':'%s','ts_us':%d,'source':%s,'after':{'id':%d%s}}"
                 .formatted(operation, ++clock, source, id, fields);
@@ -261,7 +261,7 @@ abstract class TableChangeCases extends JdbcSinkCases {
                 .asText();
     }
 
-    private String awaitProblem(String words) {
+    String awaitProblem(String words) {
         return await().until(this::trace, trace -> trace.contains(words))
                 .lines()
                 .filter(line -> line.contains("TableProblem: "))
@@ -269,7 +269,7 @@ abstract class TableChangeCases extends JdbcSinkCases {
                 .orElseThrow();
     }
 
-    private String runStatement(String words) {
+    String runStatement(String words) {
         String line = awaitProblem(words);
         sql("copy", line.substring(line.indexOf("run: ") + "run: ".length()));
         restart(sink);
@@ -277,7 +277,7 @@ abstract class TableChangeCases extends JdbcSinkCases {
     }
 
     /** The node would do this after ten seconds. */
-    private void restart(String connector) {
+    void restart(String connector) {
         await().until(() -> sluice.node
                         .send("POST", "/connect/connectors/" + connector + "/tasks/0/restart", null)
                         .status()
@@ -285,7 +285,7 @@ abstract class TableChangeCases extends JdbcSinkCases {
     }
 
     /** The table may not exist yet. */
-    private void expect(String query, String... rows) {
+    void expect(String query, String... rows) {
         await().ignoreExceptions()
                 .untilAsserted(
                         () -> assertThat(sql("copy", query)).as(this::trace).containsExactly(rows));

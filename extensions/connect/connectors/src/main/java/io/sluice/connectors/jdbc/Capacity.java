@@ -71,6 +71,17 @@ final class Capacity {
         };
     }
 
+    /** For a field that {@link Conversion} has refused. Times, shapes and inner arrays are refused for their values. */
+    boolean isOtherKind(Object field) {
+        if (column.array() && field instanceof List<?> items) {
+            return items.stream().anyMatch(item -> item != null && !item.toString().startsWith("[") && isOtherKind(item));
+        }
+        return switch (column.kind()) {
+            case INTEGER, DECIMAL, FLOAT, BINARY, BITS -> true;
+            default -> false;
+        };
+    }
+
     private Narrow elements(List<?> fields, List<?> values) {
         Narrow narrow = null;
         for (int i = 0; i < values.size() && narrow == null; i++) {

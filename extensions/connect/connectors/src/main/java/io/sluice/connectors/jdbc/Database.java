@@ -103,6 +103,15 @@ record Database(Connection connection, Dialect dialect) implements AutoCloseable
         }
     }
 
+    void updateAll(String sql, List<List<Object>> rows) throws SQLException {
+        try (PreparedStatement update = connection.prepareStatement(sql)) {
+            for (List<Object> row : rows) {
+                bind(update, row.toArray()).addBatch();
+            }
+            update.executeBatch();
+        }
+    }
+
     private static PreparedStatement bind(PreparedStatement statement, Object... values) throws SQLException {
         for (int i = 0; i < values.length; i++) {
             statement.setObject(i + 1, values[i]);

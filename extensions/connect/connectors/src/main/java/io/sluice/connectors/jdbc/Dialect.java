@@ -64,7 +64,19 @@ sealed interface Dialect permits PostgresDialect, MySqlDialect {
     String allowNull(Database database, TableName table, String column) throws SQLException;
 
     /** The statement that gives a column's enum the label of a refused value. Null if that would not cure the error. */
-    String addLabel(Database database, TableName table, Column column, String value, String error) throws SQLException;
+    String addLabel(Database database, TableName table, Column column, String value) throws SQLException;
+
+    /** The statement that adds a partition for the row of this error, or null if it is not known. */
+    String addPartition(Database database, TableName table, String error) throws SQLException;
+
+    /** Whether this is the value that the database could not read. */
+    boolean isCause(Database database, Column column, Object value, String error) throws SQLException;
+
+    /** The conditions under which a column has a value, whatever its collation is. Each takes it as a parameter. */
+    List<String> equality(Column column);
+
+    /** What follows an UPDATE or a DELETE of a quoted table to limit it to one of the rows that meet a condition. */
+    String whereOne(String table, String condition);
 
     /** Takes a lock of this number, and limits the wait for further locks. */
     void lock(Database database, int number) throws SQLException;

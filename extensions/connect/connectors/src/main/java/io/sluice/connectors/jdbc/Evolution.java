@@ -4,11 +4,11 @@ package io.sluice.connectors.jdbc;
 import static java.util.stream.Collectors.joining;
 
 import io.sluice.connectors.Change;
+import io.sluice.connectors.OldRow;
 import io.sluice.connectors.SourceTable;
 import io.sluice.connectors.TableProblem;
 import io.sluice.connectors.jdbc.Write.Action;
 import java.sql.SQLException;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +19,11 @@ import org.apache.kafka.connect.data.Struct;
 /** Follows the changes of a source's columns: it alters the table, waits for a user to do so, or warns. */
 record Evolution(Database database, Options options, Routes routes, Warnings warnings) {
     /** Returns true if the table has changed, and false to go on as it is. Throws a {@link TableProblem} to wait. */
-    boolean resolve(Table table, Change change, List<Misfit> misfits) throws SQLException {
+    boolean resolve(Table table, Change given, List<Misfit> misfits) throws SQLException {
+        // A delete without a key needs all columns of its old row.
+        Change change = given.isDelete() && given.key() instanceof OldRow old
+                ? new Change(given.record(), old, old.fields(), given.origin(), false, List.of())
+                : given;
         for (Misfit misfit : misfits) {
             if (misfit instanceof Misfit.MissingColumn missing) {
                 return add(table, change, missing.field());
@@ -27,6 +31,8 @@ record Evolution(Database database, Options options, Routes routes, Warnings war
                 return true;
             } else if (misfit instanceof Misfit.MissingKey) {
                 requireKey(table, change);
+            } else if (misfit instanceof Misfit.OtherType other) {
+                new Diagnosis(database, options).explainType(table.name(), other.column(), change, other.reason());
             }
         }
         return false;
@@ -62,48 +68,6 @@ record Evolution(Database database, Options options, Routes routes, Warnings war
             routes.store(source, seen);
         }
         database.connection().commit();
-    }
-
-    /** Only the database knows whether a trigger fills a column, so this follows its refusal of a NULL. */
-    void explainNull(Write write, String error) throws SQLException {
-        TableName table = write.shape().table().name();
-        List<String> written =
-                write.shape().columns().stream().map(Column::name).toList();
-        for (List<String> row : database.query(database.dialect().notNullQuery(), table.schema(), table.table())) {
-            String column = row.get(0);
-            int index = written.indexOf(column);
-            boolean waits = index < 0
-                    ? options.waitsForColumns
-                    : write.values().get(index) == null && options.waitsForValuesOf(write.change());
-            if (waits && SqlErrors.isAbout(error, column)) {
-                throw new TableProblem(
-                        "The column " + table + "." + column + " is NOT NULL, but the record "
-                                + Change.position(write.change().record()) + " has no value for it",
-                        alter(table) + database.dialect().allowNull(database, table, column));
-            }
-        }
-    }
-
-    /** Follows the database's refusal of a value, and waits if the source's enum has got a label. */
-    void explainLabel(Write write, String error) throws SQLException {
-        TableName table = write.shape().table().name();
-        for (int i = 0;
-                options.waitsForValuesOf(write.change()) && i < write.values().size();
-                i++) {
-            Column column = write.shape().columns().get(i);
-            Object value = write.values().get(i);
-            for (Object item : value instanceof List<?> items ? items : Collections.singletonList(value)) {
-                String statement = column.kind() == Column.Kind.OTHER && item instanceof String label
-                        ? database.dialect().addLabel(database, table, column, label, error)
-                        : null;
-                if (statement != null) {
-                    throw new TableProblem(
-                            "The column " + table + "." + column.name() + " lacks a label of the record "
-                                    + Change.position(write.change().record()) + ". Add or rename it as in the source",
-                            statement);
-                }
-            }
-        }
     }
 
     static Set<String> fields(Change change) {
@@ -168,6 +132,10 @@ record Evolution(Database database, Options options, Routes routes, Warnings war
     private void requireKey(Table table, Change change) {
         if (!options.waitsForColumns || change.key() == null) {
             return;
+        } else if (change.key() instanceof OldRow) {
+            throw new TableProblem("The record " + Change.position(change.record()) + " for the table " + table.name()
+                    + " has neither a key nor its old row. Give the source table a primary key, and set"
+                    + " table.mismatch=refuse to get past such records");
         }
         List<String> keys = TableDefinition.keys(change);
         String reason = "The table " + table.name() + " needs a primary key for updates and deletes";

@@ -29,7 +29,7 @@ public final class JdbcSinkTask extends RedeliveringTask {
     private Settings settings;
     private Options options;
     private Warnings warnings;
-    private Evolution evolution;
+    private RefusedOffsets refused;
     private Offsets offsets;
     private Database database;
     private Tables tables;
@@ -77,7 +77,9 @@ public final class JdbcSinkTask extends RedeliveringTask {
         try {
             connect();
             tables.forget();
-            context.offset(offsets.open(database, partitions));
+            Map<TopicPartition, Long> positions = offsets.open(database, partitions);
+            refused.rewind(partitions, positions);
+            context.offset(positions);
         } catch (SQLException e) {
             throw SqlErrors.failure(e);
         }
@@ -118,6 +120,26 @@ public final class JdbcSinkTask extends RedeliveringTask {
     }
 
     @Override
+    protected Set<Long> unwritten(TopicPartition partition, long first, long last) {
+        try {
+            connect();
+            return refused.between(partition, first, last);
+        } catch (SQLException e) {
+            throw SqlErrors.failure(e);
+        }
+    }
+
+    @Override
+    protected void forgetRefusals() {
+        try {
+            connect();
+            refused.clear();
+        } catch (SQLException e) {
+            throw SqlErrors.failure(e);
+        }
+    }
+
+    @Override
     protected void rewrite(List<SinkRecord> records, Map<TopicPartition, Long> next) {
         // Offsets move behind records, so an empty one stands for each of them.
         List<SinkRecord> marks = new ArrayList<>();
@@ -126,9 +148,10 @@ public final class JdbcSinkTask extends RedeliveringTask {
         try {
             connect();
             Batch batch = batch(records);
-            if (!commit(batch, tables.plan(batch), marks)) {
+            if (!execute(batch, new Writer(database, batch, options, true), marks)) {
                 throw new ConnectException("Another task has written to the target during the redelivery");
             }
+            commit(batch, marks);
         } catch (SQLException e) {
             throw SqlErrors.failure(e);
         }
@@ -148,37 +171,44 @@ public final class JdbcSinkTask extends RedeliveringTask {
             return true;
         }
         Batch batch = batch(records);
-        // This may create a table, which ends a transaction in MySQL.
-        return commit(batch, plan(batch, records), records);
+        var writer = new Writer(database, batch, options, false);
+        try {
+            if (!execute(batch, writer, records)) {
+                return false;
+            }
+        } catch (TableProblem e) {
+            // The records before a problem are written first. They might not fit after its cure, such as a rename.
+            SinkRecord cause = tables.unplanned() == null ? writer.unwritten() : tables.unplanned();
+            int before = cause == null ? 0 : records.indexOf(cause);
+            if (before > 0) {
+                stop();
+                write(records.subList(0, before));
+            }
+            throw e;
+        }
+        refused.add(batch.refusedRecords());
+        commit(batch, records);
+        return true;
     }
 
-    private boolean commit(Batch batch, List<Write> writes, List<SinkRecord> records) throws SQLException {
+    private boolean execute(Batch batch, Writer writer, List<SinkRecord> records) throws SQLException {
+        // This may create a table, which ends a transaction in MySQL.
+        List<Write> writes = tables.plan(batch);
         database.begin();
         if (!offsets.advance(database, records)) {
             return false;
         }
-        if (!new Writer(database, batch, evolution).write(writes)) {
+        if (!writer.write(writes)) {
             tables.forget();
         }
+        return true;
+    }
+
+    private void commit(Batch batch, List<SinkRecord> records) throws SQLException {
         // Before the commit: after it, nobody would read a refused record again.
         batch.reportRefusals();
         database.connection().commit();
         offsets.committed(records);
-        return true;
-    }
-
-    /** The records before a problem are written first. They might not fit after its cure, such as a rename. */
-    private List<Write> plan(Batch batch, List<SinkRecord> records) {
-        try {
-            return tables.plan(batch);
-        } catch (TableProblem e) {
-            int planned = tables.unplanned() == null ? 0 : records.indexOf(tables.unplanned());
-            if (planned > 0) {
-                stop();
-                write(records.subList(0, planned));
-            }
-            throw e;
-        }
     }
 
     private void connect() throws SQLException {
@@ -193,7 +223,10 @@ public final class JdbcSinkTask extends RedeliveringTask {
                             ? null
                             : "The sink may not create or write the table sluice_tables,"
                                     + " so it notices neither merged tables nor dropped columns. Grant it this right, and restart it");
-            evolution = new Evolution(database, options, routes, warnings);
+            Object deadLetters = settings.originals().get("errors.deadletterqueue.topic.name");
+            refused = new RefusedOffsets(
+                    database, offsets.connector(), deadLetters instanceof String topic && !topic.isBlank());
+            var evolution = new Evolution(database, options, routes, warnings);
             tables = new Tables(evolution, new TopicIds(settings));
         }
     }

@@ -8,6 +8,9 @@ sealed interface Misfit {
     /** An update or a delete cannot find its row. */
     record MissingKey() implements Misfit {}
 
+    /** A value is of another kind than its column. */
+    record OtherType(Column column, String reason) implements Misfit {}
+
     /**
      * A value needs a wider type.
      *

@@ -3,6 +3,7 @@ package io.sluice.connectors.jdbc;
 
 import static java.util.stream.Collectors.joining;
 
+import io.sluice.connectors.Messages;
 import io.sluice.connectors.TableProblem;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -10,6 +11,7 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.errors.RetriableException;
 
@@ -92,7 +94,7 @@ final class MySqlDialect implements Dialect {
     @Override
     public String retype(Database database, TableName table, Column column, String type) throws SQLException {
         String rest = definition(database, table, column.name())
-                .replaceFirst("^\\S+( unsigned)?( zerofill)?", "")
+                .replaceFirst("^(?:'[^']*+'|\\S)++( unsigned)?( zerofill)?", "")
                 .replaceAll("(DEFAULT|ON UPDATE) CURRENT_TIMESTAMP(\\(\\d\\))?", "$1 CURRENT_TIMESTAMP(6)");
         return "MODIFY " + quote(column.name()) + " " + type
                 + (type.startsWith("long")
@@ -108,14 +110,52 @@ final class MySqlDialect implements Dialect {
     }
 
     @Override
-    public String addLabel(Database database, TableName table, Column column, String value, String error)
-            throws SQLException {
+    public String addLabel(Database database, TableName table, Column column, String value) throws SQLException {
         String type = withLabels(column.type(), value);
-        if (type == null || !SqlErrors.isAbout(error, column.name())) {
-            return null;
+        return type == null ? null : "ALTER TABLE " + table.quoted(this) + " " + retype(database, table, column, type);
+    }
+
+    @Override
+    public String addPartition(Database database, TableName table, String error) throws SQLException {
+        String sql = """
+                SELECT partition_method, partition_expression FROM information_schema.partitions
+                WHERE table_schema = ? AND table_name = ? LIMIT 1""";
+        List<List<String>> rows = database.query(sql, table.schema(), table.table());
+        String method = rows.isEmpty() ? "" : String.valueOf(rows.get(0).get(0));
+        String value = error.substring(error.lastIndexOf(' ') + 1);
+        String add = "ALTER TABLE " + table.quoted(this) + " ADD PARTITION (PARTITION ";
+        if (method.equals("LIST") && value.matches("-?\\d+|NULL")) {
+            return add + quote("value_" + value) + " VALUES IN (" + value + "))";
         }
-        String rest = definition(database, table, column.name()).replaceFirst("^\\w+\\((?:'[^']*+'|,)++\\)", "");
-        return "ALTER TABLE " + table.quoted(this) + " MODIFY " + quote(column.name()) + " " + type + rest;
+        return method.startsWith("RANGE") && !rows.get(0).get(1).contains(",")
+                ? add + "rest VALUES LESS THAN (MAXVALUE))"
+                : null;
+    }
+
+    /** The column is the last name in the error. That for JSON puts the table before it. */
+    @Override
+    public boolean isCause(Database database, Column column, Object value, String error) {
+        return error.matches(".*['.]" + Pattern.quote(Messages.oneLine(column.name())) + "'[^']*");
+    }
+
+    @Override
+    public List<String> equality(Column column) {
+        String name = quote(column.name());
+        String text = column.type().startsWith("char") ? "RTRIM(?)" : "?";
+        return switch (column.kind()) {
+            case TEXT ->
+                List.of(
+                        name + " = " + text,
+                        "CAST(CONVERT(" + name + " USING utf8mb4) AS BINARY) = CAST(" + text + " AS BINARY)");
+            case FLOAT -> List.of(name + (column.type().startsWith("float") ? " = CAST(? AS FLOAT)" : " = ?"));
+            case JSON -> List.of(name + " = CAST(? AS JSON)");
+            default -> List.of(name + " = ?");
+        };
+    }
+
+    @Override
+    public String whereOne(String table, String condition) {
+        return " WHERE " + condition + " LIMIT 1";
     }
 
     /** Null unless an ENUM or a SET lacks a label. Debezium and the catalog garble some characters, which rules it out. */

@@ -9,6 +9,7 @@ import io.sluice.connectors.WrongSetting;
 import io.sluice.connectors.jdbc.Write.Action;
 import java.util.Locale;
 import java.util.Set;
+import org.apache.kafka.connect.header.Header;
 
 /** How the sink writes. The defaults keep a copy; under the class name of Confluent's sink they are that sink's. */
 final class Options {
@@ -62,7 +63,10 @@ final class Options {
 
     /** A value from a table shows that the source's column is wider. Any other value may just be wrong. */
     boolean waitsForValuesOf(Change change) {
-        return waitsForTypes && SourceTable.isRelational(change);
+        // Unlike the envelope, this header outlasts ExtractNewRecordState.
+        Header origin = change.record().headers().lastWithName("__debezium.context.connectorName");
+        return waitsForTypes
+                && (SourceTable.isRelational(change) || (origin != null && !"mongodb".equals(origin.value())));
     }
 
     /** The other sinks count attempts, and this one measures their time. */

@@ -5,8 +5,10 @@ import static java.util.stream.Collectors.joining;
 
 import io.sluice.connectors.Json;
 import java.math.BigInteger;
+import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.sql.Savepoint;
 import java.sql.Types;
 import java.util.HexFormat;
 import java.util.List;
@@ -103,8 +105,7 @@ final class PostgresDialect implements Dialect {
     }
 
     @Override
-    public String addLabel(Database database, TableName table, Column column, String value, String error)
-            throws SQLException {
+    public String addLabel(Database database, TableName table, Column column, String value) throws SQLException {
         String sql = """
                 SELECT format('ALTER TYPE %s ADD VALUE %L', enumtypid::regtype, given)
                 FROM pg_enum, CAST(? AS text) given
@@ -115,6 +116,55 @@ final class PostgresDialect implements Dialect {
                 ? List.of()
                 : database.query(sql, value, column.type().replaceFirst("\\[]$", ""));
         return rows.isEmpty() ? null : rows.get(0).get(0);
+    }
+
+    /** A table that is partitioned by hash can have no default partition. */
+    @Override
+    public String addPartition(Database database, TableName table, String error) throws SQLException {
+        String sql = "SELECT 1 FROM pg_partitioned_table WHERE partrelid = to_regclass(?) AND partstrat <> 'h'";
+        var rest = new TableName(table.schema(), table.table() + "_default");
+        return database.query(sql, table.quoted(this)).isEmpty()
+                ? null
+                : "CREATE TABLE " + rest.quoted(this) + " PARTITION OF " + table.quoted(this) + " DEFAULT";
+    }
+
+    /** The error names no column, so the value is tried alone. */
+    @Override
+    public boolean isCause(Database database, Column column, Object value, String error) throws SQLException {
+        Connection connection = database.connection();
+        Savepoint before = connection.setSavepoint();
+        try (PreparedStatement query = connection.prepareStatement("SELECT " + parameter(column) + " IS NULL")) {
+            bind(query, 1, column, value);
+            query.execute();
+            return false;
+        } catch (SQLException e) {
+            connection.rollback(before);
+            return SqlErrors.reason(e).equals(error);
+        } finally {
+            connection.releaseSavepoint(before);
+        }
+    }
+
+    /** Only the operator can use an index. But json has none, and that of box compares areas. */
+    @Override
+    public List<String> equality(Column column) {
+        String name = quote(column.name());
+        String sameText = name + "::text = " + parameter(column) + "::text COLLATE \"C\"";
+        if (column.array()) {
+            return List.of(sameText);
+        }
+        return switch (column.kind()) {
+            case INTEGER, DECIMAL, FLOAT, DATE, TIME, TIMESTAMP, BINARY -> List.of(name + " = " + parameter(column));
+            case TEXT -> List.of(name + " = ?", sameText);
+            default -> List.of(column.type().equals("uuid") ? name + " = ?" : sameText);
+        };
+    }
+
+    /** Each partition numbers its own rows. */
+    @Override
+    public String whereOne(String table, String condition) {
+        return " WHERE (tableoid, ctid) = (SELECT tableoid, ctid FROM " + table + " WHERE " + condition
+                + " LIMIT 1 FOR UPDATE)";
     }
 
     @Override
@@ -161,6 +211,11 @@ final class PostgresDialect implements Dialect {
             return items.stream().map(item -> element(column, item)).collect(joining(",", "{", "}"));
         }
         return Json.text(value);
+    }
+
+    /** The catalog has quoted the name of the type. */
+    private static String parameter(Column column) {
+        return "CAST(? AS " + (column.identity() ? "bigint" : column.type()) + ")";
     }
 
     private static String element(Column column, Object item) {

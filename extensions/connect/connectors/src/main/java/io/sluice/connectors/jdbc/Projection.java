@@ -3,6 +3,7 @@ package io.sluice.connectors.jdbc;
 
 import io.sluice.connectors.Change;
 import io.sluice.connectors.ForeignSettings;
+import io.sluice.connectors.OldRow;
 import io.sluice.connectors.Refusal;
 import io.sluice.connectors.TableProblem;
 import io.sluice.connectors.Values;
@@ -82,7 +83,7 @@ final class Projection {
         List<String> unavailable = change.unavailable().stream()
                 .filter(field -> includes(topic, field))
                 .toList();
-        Map<?, ?> row = change.isDelete() ? null : row(change, key);
+        Map<?, ?> row = change.isDelete() ? null : row(change, change.row(), key);
         return new Change(change.record(), key, row, change.origin(), change.update() && hasKey(), unavailable);
     }
 
@@ -106,9 +107,9 @@ final class Projection {
         return row != null && row.type() == Schema.Type.STRUCT ? row : null;
     }
 
-    private Map<?, ?> row(Change change, Object key) {
+    private Map<?, ?> row(Change change, Map<?, ?> fields, Object key) {
         var row = new LinkedHashMap<Object, Object>();
-        change.row().forEach((name, value) -> {
+        fields.forEach((name, value) -> {
             if (includes(change.record().topic(), name.toString())) {
                 Schema schema = value == null && usesDefaults ? field(rowSchema(change), name.toString()) : null;
                 row.put(name, schema == null ? value : Values.decode(schema, schema.defaultValue()));
@@ -135,14 +136,14 @@ final class Projection {
             case "kafka" -> named(List.of(record.topic(), record.kafkaPartition(), record.kafkaOffset()));
             case "record_value" -> select(change.row(), record.valueSchema(), "value");
             case "record_key" -> recordKey(change.key(), record.keySchema());
-            default -> change.key();
+            default -> change.key() instanceof OldRow old ? new OldRow(row(change, old.fields(), null)) : change.key();
         };
     }
 
     private Map<?, ?> recordKey(Object key, Schema schema) {
         if (key instanceof Map<?, ?> fields && !fields.isEmpty()) {
             return select(fields, schema, "key");
-        } else if (key == null || key instanceof Map) {
+        } else if (key == null || key instanceof Map || key instanceof OldRow) {
             throw new Refusal("it has no key, which pk.mode=record_key needs");
         } else if (keyFields.size() != 1) {
             throw new TableProblem("The keys have no fields. Name their one column in pk.fields");

@@ -40,8 +40,13 @@ final class SqlErrors {
     /** MySQL: NULL is not allowed, and there is no default. */
     private static final Set<Integer> NULL_CODES = Set.of(1048, 1364);
 
-    /** MySQL: "Data truncated", which is also its answer to an unknown label. */
-    private static final int TRUNCATED_CODE = 1265;
+    /** PostgreSQL: the syntax of a value, that of a time, and a number that is read as the fields of a time. */
+    private static final List<String> UNREADABLE_STATES = List.of("22P02", "22007", "22008");
+
+    /** MySQL: an unknown label, a bad time, a bad number or character, and bad JSON. */
+    private static final Set<Integer> UNREADABLE_CODES = Set.of(1265, 1292, 1366, 3140);
+
+    private static final int NO_PARTITION_CODE = 1526;
 
     private SqlErrors() {}
 
@@ -50,8 +55,19 @@ final class SqlErrors {
         return DENIED_CODES.contains(unwrap(e).getErrorCode()) || reason(e).startsWith("permission denied for table");
     }
 
-    static boolean mayBeUnknownLabel(SQLException e) {
-        return hasState(unwrap(e), List.of("22P02")) || unwrap(e).getErrorCode() == TRUNCATED_CODE;
+    static boolean isUnreadableValue(SQLException e) {
+        return hasState(unwrap(e), UNREADABLE_STATES) || UNREADABLE_CODES.contains(unwrap(e).getErrorCode());
+    }
+
+    /** PostgreSQL gives this error the state of a CHECK, and translates its message. */
+    static boolean isMissingPartition(SQLException e) {
+        return unwrap(e).getErrorCode() == NO_PARTITION_CODE || "ExecFindPartition".equals(field(e, "getRoutine"));
+    }
+
+    /** The table that an error names. It may be a partition of the one that was written. */
+    static TableName table(SQLException e, TableName written) {
+        String table = field(e, "getTable");
+        return table == null ? written : new TableName(field(e, "getSchema"), table);
     }
 
     static boolean isNullViolation(SQLException e) {
@@ -113,6 +129,17 @@ final class SqlErrors {
                         || (hasState(e, List.of("08004")) && reason(e).contains("password"))
                 ? new WrongSetting(Settings.PASSWORD, "The database refuses the login: " + reason(e))
                 : new WrongSetting(Settings.URL, "Cannot connect to the database: " + reason(e));
+    }
+
+    /** A field of PostgreSQL's error, or null. The plugin is compiled without the drivers. */
+    private static String field(SQLException e, String getter) {
+        SQLException error = unwrap(e);
+        try {
+            Object fields = error.getClass().getMethod("getServerErrorMessage").invoke(error);
+            return fields == null ? null : (String) fields.getClass().getMethod(getter).invoke(fields);
+        } catch (ReflectiveOperationException otherDriver) {
+            return null;
+        }
     }
 
     private static SQLException unwrap(SQLException e) {

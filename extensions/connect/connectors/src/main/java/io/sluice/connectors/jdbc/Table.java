@@ -5,9 +5,11 @@ import static java.util.stream.Collectors.joining;
 
 import io.sluice.connectors.Change;
 import io.sluice.connectors.Json;
+import io.sluice.connectors.OldRow;
 import io.sluice.connectors.Refusal;
 import io.sluice.connectors.SourceTable;
 import io.sluice.connectors.jdbc.Write.Action;
+import io.sluice.connectors.redelivery.Row;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -16,10 +18,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /** Turns changes into statements for one table. Their names come from the database's catalog, never from a record. */
 final class Table {
     private static final Object ABSENT = new Object();
+    private static final Pattern TIME_PADDING = Pattern.compile("[-:.TZ 0]+$|[-:.T ]");
+    private static final Pattern SEPARATORS = Pattern.compile("[-:{} ]");
 
     private final TableName name;
     private final Dialect dialect;
@@ -93,17 +98,12 @@ final class Table {
      * @param misfits gets what the table lacks, also before a refusal
      */
     Write plan(Change change, Action mode, List<Misfit> misfits) {
-        var fields = new ArrayList<Object>(Collections.nCopies(columns.size(), ABSENT));
-        if (!change.isDelete()) {
-            change.row().forEach((field, value) -> {
-                int position = require(field.toString(), misfits);
-                if (!ABSENT.equals(fields.set(position, value))) {
-                    throw ambiguous(change, columns.get(position).name(), misfits);
-                }
-            });
-            change.unavailable().forEach(field -> require(field, misfits));
+        List<Object> fields = place(change, change.isDelete() ? Map.of() : change.row(), misfits);
+        change.unavailable().forEach(field -> require(field, misfits));
+        OldRow old = change.key() instanceof OldRow row ? row : null;
+        if (old == null) {
+            placeKey(fields, change.key());
         }
-        placeKey(fields, change.key());
         List<Object> key = fields.subList(firstKey, fields.size());
         Action action = action(change, mode, change.key() != null && !key.isEmpty() && !key.contains(ABSENT), misfits);
         var conversion = Conversion.of(change, dialect.origin());
@@ -112,35 +112,47 @@ final class Table {
         for (int i = 0; i < columns.size(); i++) {
             Column column = columns.get(i);
             boolean isFixed = column.generated() || (column.identity() && action == Action.UPDATE);
-            if (!ABSENT.equals(fields.get(i)) && (!isFixed || column.key())) {
+            if (!ABSENT.equals(fields.get(i)) && (!isFixed || (column.key() && old == null))) {
                 used.add(column);
                 values.add(convert(conversion, i, fields.get(i), misfits));
             }
         }
-        if (action == Action.UPDATE && used.size() == keySize()) {
+        if (action == Action.UPDATE && used.size() == (old == null ? keySize() : 0)) {
             return null;
+        } else if (old != null && action != Action.INSERT) {
+            Match match = match(conversion, place(change, old.fields(), misfits), misfits);
+            String sql = sql(action, used, match);
+            used.addAll(match.columns());
+            values.addAll(match.values());
+            return new Write(change, new Write.Shape(this, action, used, sql), values);
         } else if (used.isEmpty()) {
             throw new Refusal("it has no field to write");
         }
         return new Write(change, new Write.Shape(this, action, used), values);
     }
 
-    /** The primary key of a change as text, or null if it only adds a row. */
+    /** The primary key of a change as text, or null if it has none. */
     String keyOf(Change change) {
-        if (change.key() == null || keySize() == 0) {
-            return null;
-        }
-        var fields = new ArrayList<Object>(Collections.nCopies(columns.size(), ABSENT));
-        placeKey(fields, change.row());
-        placeKey(fields, change.key());
-        List<Object> key = fields.subList(firstKey, fields.size());
+        List<Object> key = keyFields(change);
         // A key may have as text what a value has as a number.
-        return key.contains(ABSENT)
-                ? null
-                : Json.write(key.stream().map(Json::text).toList());
+        return key.isEmpty() ? null : Json.write(key.stream().map(Json::text).toList());
+    }
+
+    /** See {@link Row#foldedKey}. */
+    String foldedKeyOf(Change change) {
+        List<Object> key = keyFields(change);
+        var conversion = Conversion.of(change, dialect.origin());
+        var folded = new ArrayList<String>();
+        for (int i = 0; i < key.size(); i++) {
+            folded.add(fold(conversion, columns.get(firstKey + i), key.get(i)));
+        }
+        return key.isEmpty() ? null : Json.write(folded);
     }
 
     String sql(Write.Shape shape) {
+        if (shape.byOldRow() != null) {
+            return shape.byOldRow();
+        }
         List<String> all = shape.columns().stream().map(this::quoted).toList();
         List<String> keys =
                 shape.columns().stream().filter(Column::key).map(this::quoted).toList();
@@ -162,22 +174,91 @@ final class Table {
         };
     }
 
-    private Object convert(Conversion conversion, int position, Object field, List<Misfit> misfits) {
-        Object value = null;
+    private String sql(Action action, List<Column> assigned, Match match) {
+        String table = name.quoted(dialect);
+        String start = action == Action.DELETE
+                ? "DELETE FROM " + table
+                : "UPDATE " + table + " SET " + assignments(assigned.stream().map(this::quoted).toList(), ", ");
+        return start + dialect.whereOne(table, match.sql());
+    }
+
+    /** Puts the fields of a row into the order of the columns. */
+    private List<Object> place(Change change, Map<?, ?> row, List<Misfit> misfits) {
+        var fields = new ArrayList<Object>(Collections.nCopies(columns.size(), ABSENT));
+        row.forEach((field, value) -> {
+            int position = require(field.toString(), misfits);
+            if (!ABSENT.equals(fields.set(position, value))) {
+                throw ambiguous(change, row, columns.get(position).name(), misfits);
+            }
+        });
+        return fields;
+    }
+
+    private Match match(Conversion conversion, List<Object> fields, List<Misfit> misfits) {
+        var match = new Match();
+        for (int i = 0; i < columns.size(); i++) {
+            if (!ABSENT.equals(fields.get(i)) && !columns.get(i).generated()) {
+                match.add(dialect, columns.get(i), convert(conversion, i, fields.get(i), misfits));
+            }
+        }
+        if (match.conditions().isEmpty()) {
+            misfits.add(new Misfit.MissingKey());
+            throw new Refusal(OldRow.NEEDS_KEY);
+        }
+        return match;
+    }
+
+    /** Empty unless the change has all of them. */
+    private List<Object> keyFields(Change change) {
+        if (change.key() == null || change.key() instanceof OldRow) {
+            return List.of();
+        }
+        var fields = new ArrayList<Object>(Collections.nCopies(columns.size(), ABSENT));
+        placeKey(fields, change.row());
+        placeKey(fields, change.key());
+        List<Object> key = fields.subList(firstKey, fields.size());
+        return key.contains(ABSENT) ? List.of() : key;
+    }
+
+    private static String fold(Conversion conversion, Column column, Object field) {
         try {
-            value = conversion.convert(columns.get(position), field);
+            String text = Row.fold(conversion.convert(column, field));
+            return switch (column.kind()) {
+                case DATE, TIME, TIMESTAMP -> TIME_PADDING.matcher(text).replaceAll("");
+                case OTHER -> SEPARATORS.matcher(text).replaceAll("");
+                default -> text;
+            };
+        } catch (Refusal e) {
+            return Row.fold(field);
+        }
+    }
+
+    private Object convert(Conversion conversion, int position, Object field, List<Misfit> misfits) {
+        Column column = columns.get(position);
+        Capacity capacity = capacities.get(position);
+        Misfit misfit = null;
+        try {
+            Object value = conversion.convert(column, field);
+            misfit = capacity.check(field, value);
             return value;
+        } catch (Refusal e) {
+            misfit = capacity.check(field, null);
+            if (misfit == null && capacity.isOtherKind(field)) {
+                misfit = new Misfit.OtherType(column, e.getMessage());
+            }
+            throw new Refusal("table " + name + ": " + e.getMessage());
         } finally {
-            Misfit narrow = capacities.get(position).check(field, value);
-            if (narrow != null) {
-                misfits.add(narrow);
+            if (misfit != null) {
+                misfits.add(misfit);
             }
         }
     }
 
     private Action action(Change change, Action mode, boolean hasKey, List<Misfit> misfits) {
         boolean updates = mode == Action.UPDATE || (mode == Action.UPSERT && change.update());
-        if (!hasKey && (change.isDelete() || updates)) {
+        if (change.key() instanceof OldRow && (change.isDelete() || updates)) {
+            return change.isDelete() ? Action.DELETE : Action.UPDATE;
+        } else if (!hasKey && (change.isDelete() || updates)) {
             misfits.add(new Misfit.MissingKey());
             throw new Refusal(
                     keySize() == 0
@@ -202,8 +283,8 @@ final class Table {
     }
 
     /** A table of PostgreSQL can have both "a" and "A". */
-    private static Refusal ambiguous(Change change, String column, List<Misfit> misfits) {
-        change.row().keySet().stream()
+    private static Refusal ambiguous(Change change, Map<?, ?> row, String column, List<Misfit> misfits) {
+        row.keySet().stream()
                 .map(Object::toString)
                 .filter(field ->
                         SourceTable.isRelational(change) && field.equalsIgnoreCase(column) && !field.equals(column))

@@ -112,7 +112,8 @@ final class Tables {
         return new Row(
                 target.table.name().toString(),
                 onlyAdds ? null : target.table.keyOf(change),
-                isWhole ? null : Set.copyOf(change.row().keySet()));
+                isWhole ? null : Set.copyOf(change.row().keySet()),
+                onlyAdds ? null : target.table.foldedKeyOf(change));
     }
 
     Set<String> mergedTopics() {

@@ -19,8 +19,16 @@ record Write(Change change, Shape shape, List<Object> values) {
         TRUNCATE
     }
 
-    /** Writes of the same shape share a statement. The columns of the key are the last ones. */
-    record Shape(Table table, Action action, List<Column> columns) {}
+    /**
+     * Writes of the same shape share a statement. The columns that find the row are the last ones.
+     *
+     * @param byOldRow the statement for a change without a key, or null
+     */
+    record Shape(Table table, Action action, List<Column> columns, String byOldRow) {
+        Shape(Table table, Action action, List<Column> columns) {
+            this(table, action, columns, null);
+        }
+    }
 
     /** Empty unless the statement names a key. */
     List<Object> key() {

@@ -7,13 +7,36 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Savepoint;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import org.apache.kafka.connect.sink.SinkRecord;
 
 /** Executes writes in their order, inside the current transaction, and finds those that the database refuses. */
-record Writer(Database database, Batch batch, Evolution evolution) {
-    /** SQL's "data exception", which makes an UPDATE that finds no row a refusal like any other. */
+final class Writer {
+    /** SQL's "data exception", which makes a statement that finds no row a refusal like any other. */
     private static final String NO_ROW = "22000";
+
+    private static final String NO_OLD_ROW = "no row equals its old row, and the source table has no primary key";
+
+    private final Database database;
+    private final Batch batch;
+    private final Options options;
+    private final boolean redelivers;
+    private SinkRecord unwritten;
+
+    /** A redelivery waits for nothing, because one record would keep all others from being delivered. */
+    Writer(Database database, Batch batch, Options options, boolean redelivers) {
+        this.database = database;
+        this.batch = batch;
+        this.options = options;
+        this.redelivers = redelivers;
+    }
+
+    /** The record at which {@link #write} has found a problem of its table, or null. */
+    SinkRecord unwritten() {
+        return unwritten;
+    }
 
     /** Returns whether the database took all of them. A refusal halves the list until one write is left to blame. */
     boolean write(List<Write> writes) throws SQLException {
@@ -22,7 +45,7 @@ record Writer(Database database, Batch batch, Evolution evolution) {
         int start = 0;
         try {
             while (start < writes.size()) {
-                int limit = start + Math.min(evolution.options().batchSize, writes.size() - start);
+                int limit = start + Math.min(options.batchSize, writes.size() - start);
                 int end = endOfRun(writes.subList(0, limit), start);
                 execute(writes.subList(start, end));
                 start = end;
@@ -38,13 +61,7 @@ record Writer(Database database, Batch batch, Evolution evolution) {
             connection.rollback(before);
             connection.releaseSavepoint(before);
             if (writes.size() == 1) {
-                if (SqlErrors.isNullViolation(e)) {
-                    evolution.explainNull(writes.get(0), SqlErrors.reason(e));
-                } else if (SqlErrors.mayBeUnknownLabel(e)) {
-                    evolution.explainLabel(writes.get(0), SqlErrors.reason(e));
-                }
-                String table = writes.get(0).shape().table().name().toString();
-                batch.refuse(writes.get(0).change().record(), "table " + table + ": " + SqlErrors.reason(e));
+                refuse(writes.get(0), e);
             } else {
                 write(writes.subList(0, writes.size() / 2));
                 write(writes.subList(writes.size() / 2, writes.size()));
@@ -67,6 +84,20 @@ record Writer(Database database, Batch batch, Evolution evolution) {
         return end;
     }
 
+    private void refuse(Write write, SQLException error) throws SQLException {
+        if (!redelivers) {
+            unwritten = write.change().record();
+            var diagnosis = new Diagnosis(database, options);
+            if (NO_OLD_ROW.equals(error.getMessage())) {
+                diagnosis.explainMissingRow(write);
+            } else {
+                diagnosis.explain(write, error);
+            }
+            unwritten = null;
+        }
+        batch.refuse(write.change().record(), "table " + write.shape().table().name() + ": " + SqlErrors.reason(error));
+    }
+
     private void execute(List<Write> run) throws SQLException {
         Write.Shape shape = run.get(0).shape();
         try (PreparedStatement statement =
@@ -79,6 +110,9 @@ record Writer(Database database, Batch batch, Evolution evolution) {
                 statement.addBatch();
             }
             int[] counts = statement.executeBatch();
+            if (shape.byOldRow() != null && Arrays.stream(counts).anyMatch(count -> count == 0)) {
+                throw new SQLException(NO_OLD_ROW, NO_ROW);
+            }
             for (int i = 0; shape.action() == Write.Action.UPDATE && i < counts.length; i++) {
                 if (counts[i] == 0 && !run.get(i).change().unavailable().isEmpty()) {
                     String field = run.get(i).change().unavailable().get(0);

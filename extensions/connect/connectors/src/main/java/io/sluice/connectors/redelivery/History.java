@@ -13,6 +13,7 @@ import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 
@@ -41,14 +42,24 @@ final class History {
 
     private record Seen(long offset, long timestamp) {}
 
+    /** The rows that a target may take for one. Without a key, these are all rows of the table that have one. */
+    private record Similar(String table, String foldedKey) {
+        Similar(Row row) {
+            this(row.table(), row.foldedKey());
+        }
+    }
+
     private static final long NO_LETTER = -1;
 
     private final Function<ConsumerRecord<byte[], byte[]>, Effect> effectOf;
+    private final Predicate<Letter.Id> isUnwritten;
     private final Map<TopicPartition, Long> positions;
     private final Map<Letter, Effect> effects = new HashMap<>();
     private final Map<TopicPartition, Queue<Letter>> ahead = new HashMap<>();
     private final Set<Letter> found = new HashSet<>();
     private final Map<Row, List<Link>> chains = new HashMap<>();
+    private final Map<Similar, String> spellings = new HashMap<>();
+    private final Set<Similar> ambiguous = new HashSet<>();
     private final Set<Row> overflown = new HashSet<>();
 
     /** The last change of a row, truncation of a table, or unreadable record of a key, if a letter has the same. */
@@ -57,15 +68,18 @@ final class History {
     private long spareBytes;
 
     /**
+     * @param isUnwritten whether the sink has certainly not written a letter's record since
      * @param positions where the sink continues; it must be complete before the first {@link #add}
      * @param spareBytes the memory for later partial updates
      */
     History(
             Collection<Letter> letters,
             Function<ConsumerRecord<byte[], byte[]>, Effect> effectOf,
+            Predicate<Letter.Id> isUnwritten,
             Map<TopicPartition, Long> positions,
             long spareBytes) {
         this.effectOf = effectOf;
+        this.isUnwritten = isUnwritten;
         this.positions = positions;
         this.spareBytes = spareBytes;
         Comparator<Letter> order =
@@ -78,7 +92,10 @@ final class History {
             if (effect instanceof Effect.Writes writes) {
                 last.put(writes.row().table(), Map.of());
                 last.put(truncationOf(writes), Map.of());
+                last.put(new Effect.SkipsTruncate(writes.source()), Map.of());
+                last.put(new Similar(writes.row()), Map.of());
                 if (writes.row().key() != null) {
+                    spellings.put(new Similar(writes.row()), writes.row().key());
                     last.put(writes.row().whole(), Map.of());
                     last.put(letter.id().key(), Map.of());
                 }
@@ -107,8 +124,17 @@ final class History {
         }
         Effect effect = same == null ? effectOf.apply(record) : effects.get(same);
         link(same == null ? new Letter(NO_LETTER, record, Letter.BY_TASK) : same, effect);
-        if (effect instanceof Effect.Writes writes) {
-            see(writes.row().whole(), id, record.timestamp());
+        if (effect instanceof Effect.Writes writes && writes.row().key() != null) {
+            Row row = writes.row();
+            var similar = new Similar(row);
+            see(row.whole(), id, record.timestamp());
+            see(similar, id, record.timestamp());
+            see(new Similar(row.table(), null), id, record.timestamp());
+            if (!spellings.getOrDefault(similar, row.key()).equals(row.key())) {
+                ambiguous.add(similar);
+            }
+        } else if (effect instanceof Effect.SkipsTruncate) {
+            see(effect, id, record.timestamp());
         } else if (effect instanceof Effect.Truncates truncates) {
             see(truncates.table(), id, record.timestamp());
             see(truncates, id, record.timestamp());
@@ -134,9 +160,10 @@ final class History {
             return Drop.PENDING;
         } else if (effect instanceof Effect.Unreadable unreadable) {
             return new Keep(unreadable.reason());
-        } else if (effect instanceof Effect.Truncates truncates) {
-            return new Keep("a late TRUNCATE would delete newer rows of " + truncates.table()
-                    + "; remove the older rows yourself, and dismiss it");
+        } else if (effect instanceof Effect.Truncates || effect instanceof Effect.SkipsTruncate) {
+            String table = effect instanceof Effect.Truncates truncates ? "table " + truncates.table() + ": " : "";
+            return new Keep(
+                    table + "a late TRUNCATE would delete newer rows; remove the older rows yourself, and dismiss it");
         }
         return effect instanceof Effect.Writes writes ? decide(letter, writes, force) : Drop.SUPERSEDED;
     }
@@ -157,13 +184,14 @@ final class History {
         } else if (force) {
             return new Deliver(changes);
         }
-        String doubt = doubt(letter, row);
+        String doubt = doubt(letter, writes);
         return doubt == null
                 ? new Deliver(changes.stream().filter(this::isInTopic).toList())
-                : new Keep(row.table() + " may have " + doubt + "; redeliver --force writes it anyway");
+                : new Keep("table " + row.table() + ": it may have " + doubt + "; redeliver --force writes it anyway");
     }
 
-    private String doubt(Letter letter, Row row) {
+    private String doubt(Letter letter, Effect.Writes writes) {
+        Row row = writes.row();
         if (!found.contains(letter)) {
             return "a newer row, because the topic no longer has this record (expired, compacted or created again)";
         } else if (followsElsewhere(row.whole(), letter) || followsElsewhere(row.table(), letter)) {
@@ -172,9 +200,14 @@ final class History {
             return "been emptied since, by the TRUNCATE of another source table";
         } else if (row.key() != null && follows(letter.id().key(), letter)) {
             return "a newer row, because a later record of its key can't be read";
-        } else if (row.key() == null && !letter.stage().equals(Letter.BY_TASK)) {
-            // A task never sees what a converter refuses, so the offsets in the target may have stayed before it.
-            return "this row without a key already, if the sink has read it again after a restart";
+        } else if (mayFollow(new Effect.SkipsTruncate(writes.source()), letter)) {
+            return "been emptied since, for a TRUNCATE that the sink has not applied";
+        } else if (ambiguous.contains(new Similar(row)) && mayFollow(new Similar(row), letter)) {
+            return "a newer row, because another record spells its key differently";
+        } else if (row.key() == null && mayFollow(new Similar(row), letter)) {
+            return "a newer row, because this record has no key, and later ones have";
+        } else if (row.key() == null && !isUnwritten.test(letter.id())) {
+            return "this change without a key already, if the sink has read it again after a restart or a reset";
         }
         return null;
     }
@@ -220,6 +253,10 @@ final class History {
                     (earlier, now) -> new Seen(now.offset(), Math.max(earlier.timestamp(), now.timestamp())));
             return seen;
         });
+    }
+
+    private boolean mayFollow(Object subject, Letter letter) {
+        return follows(subject, letter) || followsElsewhere(subject, letter);
     }
 
     private boolean follows(Object subject, Letter letter) {

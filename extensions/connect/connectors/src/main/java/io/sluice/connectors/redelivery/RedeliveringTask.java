@@ -3,7 +3,9 @@ package io.sluice.connectors.redelivery;
 
 import io.sluice.connectors.BatchSinkTask;
 import io.sluice.connectors.Change;
+import io.sluice.connectors.ForeignSettings;
 import io.sluice.connectors.Refusal;
+import io.sluice.connectors.Settings;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -24,6 +26,14 @@ public abstract class RedeliveringTask extends BatchSinkTask {
     protected Set<String> mergedTopics() {
         return Set.of();
     }
+
+    /** The offsets in a range whose records the sink has certainly not written. Only a row without a key needs this. */
+    protected Set<Long> unwritten(TopicPartition partition, long first, long last) {
+        return Set.of();
+    }
+
+    /** No dead letter is left. */
+    protected void forgetRefusals() {}
 
     /**
      * Writes records that the sink has already passed.
@@ -57,7 +67,10 @@ public abstract class RedeliveringTask extends BatchSinkTask {
         var progress = new Progress(checkpoint);
         try (var reader = new TopicReader(clients.apply("consumer"), settings.get("name"), progress::report);
                 var letters = new DeadLetters(settings, reader, clients, redaction)) {
-            new Redelivery(this, conversion, reader, letters, progress).run(settings, force);
+            // An earlier build has not recorded which topics share a table.
+            boolean legacy = new ForeignSettings(new Settings(definition(), settings)).isLegacy();
+            Set<String> topics = legacy ? reader.topicsOf(settings) : Set.of();
+            new Redelivery(this, conversion, reader, letters, progress).run(settings, topics, force);
         } finally {
             stop();
         }

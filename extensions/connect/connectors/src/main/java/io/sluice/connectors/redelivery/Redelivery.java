@@ -16,6 +16,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -52,7 +54,8 @@ final class Redelivery {
         this.ledger = deadLetters.open();
     }
 
-    void run(Map<String, String> settings, boolean force) {
+    /** The topics are searched for newer changes, besides those of the letters and their tables. */
+    void run(Map<String, String> settings, Set<String> topics, boolean force) {
         task.initialize(new DetachedContext(
                 settings, offsetsInTarget, (record, why) -> keep(writing.get(record), why.getMessage())));
         task.start(settings);
@@ -61,7 +64,7 @@ final class Redelivery {
         long next = offsetsInTarget.getOrDefault(ledger, 0L);
         do {
             DeadLetters.Round round = deadLetters.read(next, end, ROUND_BYTES);
-            History history = historyOf(round.letters.values());
+            History history = historyOf(round.letters.values(), topics);
             for (Iterator<Letter> letters = round.letters.values().iterator(); letters.hasNext(); ) {
                 deliverBatch(letters, letter -> history.decide(letter, force));
             }
@@ -70,9 +73,12 @@ final class Redelivery {
             deadLetters.deleteBefore(next);
         } while (next < end);
         progress.report();
+        if (deadLetters.end() == end) {
+            task.forgetRefusals();
+        }
     }
 
-    private History historyOf(Collection<Letter> letters) {
+    private History historyOf(Collection<Letter> letters, Set<String> topics) {
         Map<String, Long> since = new HashMap<>();
         Map<TopicPartition, LongSummaryStatistics> offsets = new HashMap<>();
         for (Letter letter : letters) {
@@ -80,8 +86,15 @@ final class Redelivery {
             offsets.computeIfAbsent(letter.id().partition(), added -> new LongSummaryStatistics())
                     .accept(letter.original().offset());
         }
-        History history = new History(letters, this::effectOf, positions, ROUND_BYTES);
-        since.values().stream().min(Long::compare).ifPresent(first -> task.mergedTopics()
+        Map<TopicPartition, Set<Long>> unwritten = new HashMap<>();
+        Predicate<Letter.Id> isUnwritten = id -> {
+            LongSummaryStatistics own = offsets.get(id.partition());
+            return unwritten
+                    .computeIfAbsent(id.partition(), one -> task.unwritten(one, own.getMin(), own.getMax()))
+                    .contains(id.offset());
+        };
+        History history = new History(letters, this::effectOf, isUnwritten, positions, ROUND_BYTES);
+        since.values().stream().min(Long::compare).ifPresent(first -> Stream.concat(topics.stream(), task.mergedTopics().stream())
                 .forEach(topic -> since.put(topic, first)));
         List<TopicPartition> partitions = since.keySet().stream()
                 .flatMap(topic -> reader.partitions(topic).stream())
@@ -109,8 +122,7 @@ final class Redelivery {
         }
         try {
             Change change = record == null ? null : Change.of(record);
-            Row row = change == null ? null : task.rowOf(change);
-            return row == null ? new Effect.Nothing() : Effect.of(change, row);
+            return change == null ? new Effect.Nothing() : Effect.of(change, task.rowOf(change));
         } catch (Refusal e) {
             return new Effect.Unreadable(e.getMessage());
         }

@@ -5,8 +5,12 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -33,6 +37,16 @@ final class TopicReader implements AutoCloseable {
         settings.put("fetch.max.wait.ms", 10);
         this.consumer = new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());
         this.checkpoint = checkpoint;
+    }
+
+    /** The existing topics that a sink with these settings reads. */
+    Set<String> topicsOf(Map<String, String> sink) {
+        String regex = Objects.requireNonNullElse(sink.get("topics.regex"), "").strip();
+        String names = Objects.requireNonNullElse(sink.get("topics"), "").strip();
+        Predicate<String> reads = regex.isEmpty()
+                ? Set.copyOf(List.of(names.split("\\s*,\\s*", -1)))::contains
+                : Pattern.compile(regex).asMatchPredicate();
+        return consumer.listTopics().keySet().stream().filter(reads).collect(Collectors.toSet());
     }
 
     /** Empty if the topic does not exist. */

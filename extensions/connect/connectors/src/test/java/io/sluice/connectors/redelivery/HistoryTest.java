@@ -28,7 +28,7 @@ class HistoryTest {
     private long position = 100;
     private long spareBytes = 1 << 20;
     private boolean force;
-    private String stage = Letter.BY_TASK;
+    private boolean unwritten = true;
 
     /** Before a record, {@code !} means refused, {@code ~} gone from the topic, and {@code +} in another partition. */
     @ParameterizedTest
@@ -42,6 +42,7 @@ class HistoryTest {
             !1:* 1:a 1:*           | SUPERSEDED
             !:a !:a :a             | 0, 1
             !1:* !:a :truncate !:a | SUPERSEDED, SUPERSEDED, 3
+            !:skipped              | .*late TRUNCATE.*
             !:truncate 1:*         | .*late TRUNCATE.*
             !1:* :truncate-other   | .*TRUNCATE of another source.*
             !1:* !1:placeholder    | 0 1, 1
@@ -53,6 +54,11 @@ class HistoryTest {
             !1:* !~1:*             | 0, .*no longer has this record.*
             !1:* +1:*              | .*another partition.*
             !1:* +:truncate        | .*another partition.*
+            !a:* A:*               | .*spells its key differently.*
+            !a:* !A:*              | .*spells its key differently.*, 1
+            !a:* +A:*              | .*spells its key differently.*
+            !:a 1:*                | .*has no key, and later ones have.*
+            !1:* :skipped !2:*     | .*TRUNCATE that the sink has not applied.*, 2
             +1:* !1:*              | 1
             """)
     void laterRecordsDecide(String records, String decisions) {
@@ -74,8 +80,8 @@ class HistoryTest {
     }
 
     @Test
-    void aRowWithoutAKeyThatAConverterHasRefusedMayBeThere() {
-        stage = "VALUE_CONVERTER";
+    void aRowWithoutAKeyThatTheSinkHasReadAgainMayBeThere() {
+        unwritten = false;
 
         assertThat(decide("!1:* !:a")).matches("0, .*without a key already.*");
     }
@@ -89,8 +95,8 @@ class HistoryTest {
 
     @Test
     void anotherRecordAtItsOffsetDoesNotVouchForALetter() {
-        Letter letter = new Letter(0, record(0, 0, "1:*"), stage);
-        History history = new History(List.of(letter), HistoryTest::effect, Map.of(FIRST, position), spareBytes);
+        Letter letter = new Letter(0, record(0, 0, "1:*"), Letter.BY_TASK);
+        History history = new History(List.of(letter), HistoryTest::effect, id -> unwritten, Map.of(FIRST, position), spareBytes);
 
         history.add(record(0, 0, "2:*"));
 
@@ -104,13 +110,13 @@ class HistoryTest {
         for (String word : script.split(" ", -1)) {
             var record = record(word.contains("+") ? 1 : 0, offset++, word.replaceAll("[!~+]", ""));
             if (word.contains("!")) {
-                letters.add(new Letter(letters.size(), record, stage));
+                letters.add(new Letter(letters.size(), record, Letter.BY_TASK));
             }
             if (!word.contains("~")) {
                 topic.add(record);
             }
         }
-        var history = new History(letters, HistoryTest::effect, Map.of(FIRST, position, SECOND, position), spareBytes);
+        var history = new History(letters, HistoryTest::effect, id -> unwritten, Map.of(FIRST, position, SECOND, position), spareBytes);
         topic.forEach(history::add);
         history.end();
         return letters.stream()
@@ -153,9 +159,10 @@ class HistoryTest {
             case "truncate-other" -> new Effect.Truncates("stock", new Change.Source("shop", "west", "stock"));
             case "placeholder" ->
                 Effect.of(new Change(null, key, Map.of("a", 1), "", true, List.of("b")), new Row("stock", key, null));
+            case "skipped" -> Effect.of(new Change(null, null, null, "", false, List.of()), null);
             case "filtered" -> new Effect.Nothing();
             case "garbage" -> new Effect.Unreadable("no JSON");
-            case "*" -> new Effect.Writes(new Row("stock", key, null), SOURCE);
+            case "*" -> new Effect.Writes(new Row("stock", key, null, Row.fold(key)), SOURCE);
             default ->
                 new Effect.Writes(
                         new Row("stock", key, Set.copyOf(value.chars().boxed().toList())), SOURCE);

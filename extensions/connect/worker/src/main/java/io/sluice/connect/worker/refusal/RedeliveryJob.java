@@ -79,6 +79,14 @@ final class RedeliveryJob {
         return end.isDone();
     }
 
+    /** A job ends after its batch once the connector is no longer stopped. */
+    void awaitEnd() {
+        if (!hasEnded()) {
+            LOG.info("The connector {} starts after the end of its redelivery", connector);
+            end.join();
+        }
+    }
+
     /** Waits a moment for the end, so that clients need no pause between their requests. */
     Map<String, Object> status() {
         Map<String, Object> status = new LinkedHashMap<>(end.copy()

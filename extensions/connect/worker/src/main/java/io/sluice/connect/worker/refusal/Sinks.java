@@ -39,8 +39,20 @@ public final class Sinks {
         return ((Owner) herder).sinks();
     }
 
-    /** For any connector that starts. If this fails, its tasks try it too, and show the cause. */
-    public void createDeadLetterTopic(String connector) {
+    /** For any connector that starts. It gets no tasks meanwhile, so a redelivery cannot overwrite what they write. */
+    public void prepareStart(String connector) {
+        RedeliveryJob job;
+        synchronized (this) {
+            job = jobs.get(connector);
+        }
+        if (job != null) {
+            job.awaitEnd();
+        }
+        createDeadLetterTopic(connector);
+    }
+
+    /** If this fails, the tasks try it too, and show the cause. */
+    private void createDeadLetterTopic(String connector) {
         try {
             DeadLetterTopic topic = new DeadLetterTopic(worker.config(), stored().connectorConfig(connector));
             if (!topic.name().isEmpty() && worker.isSinkConnector(connector)) {

@@ -170,13 +170,13 @@ final class RedactingHerder extends DistributedHerder implements SourceHost, Sin
     /** This runs on the connector's own thread, before a new connector gets its tasks. */
     @Override
     public void onStartup(String connector) {
-        sinks.createDeadLetterTopic(connector);
+        sinks.prepareStart(connector);
         super.onStartup(connector);
     }
 
     @Override
     public void onResume(String connector) {
-        sinks.createDeadLetterTopic(connector);
+        sinks.prepareStart(connector);
         super.onResume(connector);
     }
 
