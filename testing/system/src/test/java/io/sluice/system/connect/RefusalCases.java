@@ -50,6 +50,9 @@ abstract class RefusalCases {
             "6", "{'price':600}"
         });
         awaitMetric("refused_records{connector=\"prices\"", 6);
+        sluice.awaiting().untilAsserted(() -> assertThat(node.get("/metrics").body())
+                .containsPattern("reason=\"check\",table=\"[\\w.]*prices\",topic=\"prices\"} 5")
+                .contains("reason=\"converter\",table=\"\",topic=\"prices\"} 1"));
         assertThat(entry("prices").at("/refusals/0/reason").asText())
                 .contains("prices-0@8", "table ", "check constraint");
         sql("ALTER TABLE prices DROP CONSTRAINT small");

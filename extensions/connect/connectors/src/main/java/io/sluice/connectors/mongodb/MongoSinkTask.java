@@ -85,7 +85,7 @@ public final class MongoSinkTask extends DocumentSinkTask {
     @Override
     protected Row documentOf(Change change) {
         String id = change.isTruncate() ? null : new BsonDocument(Write.ID, Write.id(withExactKey(change))).toJson();
-        return new Row(collection(change.record()), id, null);
+        return new Row(collection(change.record()), id, null, change.id() == null ? id : Row.fold(change.id()));
     }
 
     @Override
