@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 /** What the jdbc sink does when tables change, collide or lack something. Most cases write the envelopes themselves. */
 abstract class TableChangeCases extends JdbcSinkCases {
     private static final String JSON = "org.apache.kafka.connect.json.JsonConverter";
+    private static final String FLATTENING = "io.debezium.transforms.ExtractNewRecordState";
 
     private String sink;
     private long clock;
@@ -70,6 +71,83 @@ abstract class TableChangeCases extends JdbcSinkCases {
 
         assertThat(sluice.read(topic, 2).get(1).key()).isEqualTo("{\"id\":2}");
         expectWarnings(topic + " cannot hold a TRUNCATE");
+    }
+
+    @Test
+    void aTruncatePassesForeignKeysOrWaitsWithoutLosingNewerRows() {
+        sql("copy", """
+                CREATE TABLE tree (id int PRIMARY KEY);
+                CREATE TABLE twig (id int PRIMARY KEY, FOREIGN KEY (id) REFERENCES tree (id) ON DELETE CASCADE);
+                CREATE TABLE nest (id int PRIMARY KEY, FOREIGN KEY (id) REFERENCES twig (id));
+                INSERT INTO tree VALUES (1); INSERT INTO twig VALUES (1); INSERT INTO nest VALUES (1);""");
+        sluice.createTopics("wood");
+        for (String table : List.of("s.tree", "s.twig", "s.nest")) {
+            send("wood", table, "c", 9, "");
+            send("wood", table, "t", 0, "");
+            send("wood", table, "c", 2, "");
+        }
+        createSink("wood", "wood", "table", "${source.table}");
+        expect("SELECT * FROM tree, twig, nest", "2|2|2");
+
+        send("wood", "s.tree", "t", 0, "");
+        send("wood", "s.tree", "c", 3, "");
+
+        runStatement("twig refer to it");
+        expect("SELECT * FROM tree, twig, nest", "3|2|2");
+    }
+
+    @Test
+    void aTruncateIsUndoneIfASecondSourceAppearsAfterItWasPlanned() {
+        sql("copy", "CREATE TABLE joint (id int, n int, PRIMARY KEY (id, n)); INSERT INTO joint VALUES (1, 0)");
+        sluice.createTopics("joint");
+        send("joint", "a.joint", "t", 0, "");
+        send("joint", "b.joint", "c", 2, ",'n':0");
+
+        createSink("joint", "joint", "table", "joint");
+
+        expect("SELECT id FROM joint ORDER BY id", "1", "2");
+        expectWarnings("joint keeps the rows that a TRUNCATE", "joint has more columns than the source's");
+    }
+
+    @Test
+    void aSinkSaysThatItsTransformationDropsTruncate() {
+        sluice.createTopics("flat");
+
+        createSink("flat", "flat", "transforms", "a", "transforms.a.type", FLATTENING);
+
+        expectWarnings("accept this with truncate.enabled=false");
+    }
+
+    @Test
+    void theCheckNamesEachWayInWhichATruncateIsLost() {
+        sql("shop", "CREATE TABLE split (id int PRIMARY KEY) PARTITION BY HASH (id)");
+        if (!isMySql()) {
+            sql("shop", "CREATE PUBLICATION few FOR TABLE split WITH (publish = insert, publish_via_partition_root)");
+        }
+        URI url = URI.create(url("shop"));
+        String type = isMySql() ? "MySqlConnector" : "PostgresConnector";
+        var settings = Map.of(
+                "name", "split",
+                "connector.class", type,
+                "database.hostname", url.getHost(),
+                "database.port", Integer.toString(url.getPort()),
+                "database.user", url.getUserInfo(),
+                "database.password", OwnConnectors.PASSWORD,
+                "database.dbname", "shop",
+                "plugin.name", "pgoutput",
+                "publication.name", "few",
+                "table.include.list", schema() + ".split");
+
+        String warnings = sluice.node
+                .send("PUT", "/connect/connector-plugins/" + type + "/config/validate", settings)
+                .ok()
+                .findValues("recommended_values")
+                .toString();
+
+        assertThat(warnings).contains("the source leaves out TRUNCATE", "a partition of " + schema() + ".split");
+        if (!isMySql()) {
+            assertThat(warnings).contains("ALTER PUBLICATION few SET (publish = 'insert,truncate')");
+        }
     }
 
     @Test

@@ -198,7 +198,7 @@ public final class JdbcSinkTask extends RedeliveringTask {
         if (!offsets.advance(database, records)) {
             return false;
         }
-        if (!writer.write(writes)) {
+        if (!writer.write(tables.truncate(writes))) {
             tables.forget();
         }
         return true;

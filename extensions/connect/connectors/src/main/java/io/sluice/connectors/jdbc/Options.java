@@ -15,6 +15,7 @@ import org.apache.kafka.connect.header.Header;
 final class Options {
     static final String TABLE = "table";
     static final String MISMATCH = "table.mismatch";
+    static final String TRUNCATE = "truncate.enabled";
 
     final TableNames names;
     final Projection projection;
@@ -53,7 +54,10 @@ final class Options {
         creates = given.flag("auto.create", evolves);
         altersOwnTables = given.flag("auto.evolve", evolves);
         addsToAnyTable = given.flag("auto.evolve", evolution.equals("basic"));
-        truncates = given.flag("truncate.enabled", !legacy && !confluent && projection.deletes());
+        truncates = legacy
+                ? Boolean.parseBoolean(
+                        String.valueOf(settings.originals().get(TRUNCATE)).strip())
+                : given.flag(TRUNCATE, !confluent && projection.deletes());
         waitsForColumns = !settings.text(MISMATCH).equals("refuse");
         waitsForTypes = legacy ? settings.text(MISMATCH).equals("wait") : waitsForColumns;
         batchSize = Math.max(1, given.number(Integer.MAX_VALUE, "batch.size"));

@@ -62,6 +62,15 @@ final class Routes {
                 .toList();
     }
 
+    /** The topics that this connector has written, but that have no route. */
+    List<String> unroutedTopics() throws SQLException {
+        String sql = """
+                SELECT DISTINCT topic FROM sluice_offsets
+                WHERE connector = ? AND next_offset > 0 AND topic NOT LIKE 'dead-letters.%'
+                    AND topic NOT IN (SELECT topic FROM sluice_tables WHERE connector = ?)""";
+        return query(sql, connector, connector).map(row -> row.get(0)).toList();
+    }
+
     /** A different source of this table. Another connector may well have the same rows in another topic. */
     Optional<Route> rival(SourceTable source, TableName target) throws SQLException {
         return others(source, target).stream()

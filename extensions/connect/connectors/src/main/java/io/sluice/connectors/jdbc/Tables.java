@@ -83,6 +83,11 @@ final class Tables {
         return writes;
     }
 
+    /** Unlike the other methods, this belongs into the batch's transaction. Returns the writes that remain. */
+    List<Write> truncate(List<Write> writes) throws SQLException {
+        return Truncation.apply(database, routes, writes);
+    }
+
     /** Looks only at the key, so that a change which the table refuses still has a row. Null if the sink ignores it. */
     Row rowOf(Change given) throws SQLException {
         Change change = options.projection.apply(given.withoutExtendedJson());
@@ -101,6 +106,11 @@ final class Tables {
         }
         if (change.isTruncate()) {
             targets.remove(source);
+            boolean keepsRows = target.table != null && obstacle(source, target.table) != null;
+            database.connection().commit();
+            if (keepsRows) {
+                return null;
+            }
         }
         if (target.table == null) {
             return null;
@@ -140,7 +150,7 @@ final class Tables {
             return null;
         } else if (change.isTruncate()) {
             targets.remove(source); // It has no key, from which pk.mode could have taken that of the table.
-            return truncate(source, target.table, change);
+            return planTruncate(source, target.table, change);
         }
         while (true) {
             misfits.clear();
@@ -192,20 +202,37 @@ final class Tables {
         return true;
     }
 
-    private Write truncate(SourceTable source, Table table, Change change) throws SQLException {
-        String obstacle;
-        if (!options.truncates) {
-            obstacle = "truncate.enabled is false";
-        } else if (!routes.others(source, table.name()).isEmpty()) {
-            obstacle = "it also has rows of another source";
-        } else if (!topics.hasOnePartition(source.topic())) {
-            obstacle = "partitions have no common order";
-        } else {
+    private Write planTruncate(SourceTable source, Table table, Change change) throws SQLException {
+        String obstacle = obstacle(source, table);
+        if (obstacle == null) {
             return new Write(change, new Write.Shape(table, Action.TRUNCATE, List.of()), List.of());
         }
         warnings.add("The table " + table.name() + " keeps the rows that a TRUNCATE has removed from " + source
                 + ", because " + obstacle + ". Delete them");
         return null;
+    }
+
+    /** Why a TRUNCATE of the source may not empty the table, or null. */
+    private String obstacle(SourceTable source, Table table) throws SQLException {
+        if (!options.truncates) {
+            return Options.TRUNCATE + " is not true";
+        } else if (!routes.others(source, table.name()).isEmpty()) {
+            return "it also has rows of another source";
+        } else if (options.legacy && mayHaveUnknownSource(source)) {
+            return "it may have rows of a source that sluice_tables lacks";
+        }
+        return topics.hasOnePartition(source.topic()) ? null : "partitions have no common order";
+    }
+
+    /** An earlier build stored no routes. It named tables after topics, which a transformation may have renamed. */
+    private boolean mayHaveUnknownSource(SourceTable source) throws SQLException {
+        if (!routes.isAvailable()) {
+            return true;
+        }
+        List<TableName> names = options.names.candidates(source, "");
+        return routes.unroutedTopics().stream()
+                .map(topic -> options.names.candidates(new SourceTable(topic, topic, "", ""), ""))
+                .anyMatch(other -> other.equals(names) || !source.routed().equals(source.topic()));
     }
 
     private Target load(SourceTable source, Change change) throws SQLException {

@@ -92,6 +92,16 @@ class OptionsTest {
     }
 
     @Test
+    void aStoredSinkTruncatesOnlyIfAsked() {
+        Options asked = options("sluice.user=stored truncate.enabled=true");
+
+        assertThat(asked.truncates).isTrue();
+        assertThat(asked.ignored).isEmpty();
+        assertThat(options("sluice.user=stored").truncates).isFalse();
+        assertThat(options("sluice.user=stored truncate.enabled=odd").truncates).isFalse();
+    }
+
+    @Test
     void theKeyIsIndependentOfTheListOfFields() {
         Projection projection = options("pk.mode=record_value pk.fields=id fields.whitelist=a").projection;
 
