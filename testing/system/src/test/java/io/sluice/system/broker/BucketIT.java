@@ -4,7 +4,6 @@ package io.sluice.system.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.sluice.testing.QuickJvm;
 import io.sluice.testing.SeaweedFs;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -85,7 +84,7 @@ class BucketIT {
 
     private static SluiceProcess start(Path data, SeaweedFs s3) throws IOException {
         SluiceProcess.Builder sluice = SluiceProcess.in(data)
-                .javaOptions(QuickJvm.OPTIONS + " -Daws.disableEc2Metadata=true")
+                .javaOptions(JvmOptions.SLUICE + " -Daws.disableEc2Metadata=true")
                 .option("--log-level", "debug")
                 .set("sluice.tier.upload.ms", 500)
                 .set("log.retention.check.interval.ms", 200);

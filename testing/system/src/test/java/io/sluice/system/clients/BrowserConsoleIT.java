@@ -4,8 +4,8 @@ package io.sluice.system.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.sluice.system.broker.JvmOptions;
 import io.sluice.system.broker.SluiceProcess;
-import io.sluice.testing.QuickJvm;
 import io.sluice.testing.ReservedPorts;
 import java.io.IOException;
 import java.net.URI;
@@ -105,7 +105,7 @@ class BrowserConsoleIT {
         List<SluiceProcess> brokers = new ArrayList<>();
         for (int i = 0; i < NODES; i++) {
             brokers.add(SluiceProcess.in(data.resolve("node-" + (i + 1)))
-                    .javaOptions(QuickJvm.OPTIONS + " -Xmx384m")
+                    .javaOptions(JvmOptions.SLUICE + " -Xmx384m")
                     .option("--node", i + 1)
                     .option("--akka", "127.0.0.1:" + ports.get(i))
                     .option("--seeds", seeds)

@@ -3,6 +3,7 @@ package io.sluice.system.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.system.broker.JvmOptions;
 import io.sluice.system.connect.ConnectNode;
 import io.sluice.testing.Patience;
 import java.io.IOException;
@@ -42,7 +43,7 @@ class BrowserSqlIT {
                 data,
                 Map.of(
                         "sluice.sql.java.options",
-                        ConnectNode.QUICK_JVM,
+                        JvmOptions.SQL,
                         "sluice.http.idle.timeout.ms",
                         Long.toString(Patience.WITHIN.multipliedBy(2).toMillis()),
                         "sluice.sql.lookup.timeout.ms",

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.sluice.system.broker.JvmOptions;
 import io.sluice.system.broker.SluiceProcess;
 import io.sluice.system.cluster.Clusters;
 import io.sluice.system.cluster.TestCluster;
@@ -280,6 +281,7 @@ class ClusterToolsIT {
         try {
             return Command.of(SluiceProcess.launcher().toString())
                     .with(words)
+                    .withEnvironment("SLUICE_JAVA_OPTS", JvmOptions.SLUICE)
                     .withEnvironment("SLUICE_BOOTSTRAP", cluster.bootstrap());
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -3,7 +3,7 @@ package io.sluice.system.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.testing.QuickJvm;
+import io.sluice.system.broker.JvmOptions;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -39,8 +39,8 @@ public record Command(List<String> words, Map<String, String> environment, Durat
                 "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
                 "-Dlog4j2.configurationFile=" + Installed.program("kafka-tools/log4j2.properties"),
                 "-cp",
-                jars + "/classes:" + jars + "/*"));
-        command.addAll(List.of(QuickJvm.OPTIONS.split(" ", -1)));
+                jars + "/*:" + jars + "/classes"));
+        command.addAll(List.of(JvmOptions.of(folder).split(" ", -1)));
         command.addAll(Arrays.asList(words));
         return new Command(List.copyOf(command), Map.of(), ENDS_WITHIN);
     }

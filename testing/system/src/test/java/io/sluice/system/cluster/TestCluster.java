@@ -4,6 +4,7 @@ package io.sluice.system.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.sluice.system.broker.JvmOptions;
 import io.sluice.testing.FaultyS3;
 import io.sluice.testing.Seed;
 import java.io.IOException;
@@ -114,6 +115,13 @@ public final class TestCluster implements AutoCloseable {
         public Builder set(String key, Object value) {
             settings.put(key, value.toString());
             return this;
+        }
+
+        /** Lets SQL start quickly. Its first query would otherwise create a hundred internal partitions. */
+        public Builder withQuickSql() {
+            return set("sluice.sql.java.options", JvmOptions.SQL)
+                    .set("offsets.topic.num.partitions", 2)
+                    .set("transaction.state.log.num.partitions", 2);
         }
 
         /** Gives the nodes a bucket for tiered storage. */

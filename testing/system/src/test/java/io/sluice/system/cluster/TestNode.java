@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.sluice.system.broker.JvmOptions;
 import io.sluice.system.broker.SluiceProcess;
 import io.sluice.testing.QuickJvm;
 import java.io.IOException;
@@ -35,7 +36,7 @@ import java.util.stream.Stream;
  */
 public final class TestNode {
     private static final String JAVA_OPTIONS =
-            QuickJvm.OPTIONS + " -Xmx384m -XX:+UseSerialGC -Daws.disableEc2Metadata=true -Dsluice.boot.id=";
+            " -Xmx384m -XX:+UseSerialGC -Daws.disableEc2Metadata=true -Dsluice.boot.id=";
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final HttpClient client = HttpClient.newHttpClient();
@@ -168,6 +169,7 @@ public final class TestNode {
     /** Starts it, and does not wait. */
     public synchronized void launch() {
         assertThat(isRunning()).as("node %d runs", id).isFalse();
+        String quick = program == null ? JvmOptions.SLUICE : QuickJvm.OPTIONS;
         var builder = SluiceProcess.in(data())
                 .program(program)
                 .host(network.host(id))
@@ -177,7 +179,7 @@ public final class TestNode {
                 .option("--akka", network.host(id) + ":" + network.akkaPort(id))
                 .option("--log-level", "info")
                 .option("--log-file", log())
-                .javaOptions(JAVA_OPTIONS + boot + " " + network.javaOptions(id))
+                .javaOptions(quick + JAVA_OPTIONS + boot + " " + network.javaOptions(id))
                 .within(network.wrapper(id));
         if (!seeds.isEmpty()) {
             builder.option("--seeds", seeds).option("--voters", voters);

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.sluice.system.broker.JvmOptions;
 import io.sluice.system.broker.SluiceProcess;
 import io.sluice.system.clients.Command;
 import io.sluice.testing.NodeSettings;
@@ -74,9 +75,9 @@ public final class ConnectNode implements AutoCloseable {
 
     /** A node with {@link NodeSettings}, whose JVMs start quickly. The test's own settings win. */
     public static SluiceProcess.Builder builder(Path data, Map<String, String> settings) {
-        Map<String, String> all = new HashMap<>(Map.of("sluice.connect.java.options", QUICK_JVM));
+        Map<String, String> all = new HashMap<>(Map.of("sluice.connect.java.options", JvmOptions.CONNECT));
         all.putAll(NodeSettings.of(settings));
-        SluiceProcess.Builder builder = SluiceProcess.in(data).javaOptions(QUICK_JVM);
+        SluiceProcess.Builder builder = SluiceProcess.in(data).javaOptions(JvmOptions.SLUICE);
         all.forEach(builder::set);
         return builder;
     }
@@ -114,7 +115,7 @@ public final class ConnectNode implements AutoCloseable {
         try {
             return Command.of(SluiceProcess.launcher().toString())
                     .with(words)
-                    .withEnvironment("SLUICE_JAVA_OPTS", QUICK_JVM);
+                    .withEnvironment("SLUICE_JAVA_OPTS", JvmOptions.SLUICE);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

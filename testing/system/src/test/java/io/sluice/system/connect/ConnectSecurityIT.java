@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.sluice.system.broker.JvmOptions;
 import io.sluice.system.connect.ConnectNode.Response;
 import io.sluice.system.connect.careless.CarelessSink;
 import io.sluice.testing.LiveFiles;
@@ -94,7 +95,7 @@ class ConnectSecurityIT {
                 "sasl.jaas.config", PLAIN + users + ";",
                 "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
                 "super.users", "User:root",
-                "sluice.sql.java.options", ConnectNode.QUICK_JVM,
+                "sluice.sql.java.options", JvmOptions.SQL,
                 "sluice.connect.restart.delay.ms", "0",
                 "sluice.connect.worker.offset.flush.interval.ms", "200",
                 "sluice.connect.worker.value.converter.basic.auth.user.info", MARK + "-worker",

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.sluice.system.broker.JvmOptions;
 import io.sluice.system.broker.SluiceProcess;
 import io.sluice.system.clients.Command;
 import io.sluice.testing.Checkout;
@@ -53,7 +54,7 @@ record ConnectorMove(Path folder, ConnectNode old, ConnectNode target) {
                 .replace("http://127.0.0.1:8080", target.http());
         Command shell = Command.of("bash", "-ec", "cd \"$0\"\n" + script, folder.toString())
                 .withEnvironment("PATH", SluiceProcess.launcher().getParent() + ":" + System.getenv("PATH"))
-                .withEnvironment("SLUICE_JAVA_OPTS", ConnectNode.QUICK_JVM)
+                .withEnvironment("SLUICE_JAVA_OPTS", JvmOptions.SLUICE)
                 .withEnvironment("SLUICE_BOOTSTRAP", target.bootstrap());
         return String.join("\n", shell.run(""));
     }

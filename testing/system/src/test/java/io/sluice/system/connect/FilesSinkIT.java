@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.sluice.system.broker.JvmOptions;
 import io.sluice.system.clients.Command;
 import io.sluice.testing.SeaweedFs;
 import java.io.IOException;
@@ -45,7 +46,7 @@ class FilesSinkIT {
         node = ConnectNode.start(
                 data,
                 Map.of(
-                        "sluice.connect.java.options", ConnectNode.QUICK_JVM + " -Daws.disableEc2Metadata=true",
+                        "sluice.connect.java.options", JvmOptions.CONNECT + " -Daws.disableEc2Metadata=true",
                         "group.min.session.timeout.ms", "1000",
                         "sluice.connect.worker.scheduled.rebalance.max.delay.ms", "0",
                         "sluice.connect.worker.session.timeout.ms", "4000",

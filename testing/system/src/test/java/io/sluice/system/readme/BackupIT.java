@@ -3,6 +3,7 @@ package io.sluice.system.readme;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.system.broker.JvmOptions;
 import io.sluice.system.broker.SluiceProcess;
 import io.sluice.testing.Checkout;
 import io.sluice.testing.ReservedPorts;
@@ -84,7 +85,7 @@ class BackupIT {
     }
 
     private SluiceProcess start() throws IOException {
-        SluiceProcess node = SluiceProcess.in(folder.resolve("data")).start();
+        SluiceProcess node = SluiceProcess.in(folder.resolve("data")).javaOptions(JvmOptions.SLUICE).start();
         bootstrap = node.bootstrap();
         return node;
     }
@@ -113,6 +114,7 @@ class BackupIT {
                 .redirectErrorStream(true)
                 .redirectOutput(out.toFile());
         builder.environment().put("SLUICE", SluiceProcess.launcher().toString());
+        builder.environment().put("SLUICE_JAVA_OPTS", JvmOptions.SLUICE);
         if (bootstrap != null) {
             builder.environment().put("SLUICE_BOOTSTRAP", bootstrap);
         }

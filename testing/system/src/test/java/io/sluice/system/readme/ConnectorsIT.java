@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.sluice.system.connect.ConnectNode;
+import io.sluice.system.broker.JvmOptions;
 import io.sluice.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,10 +46,10 @@ class ConnectorsIT {
         user.export("PGHOST", folder.resolve("postgres").toString());
         user.export("PGUSER", "postgres");
         user.export("SLUICE_CONNECT_PASSWORD", "change-me");
-        user.export("SLUICE_JAVA_OPTS", ConnectNode.QUICK_JVM);
+        user.export("SLUICE_JAVA_OPTS", JvmOptions.SLUICE);
 
         Terminal postgres = postgres("postgres", "-c wal_level=logical");
-        Terminal node = user.type("./sluice start -D 'sluice.connect.java.options=" + ConnectNode.QUICK_JVM + "'");
+        Terminal node = user.type("./sluice start -D 'sluice.connect.java.options=" + JvmOptions.CONNECT + "'");
         // All plugins at once, because a later one would restart the worker.
         for (String install : guide.stream()
                 .filter(ConnectorsIT::installs)

@@ -3,7 +3,7 @@ package io.sluice.system.readme;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.system.connect.ConnectNode;
+import io.sluice.system.broker.JvmOptions;
 import io.sluice.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,7 +46,7 @@ class GuidesIT {
         follow(steps("rest.md"));
         user.type("./sluice topics delete orders").awaitEnd(); // the next guide creates it again
         follow(steps("clients.md"));
-        user.export("SLUICE_JAVA_OPTS", ConnectNode.QUICK_JVM);
+        user.export("SLUICE_JAVA_OPTS", JvmOptions.SLUICE);
         follow(Step.of(SchemasGuideIT.part("# Schemas", "## Connectors")));
         follow(Step.of(queues.substring(0, queues.indexOf("## Kafka clients\n"))));
         String worker = Files.readString(Checkout.file("examples/Invoices.java"));

@@ -3,7 +3,7 @@ package io.sluice.system.readme;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.system.connect.ConnectNode;
+import io.sluice.system.broker.JvmOptions;
 import io.sluice.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,7 +34,7 @@ class SchemasGuideIT {
     @BeforeEach
     void open() throws Exception {
         user = new NewUser(folder);
-        user.export("SLUICE_JAVA_OPTS", ConnectNode.QUICK_JVM);
+        user.export("SLUICE_JAVA_OPTS", JvmOptions.SLUICE);
         start("");
     }
 
@@ -88,7 +88,7 @@ class SchemasGuideIT {
     }
 
     private void start(String options) throws Exception {
-        String quickWorker = "-D 'sluice.connect.java.options=" + ConnectNode.QUICK_JVM + "' ";
+        String quickWorker = "-D 'sluice.connect.java.options=" + JvmOptions.CONNECT + "' ";
         user.follow(new Step("./sluice start " + quickWorker + options, true, "Sluice ... ready"));
     }
 

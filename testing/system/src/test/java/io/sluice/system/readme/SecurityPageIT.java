@@ -3,6 +3,7 @@ package io.sluice.system.readme;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.system.broker.JvmOptions;
 import io.sluice.testing.Checkout;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ class SecurityPageIT {
         List<Step> steps = Step.of(Files.readString(Checkout.file("docs/guides/security.md")));
         assertThat(steps).isNotEmpty();
         NewUser user = new NewUser(folder);
+        user.export("SLUICE_JAVA_OPTS", JvmOptions.SLUICE);
         try {
             // Given: a node that has run without security
             user.follow(new Step("./sluice start", true, "Sluice ... ready"));

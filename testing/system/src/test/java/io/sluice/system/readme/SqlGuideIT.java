@@ -3,6 +3,7 @@ package io.sluice.system.readme;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.system.broker.JvmOptions;
 import io.sluice.testing.Checkout;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +23,9 @@ class SqlGuideIT {
         assertThat(steps).isNotEmpty();
         NewUser user = new NewUser(folder);
         try {
-            user.follow(new Step("./sluice start", true, "Sluice ... ready"));
+            user.export("SLUICE_JAVA_OPTS", JvmOptions.SLUICE);
+            String start = "./sluice start -D 'sluice.sql.java.options=" + JvmOptions.SQL + "'";
+            user.follow(new Step(start, true, "Sluice ... ready"));
 
             for (Step step : steps) {
                 user.follow(step);

@@ -4,8 +4,8 @@ package io.sluice.system.readme;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.sluice.system.broker.JvmOptions;
 import io.sluice.testing.Checkout;
-import io.sluice.testing.QuickJvm;
 import io.sluice.testing.ReservedPorts;
 import io.sluice.testing.SeaweedFs;
 import java.io.StringReader;
@@ -36,7 +36,7 @@ class TieringGuideIT {
                 .replace("./sluice start", "./sluice start" + addresses);
         user = new NewUser(folder);
         user.export("SLUICE_BOOTSTRAP", "127.0.0.1:" + ports.get(0));
-        user.export("SLUICE_JAVA_OPTS", QuickJvm.OPTIONS + " -Daws.disableEc2Metadata=true");
+        user.export("SLUICE_JAVA_OPTS", JvmOptions.SLUICE + " -Daws.disableEc2Metadata=true");
     }
 
     @AfterEach

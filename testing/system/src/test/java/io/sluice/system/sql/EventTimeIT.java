@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.system.cluster.Clusters;
 import io.sluice.system.cluster.TestCluster;
-import io.sluice.testing.QuickJvm;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +42,7 @@ class EventTimeIT {
         cluster = CLUSTERS.start(1, builder -> builder.voters(1)
                 .set("log.retention.ms", "8888888888")
                 .set("sluice.sql.fetch.bytes.max", 2 << 20)
-                .set("sluice.sql.java.options", QuickJvm.OPTIONS));
+                .withQuickSql());
         sql = new SqlNode(cluster.node(1));
         // A stall is reported after twenty seconds, which pass during the other tests.
         sql.run(stream("rates", 1) + stream("trades", 1) + """

@@ -3,11 +3,11 @@ package io.sluice.system.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.system.broker.JvmOptions;
 import io.sluice.system.cluster.Clusters;
 import io.sluice.system.cluster.TestCluster;
 import io.sluice.system.sql.OracleRound.Kill;
 import io.sluice.testing.NodeSettings;
-import io.sluice.testing.QuickJvm;
 import io.sluice.testing.Seed;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,7 +44,7 @@ class NodeOracleIT {
         // Given
         long first = Long.getLong("sluice.oracle.first", Seed.get() + (nodes == 1 ? 0 : ROUND));
         long end = first + Integer.getInteger("sluice.oracle.seeds", nodes == 1 ? ROUND : SMALL_ROUND);
-        Map<String, String> settings = NodeSettings.of(Map.of("sluice.sql.java.options", QuickJvm.OPTIONS));
+        Map<String, String> settings = NodeSettings.of(Map.of("sluice.sql.java.options", JvmOptions.SQL));
         TestCluster cluster = clusters.start(nodes, builder -> settings.forEach(builder::set));
 
         // When

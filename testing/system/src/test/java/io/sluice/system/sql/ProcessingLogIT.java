@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.sluice.system.broker.JvmOptions;
 import io.sluice.system.connect.ConnectNode;
 import io.sluice.system.connect.ConnectNode.Response;
 import java.nio.file.Path;
@@ -47,7 +48,7 @@ class ProcessingLogIT {
                         "sasl.jaas.config", PLAIN + "user_root=\"pw\" user_ann=\"pw\" user_bob=\"pw\" user_cy=\"pw\";",
                         "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
                         "super.users", "User:root",
-                        "sluice.sql.java.options", ConnectNode.QUICK_JVM));
+                        "sluice.sql.java.options", JvmOptions.SQL));
         try (Admin root = Admin.create(Map.of(
                 "bootstrap.servers",
                 node.bootstrap(),

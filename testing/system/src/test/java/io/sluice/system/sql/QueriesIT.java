@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.system.cluster.Clusters;
 import io.sluice.system.cluster.TestCluster;
-import io.sluice.testing.QuickJvm;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
@@ -27,7 +26,7 @@ class QueriesIT {
 
     @BeforeAll
     static void start() {
-        cluster = CLUSTERS.start(1, builder -> builder.voters(1).set("sluice.sql.java.options", QuickJvm.OPTIONS));
+        cluster = CLUSTERS.start(1, builder -> builder.voters(1).withQuickSql());
         sql = new SqlNode(cluster.node(1));
         assertThat(sql.process()).as("the process of a node without queries").isEmpty();
     }

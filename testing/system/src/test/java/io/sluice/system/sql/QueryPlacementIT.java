@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.system.cluster.Clusters;
 import io.sluice.system.cluster.TestCluster;
 import io.sluice.system.cluster.TestNode;
-import io.sluice.testing.QuickJvm;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -39,10 +38,7 @@ class QueryPlacementIT {
 
     @BeforeAll
     static void start() {
-        cluster = CLUSTERS.start(2, builder -> builder.voters(1)
-                .set("sluice.sql.java.options", QuickJvm.OPTIONS)
-                .set("offsets.topic.num.partitions", 2)
-                .set("transaction.state.log.num.partitions", 2));
+        cluster = CLUSTERS.start(2, builder -> builder.voters(1).withQuickSql());
     }
 
     @Test

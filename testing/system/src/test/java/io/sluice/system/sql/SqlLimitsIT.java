@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.system.cluster.Clusters;
-import io.sluice.testing.QuickJvm;
 import io.sluice.testing.Seed;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,7 +44,7 @@ class SqlLimitsIT {
     @BeforeAll
     static void start() throws Exception {
         sql = new SqlNode(CLUSTERS.start(1, builder -> builder.voters(1)
-                        .set("sluice.sql.java.options", QuickJvm.OPTIONS)
+                        .withQuickSql()
                         .set("sluice.sql.request.bytes.max", 200_000)
                         .set("sluice.sql.statements.max", 5)
                         .set("sluice.sql.catalog.bytes.max", 300_000)
@@ -227,7 +226,7 @@ class SqlLimitsIT {
     private SqlNode with(Map<String, Integer> limits) throws Exception {
         SqlNode node = new SqlNode(own.start(1, builder -> {
                     limits.forEach(builder::set);
-                    builder.voters(1).set("sluice.sql.java.options", QuickJvm.OPTIONS);
+                    builder.voters(1).withQuickSql();
                 })
                 .node(1));
         node.run(TEXTS);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.sluice.system.broker.JvmOptions;
 import io.sluice.system.connect.ConnectNode;
 import io.sluice.system.connect.ConnectNode.Response;
 import io.sluice.testing.ReservedPorts;
@@ -57,7 +58,7 @@ class SqlRoutesIT {
                 data,
                 Map.of(
                         "sluice.sql.java.options",
-                        ConnectNode.QUICK_JVM,
+                        JvmOptions.SQL,
                         "sluice.sql.nesting.max",
                         "20",
                         "sluice.sql.listen",

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.sluice.system.broker.JvmOptions;
 import io.sluice.system.connect.ConnectNode;
 import io.sluice.system.connect.ConnectNode.Response;
 import io.sluice.testing.Patience;
@@ -90,7 +91,7 @@ class SqlSecurityIT {
                         "super.users", "User:root",
                         "sluice.sql.requests.per.user.max", "3",
                         "sluice.sql.lookup.timeout.ms", "90000",
-                        "sluice.sql.java.options", ConnectNode.QUICK_JVM));
+                        "sluice.sql.java.options", JvmOptions.SQL));
         root = admin("root");
         for (String user : List.of("ann", "bob", "cy", "di")) {
             create(user);
@@ -410,7 +411,7 @@ class SqlSecurityIT {
                 "sasl.enabled.mechanisms", "PLAIN",
                 "sasl.jaas.config", PLAIN + "user_ann=\"pw\";",
                 "sluice.http.listen", "https://127.0.0.1:0",
-                "sluice.sql.java.options", ConnectNode.QUICK_JVM));
+                "sluice.sql.java.options", JvmOptions.SQL));
         HttpClient https =
                 HttpClient.newBuilder().sslContext(authority.context()).build();
         try (ConnectNode secure = ConnectNode.start(folder, settings)) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.sluice.system.broker.JvmOptions;
 import io.sluice.system.connect.ConnectNode;
 import io.sluice.testing.Checkout;
 import java.io.IOException;
@@ -21,7 +22,7 @@ record StoredNode(ConnectNode node) implements AutoCloseable {
 
     static StoredNode start(String zip, Path data) throws IOException {
         unpack(STORED.resolve(zip), data);
-        return new StoredNode(ConnectNode.start(data, Map.of("sluice.sql.java.options", ConnectNode.QUICK_JVM)));
+        return new StoredNode(ConnectNode.start(data, Map.of("sluice.sql.java.options", JvmOptions.SQL)));
     }
 
     JsonNode run(String sql) {
