@@ -15,6 +15,8 @@ record DebeziumSettings(Map<String, String> all) {
     static final String SIGNAL_TABLE = "signal.data.collection";
     static final String PUBLICATION_MODE = "publication.autocreate.mode";
 
+    private static final String OUTBOX_ROUTER = "io.debezium.transforms.outbox.EventRouter";
+
     /** Connect also accepts a class without its package, and without the word Connector. */
     private static final Pattern CLASSES =
             Pattern.compile("(io\\.debezium\\.connector\\.\\w+\\.)?(Postgres|MySql)(Connector)?");
