@@ -18,7 +18,6 @@ record DebeziumSettings(Map<String, String> all) {
     private static final String OUTBOX_ROUTER = "io.debezium.transforms.outbox.EventRouter";
 
     /** Connect also accepts a class without its package, and without the word Connector. */
-    private static final String OUTBOX_ROUTER = "io.debezium.transforms.outbox.EventRouter";
     private static final Pattern CLASSES =
             Pattern.compile("(io\\.debezium\\.connector\\.\\w+\\.)?(Postgres|MySql)(Connector)?");
 
