@@ -40,7 +40,8 @@ final class IdentityRules {
                 ? !table.is(Trait.FULL_IDENTITY)
                 : !identity.isEmpty() && table.is(Trait.NO_IDENTITY) && !removesIdentity(table);
         return improves && !table.is(Trait.NOT_OWNED)
-                ? Optional.of("ALTER TABLE " + table.quoted() + " REPLICA IDENTITY " + identity)
+                ? Optional.of("ALTER TABLE " + table.quoted() + " REPLICA IDENTITY "
+                        + identity.replaceFirst("^INDEX", "USING INDEX"))
                 : Optional.empty();
     }
 

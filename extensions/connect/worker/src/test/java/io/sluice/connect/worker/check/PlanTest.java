@@ -99,6 +99,13 @@ class PlanTest {
     }
 
     @Test
+    void theRuleForAnIndexGetsTheSyntaxOfPostgres() {
+        var rules = new IdentityRules(new DebeziumSettings(Map.of(IdentityRules.SETTING, "s.keyless:INDEX by_code")));
+
+        assertThat(rules.statement(KEYLESS)).contains("ALTER TABLE s.keyless REPLICA IDENTITY USING INDEX BY_CODE");
+    }
+
+    @Test
     void aPublicationForAllTablesIsCreatedOnlyIfAllHaveAnIdentity() {
         var settings = settings("publication.autocreate.mode=", "table.include.list=s.f.*", "snapshot.mode=no_data");
 
