@@ -253,6 +253,7 @@ class ElasticsearchSinkIT {
                 urls,
                 "events,parts",
                 "type.name=_doc",
+                "truncate.enabled=false",
                 "connection.username=me",
                 "connection.compression=true",
                 "topic.key.ignore=events",

@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.connectors.elasticsearch;
 
+import io.sluice.connectors.ForeignSettings;
 import io.sluice.connectors.Settings;
 import io.sluice.connectors.document.DocumentSinkConnector;
+import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.connect.connector.Task;
@@ -31,7 +33,11 @@ public final class ElasticsearchSinkConnector extends DocumentSinkConnector {
 
     @Override
     protected void check(Settings settings) {
-        var unused = new Options(settings);
+        if (new Options(settings).confluent) {
+            // A warning of the worker advises this value, so it must not count as an unknown setting.
+            var limit = new ForeignSettings.Limit("truncate.enabled", "false", "the sink never empties an index");
+            new ForeignSettings(settings).refuseUnsupported(List.of(limit));
+        }
         new Server(settings).check();
     }
 
