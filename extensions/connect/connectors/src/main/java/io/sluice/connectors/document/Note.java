@@ -12,7 +12,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 
-/** What a sink remembers in its target: a source of an index or a collection, its columns, or a warning. */
+/** What a sink remembers in its target: a source, its columns or start, or a warning. */
 public record Note(Map<String, ?> fields) {
     /** With this before its target, a note of columns does not count as a claim. */
     static final String COLUMNS_OF = "columns of ";
@@ -38,6 +38,12 @@ public record Note(Map<String, ?> fields) {
         fields.put("kind", "columns");
         fields.put("columns", columns.stream().map(Object::toString).sorted().toList());
         return new Note(fields);
+    }
+
+    /** It names no connector, because the documents outlast a reset of the offsets too. */
+    static Note ofFirstRecord(String position, Long timestamp, String target) {
+        return new Note(
+                Map.of("kind", "start", "target", position + " in " + target, "timestamp", String.valueOf(timestamp)));
     }
 
     static Note ofWarning(String connector, String message) {

@@ -3,6 +3,7 @@ package io.sluice.connectors.document;
 
 import static java.util.stream.Collectors.joining;
 
+import io.sluice.connectors.Change;
 import io.sluice.connectors.ForeignSettings;
 import io.sluice.connectors.Messages;
 import io.sluice.connectors.Refusal;
@@ -18,6 +19,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.sink.SinkRecord;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -99,6 +101,23 @@ public final class Notes {
             throw new Refusal(line);
         }
         show(line, true);
+    }
+
+    /** For a record whose id is its position. A topic that was created again begins with another timestamp. */
+    public void checkPosition(SinkRecord record, String target) {
+        if (record.originalKafkaOffset() != 0) {
+            return;
+        }
+        Note own = Note.ofFirstRecord(Change.position(record), record.timestamp(), target);
+        List<Note> known = store.find(Map.of("target", own.text("target")));
+        if (!known.contains(own)) {
+            if (!known.isEmpty()) {
+                warn("Another topic named " + record.originalTopic() + " was written to " + target
+                        + " before. Offsets are the ids, so documents of the two topics may displace each other."
+                        + " Accept this, or give the new topic its own target");
+            }
+            store.add(own);
+        }
     }
 
     /** Call it before the step that it is about, which a crash could otherwise leave unannounced. */

@@ -49,9 +49,11 @@ public final class SourceColumns {
         latest.put(source, Set.copyOf(columns));
     }
 
-    /** The topics from which this connector has written to a target. */
+    /** The topics from which this connector has written to a target. An earlier build has left only claims. */
     Set<String> topics(String target) {
-        return notes(target).map(note -> note.text("topic")).collect(toSet());
+        return Stream.concat(notes(target), store.find(Map.of("connector", connector, "target", target)).stream())
+                .map(note -> note.text("topic"))
+                .collect(toSet());
     }
 
     private List<Set<?>> stored(SourceTable source, String target) {

@@ -176,6 +176,9 @@ public final class ElasticsearchSinkTask extends DocumentSinkTask {
         if (replaces(record, index)) {
             columns().see(source, index, change);
         }
+        if (options.ignoresKey(record) ? !options.generatesIds : (!isStream(index) && change.key() == null)) {
+            notes().checkPosition(record, index);
+        }
         if (options.usesSchema(record) && !change.isDelete() && !isStream(index) && !mapped.contains(index)) {
             server.provideMapping(index, verbatim.mapping(record.valueSchema()));
             mapped.add(index);
@@ -216,7 +219,7 @@ public final class ElasticsearchSinkTask extends DocumentSinkTask {
                 case DATA_STREAM -> forStreams.add(action);
                 case REFUSED -> {
                     if (outcomes.get(i).isAboutAColumn()) {
-                        waitForColumn("index " + action.index(), read(action.record()), reason);
+                        waitForColumn("index " + action.index(), read(action.record()), Outcome.withoutValue(reason));
                     }
                     refuseMalformed(action, reason, batch);
                 }

@@ -151,6 +151,9 @@ public final class MongoSinkTask extends DocumentSinkTask {
             Change whole = large.complete(change);
             Write write = Write.of(withExactKey(whole));
             columns().see(source, collection, whole);
+            if (whole.key() == null && !whole.row().containsKey(Write.ID)) {
+                notes().checkPosition(whole.record(), collection);
+            }
             return write;
         } catch (Refusal e) {
             waitForSource("collection " + collection, change, name -> name.startsWith("$"));
@@ -253,7 +256,11 @@ public final class MongoSinkTask extends DocumentSinkTask {
                     || (rule.containsKey("missingProperties") && SourceTable.isRelational(Change.of(record)))) {
                 waitForMismatch(target, record, reason);
             } else if (OTHER_TYPE.matcher(reason).find()) {
-                waitForColumn(target, Change.of(record), reason);
+                // The rule quotes values, and more users may see a task's state than its records.
+                List<String> fields = rule.getArray("propertiesNotSatisfied", new BsonArray()).stream()
+                        .map(field -> field.asDocument().getString("propertyName").getValue())
+                        .toList();
+                waitForColumn(target, Change.of(record), "its validator demands another bsonType in " + fields);
             }
         }
     }

@@ -17,6 +17,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.record.TimestampType;
+import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Test;
 
 class NotesTest {
@@ -92,6 +94,33 @@ class NotesTest {
         }
 
         assertThat(warnings).singleElement().asString().contains("eu.users", "columns b, c.");
+    }
+
+    @Test
+    void aClaimWithoutColumnsNamesItsTopic() {
+        claim(task(), EU);
+        String connector = store.find(Map.of()).get(0).text("connector");
+
+        assertThat(new SourceColumns(store, connector, line -> {}).topics("users"))
+                .containsOnly(EU.topic());
+    }
+
+    @Test
+    void aTopicThatWasCreatedAgainIsAnnouncedButARepeatIsNot() {
+        Notes task = task();
+        task.checkPosition(keyless(0, 100), "log");
+        task.checkPosition(keyless(1, 101), "log");
+        task.checkPosition(keyless(0, 100), "log");
+        task.checkPosition(keyless(0, 200), "other");
+        assertThat(shown).isEmpty();
+
+        task().checkPosition(keyless(0, 200), "log");
+
+        assertThat(shown.values()).singleElement().asString().contains("topic named events was written to log");
+    }
+
+    private static SinkRecord keyless(long offset, long timestamp) {
+        return new SinkRecord("events", 0, null, null, null, Map.of(), offset, timestamp, TimestampType.CREATE_TIME);
     }
 
     private Notes task(String... flags) {

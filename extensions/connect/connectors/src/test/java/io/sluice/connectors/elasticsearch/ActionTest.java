@@ -17,6 +17,14 @@ import org.junit.jupiter.api.Test;
 
 class ActionTest {
     @Test
+    void theReasonToWaitForAColumnQuotesNoValue() {
+        String reason = "failed to parse field [w] of type [long] in document with id 'ann'. Preview of field's value:"
+                + " 'secret': For input string: \"secret\" (mapper_parsing_exception)";
+
+        assertThat(Outcome.withoutValue(reason)).contains("[w] of type [long]").doesNotContain("ann", "secret");
+    }
+
+    @Test
     void anIdWithSlashesAndLineBreaksStaysInItsLine() {
         assertThat(lines(change("'../a\\nb'", "{'text':'x\\ny'}")))
                 .containsExactly(
