@@ -1,15 +1,19 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.system.connect.differential;
 
+import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.sluice.system.connect.ConnectNode;
 import io.sluice.testing.OwnThread;
 import io.sluice.testing.Seed;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -19,12 +23,13 @@ import org.junit.jupiter.api.io.TempDir;
 /** A copy equals its source, or Sluice has said that it does not. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class DifferentialCases {
-    /** With these, the successor of a killed worker gets its tasks and partitions soon. */
+    /** With these, the successor of a killed worker gets its tasks, partitions and topics soon. */
     private static final Map<String, String> QUICK_RECOVERY = Map.of(
             "group.min.session.timeout.ms", "4000",
             "sluice.connect.worker.scheduled.rebalance.max.delay.ms", "0",
             "sluice.connect.worker.session.timeout.ms", "4000",
             "sluice.connect.worker.heartbeat.interval.ms", "500",
+            "sluice.connect.worker.producer.retry.backoff.ms", "5",
             "sluice.connect.worker.consumer.session.timeout.ms", "4000",
             "sluice.connect.worker.consumer.heartbeat.interval.ms", "500",
             "sluice.connect.worker.consumer.fetch.max.wait.ms", "100");
@@ -64,19 +69,50 @@ abstract class DifferentialCases {
         assertThat(server.typesWithoutValues()).isEmpty();
     }
 
+    /** The matrix and the seeds share their connectors, whose start takes longer than their work. */
     @Test
-    void everyHardValueArrivesOrIsAnnounced() throws IOException {
-        List<String> failures = new Matrix(node, server).run();
+    void hardValuesRandomChangesAndKillsLeaveOnlyAnnouncedDifferences() throws IOException {
+        Set<HardType> needFullIdentity = server.logsWholeRows() ? Set.of() : typesThatNeedFullIdentity();
+        var matrix = new Matrix(server, needFullIdentity);
+        var seeds = new Seeds(server, needFullIdentity, Seed.get(), Integer.getInteger("sluice.differential.seeds", 1));
+        var tables = new ArrayList<>(matrix.tables);
+        tables.addAll(seeds.tables);
+        allowAnyChangeOfSchemas();
+        try (var pipeline = new Pipeline("copy", node, server, tables)) {
+            pipeline.write(matrix.snapshot());
+            pipeline.write(seeds.snapshot());
+            assertThat(pipeline.createSources()).as("refusals of create --from").isEmpty();
+            pipeline.createSinks();
 
-        assertThat(String.join("\n", failures)).isEmpty();
+            var failures = new ArrayList<>(matrix.run(pipeline));
+            failures.addAll(seeds.run(pipeline));
+
+            pipeline.stops().forEach((route, cause) -> failures.add(0, route.target() + " stopped: " + cause));
+            assertThat(String.join("\n", failures)).isEmpty();
+        }
     }
 
-    @Test
-    void randomChangesAndKillsLeaveOnlyAnnouncedDifferences() throws IOException {
-        var seeds = new Seeds(node, server, Seed.get(), Integer.getInteger("sluice.differential.seeds", 1));
+    /** Asks {@code create}, so that all other types must keep their large values without that remedy. */
+    private Set<HardType> typesThatNeedFullIdentity() {
+        List<HardType> types = server.values().types();
+        var table = new Table("public", "all_types", Set.of(Route.CREATED));
+        types.forEach(type -> table.columns.add(new Table.Column(type.name(), type, false)));
+        try (var pipeline = new Pipeline("probe", node, server, List.of(table))) {
+            List<String> demands = pipeline.createSources().stream()
+                    .filter(line -> line.endsWith("REPLICA IDENTITY FULL"))
+                    .toList();
+            return types.stream()
+                    .filter(type ->
+                            Announcements.naming(demands, type.name()).findAny().isPresent())
+                    .collect(toSet());
+        }
+    }
 
-        List<String> failures = seeds.run();
-
-        assertThat(String.join("\n", failures)).isEmpty();
+    /** At the default level, a new name for a NOT NULL column stops the source until the user allows that schema. */
+    private void allowAnyChangeOfSchemas() {
+        await().until(
+                        () -> node.send("PUT", "/config", Map.of("compatibility", "NONE")),
+                        response -> response.status() != 503)
+                .ok();
     }
 }

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.system.connect.differential;
 
-import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.system.connect.MySql;
@@ -19,6 +18,9 @@ final class MySqlServer implements Server {
         mysql = new MySql(folder);
         mysql.sql("mysql", "CREATE USER sluice IDENTIFIED BY '" + PASSWORD + "'; GRANT ALL ON *.* TO sluice");
         mysql.sql("mysql", values.setup() + "SET GLOBAL sql_mode = @@sql_mode, GLOBAL innodb_file_per_table = OFF");
+        for (String place : PLACES) {
+            SCHEMAS.forEach(schema -> mysql.sql("mysql", "CREATE DATABASE " + schema(place, schema)));
+        }
     }
 
     @Override
@@ -42,13 +44,8 @@ final class MySqlServer implements Server {
     }
 
     @Override
-    public void reset() {
-        mysql.sql(
-                "mysql",
-                PLACES.stream()
-                        .flatMap(place -> SCHEMAS.stream().map(schema -> schema(place, schema)))
-                        .map(name -> "DROP DATABASE IF EXISTS " + name + "; CREATE DATABASE " + name + ";")
-                        .collect(joining()));
+    public boolean logsWholeRows() {
+        return true;
     }
 
     @Override

@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.system.connect.differential;
 
-import static org.awaitility.Awaitility.await;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.system.clients.Command;
 import io.sluice.system.connect.ConnectNode;
@@ -19,7 +17,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** Does what a user does: it creates connectors, reads what they say, and runs the statements that sinks wait for. */
-final class Operator implements AutoCloseable {
+final class Operator {
     private static final String CONNECTORS = "/connect/connectors";
     private static final String RUN = "run: ";
 
@@ -40,18 +38,16 @@ final class Operator implements AutoCloseable {
         this.server = server;
     }
 
-    /** Creates those that do not exist yet, all at once. Returns the output of the commands that were refused. */
+    /** Creates them all at once. Returns the output of the commands that were refused. */
     List<String> create(List<Creation> creations) {
         var results = new LinkedHashMap<Creation, CompletableFuture<Command.Result>>();
         for (Creation creation : creations) {
-            if (!places.containsKey(creation.connector())) {
-                Command command = ConnectNode.command("connect", "create", "--bootstrap", node.bootstrap())
-                        .with("--timeout", Long.toString(Patience.WITHIN.toSeconds()), creation.connector())
-                        .with(creation.arguments().toArray(String[]::new));
-                results.put(
-                        creation,
-                        CompletableFuture.supplyAsync(() -> command.tryRun(Server.PASSWORD + "\n"), OwnThread::start));
-            }
+            Command command = ConnectNode.command("connect", "create", "--bootstrap", node.bootstrap())
+                    .with("--timeout", Long.toString(Patience.WITHIN.toSeconds()), creation.connector())
+                    .with(creation.arguments().toArray(String[]::new));
+            results.put(
+                    creation,
+                    CompletableFuture.supplyAsync(() -> command.tryRun(Server.PASSWORD + "\n"), OwnThread::start));
         }
         var refusals = new ArrayList<String>();
         results.forEach((creation, future) -> {
@@ -120,15 +116,5 @@ final class Operator implements AutoCloseable {
                 .valueStream()
                 .filter(entry -> places.containsKey(entry.path("name").asText()))
                 .toList();
-    }
-
-    @Override
-    public void close() {
-        for (String connector : places.keySet()) {
-            await().until(
-                            () -> node.send("DELETE", CONNECTORS + "/" + connector, null)
-                                    .status(),
-                            List.of(204, 404)::contains);
-        }
     }
 }

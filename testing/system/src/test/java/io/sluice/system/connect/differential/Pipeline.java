@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 import io.sluice.system.connect.ConnectNode;
 import io.sluice.testing.OwnThread;
 import io.sluice.testing.Patience;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -28,6 +29,9 @@ final class Pipeline implements AutoCloseable {
 
     /** A wait gets its usual time once more for each so many tables. */
     private static final int TABLES_PER_WAIT = 100;
+
+    /** Each look at a target starts a client, which takes CPU from the sinks. */
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
     private final String name;
     private final ConnectNode node;
@@ -51,9 +55,8 @@ final class Pipeline implements AutoCloseable {
                 .toList();
         operator = new Operator(node, server);
         topics = new Topics(node.bootstrap());
-        server.reset();
         createTables(Server.SOURCE, tables);
-        write(List.of("CREATE TABLE " + MARKERS + " (label varchar(20) PRIMARY KEY);"));
+        write(List.of("CREATE TABLE IF NOT EXISTS " + MARKERS + " (label varchar(20) PRIMARY KEY);"));
         var partitions = new HashMap<String, Integer>();
         for (Route route : routes) {
             if (route != Route.CREATED) {
@@ -69,21 +72,15 @@ final class Pipeline implements AutoCloseable {
         server.sql(Server.SOURCE, String.join("\n", statements));
     }
 
-    /** Returns the lines in which {@code create} demands a full replica identity. Without any, the sources run. */
-    List<String> createSources(List<String> settings) {
-        List<String> refusals = operator.create(routes.stream()
-                .map(route -> sourceCreation(route, settings))
-                .distinct()
-                .toList());
-        List<String> demands = refusals.stream()
-                .filter(line -> line.endsWith("REPLICA IDENTITY FULL"))
-                .toList();
-        if (demands.isEmpty()) {
-            assertThat(refusals).as("refusals of create --from").isEmpty();
+    /** Returns the output of the commands that were refused. Without any, the sources run. */
+    List<String> createSources() {
+        List<String> refusals = operator.create(
+                routes.stream().map(this::sourceCreation).distinct().toList());
+        if (refusals.isEmpty()) {
             // The marker may be part of the snapshot, but no later change can be.
             awaitMarker();
         }
-        return demands;
+        return refusals;
     }
 
     void createSinks() {
@@ -102,21 +99,19 @@ final class Pipeline implements AutoCloseable {
         written.join();
     }
 
-    void awaitSources() {
+    /** Waits until the sinks have taken all changes so far, and compares the copies of some tables. */
+    void compare(List<Table> compared, Comparison comparison) {
         awaitMarker();
         topics.readToEnd(topic -> running().anyMatch(route -> topic.startsWith(source(route) + ".")));
-    }
-
-    /** Waits until the sinks have taken all that {@link #awaitSources} has seen, and compares their targets. */
-    void compare(Comparison comparison) {
         routes.forEach(route -> awaitUnlessStopped(route, sink(route), () -> hasCaughtUp(route)));
         topics.readToEnd(topic -> topic.endsWith(".dead-letters"));
-        var source = new Contents(server, Server.SOURCE, tables);
+        var source = new Contents(server, Server.SOURCE, compared);
         operator.readWarnings();
         running().forEach(route -> {
-            var copy = new Contents(server, route.target(), tables(route));
+            List<Table> copied = tables(route).stream().filter(compared::contains).toList();
+            var copy = new Contents(server, route.target(), copied);
             Announcements said = announcements(route);
-            tables(route).forEach(table -> comparison.add(route, table, source.of(table), copy.of(table), said));
+            copied.forEach(table -> comparison.add(route, table, source.of(table), copy.of(table), said));
         });
     }
 
@@ -151,7 +146,6 @@ final class Pipeline implements AutoCloseable {
     @Override
     public void close() {
         topics.close();
-        operator.close();
     }
 
     private void createTables(String place, List<Table> created) {
@@ -160,7 +154,7 @@ final class Pipeline implements AutoCloseable {
                 created.stream().map(table -> server.create(place, table)).collect(joining("\n")));
     }
 
-    private Operator.Creation sourceCreation(Route route, List<String> settings) {
+    private Operator.Creation sourceCreation(Route route) {
         String names = tables.stream()
                 .filter(table -> table.routes.stream().anyMatch(other -> other.format.equals(route.format)))
                 .map(Table::qualified)
@@ -171,7 +165,6 @@ final class Pipeline implements AutoCloseable {
         arguments.add("event.converting.failure.handling.mode=warn");
         // A repeated snapshot would send the markers before the other tables are complete.
         arguments.add("errors.max.retries=0");
-        arguments.addAll(settings);
         return new Operator.Creation(source(route), Server.SOURCE, arguments);
     }
 
@@ -188,7 +181,7 @@ final class Pipeline implements AutoCloseable {
     }
 
     private void awaitMarker() {
-        String label = "<marker " + ++marker + ">";
+        String label = "<" + name + ++marker + ">";
         write(List.of("INSERT INTO " + MARKERS + " VALUES ('" + label + "');"));
         for (Route route : routes) {
             awaitUnlessStopped(route, source(route), () -> topics.endsWith(source(route) + "." + MARKERS, label));
@@ -198,6 +191,7 @@ final class Pipeline implements AutoCloseable {
     private void awaitUnlessStopped(Route route, String connector, Callable<Boolean> done) {
         try {
             await().pollInSameThread()
+                    .pollInterval(POLL_INTERVAL)
                     .atMost(Patience.WITHIN.multipliedBy(1L + tables.size() / TABLES_PER_WAIT))
                     .until(() -> {
                         topics.poll();

@@ -13,12 +13,12 @@ import java.util.stream.Stream;
 final class PostgresServer implements Server {
     private final HardValues values = HardValues.postgres();
     private final Postgres postgres;
-    private int generation;
 
     PostgresServer(Path folder) throws IOException {
         postgres = new Postgres(folder);
         postgres.sql("postgres", "ALTER USER postgres PASSWORD '" + PASSWORD + "'");
         postgres.sql("template1", values.setup() + HardValues.resource("postgres-oracle.sql") + "CREATE SCHEMA eu;");
+        PLACES.forEach(place -> postgres.sql("postgres", "CREATE DATABASE " + place));
     }
 
     @Override
@@ -40,26 +40,19 @@ final class PostgresServer implements Server {
                 ROLLBACK;""".formatted(known));
     }
 
-    /** The databases get new names, because a deleted connector may still be using the old ones. */
     @Override
-    public void reset() {
-        generation++;
-        postgres.sql(
-                "postgres",
-                "SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE NOT active;"
-                        + PLACES.stream()
-                                .map(place -> "CREATE DATABASE " + place + generation + ";")
-                                .collect(joining()));
+    public boolean logsWholeRows() {
+        return false;
     }
 
     @Override
     public List<String> sql(String place, String script) {
-        return postgres.sql(place + generation, script);
+        return postgres.sql(place, script);
     }
 
     @Override
     public String url(String place) {
-        return "postgres://postgres@127.0.0.1:" + postgres.port() + "/" + place + generation;
+        return "postgres://postgres@127.0.0.1:" + postgres.port() + "/" + place;
     }
 
     @Override

@@ -1,10 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.system.connect.differential;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
-
-import io.sluice.system.connect.ConnectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -28,14 +26,17 @@ final class Seeds {
     /** Each wait restarts a task. With most seeds, the user therefore alters an existing target before the source. */
     private static final int WAITING_EVERY = 10;
 
-    private final ConnectNode node;
+    private static final Pattern VERB = Pattern.compile("(?:^|; )(INSERT|UPDATE|DELETE|TRUNCATE|ALTER) ");
+
+    final List<Table> tables;
+
     private final Server server;
     private final List<History> histories = new ArrayList<>();
     private final Set<Integer> roundsWithKill = new HashSet<>();
     private final List<String> script = new ArrayList<>();
+    private final Map<String, Integer> events = new TreeMap<>();
 
-    Seeds(ConnectNode node, Server server, long first, int count) {
-        this.node = node;
+    Seeds(Server server, Set<HardType> needFullIdentity, long first, int count) {
         this.server = server;
         for (long seed = first; seed < first + count; seed++) {
             var random = new SplittableRandom(seed);
@@ -49,35 +50,35 @@ final class Seeds {
                 }
             }
         }
-    }
-
-    /** Returns the failures. */
-    List<String> run() throws IOException {
-        List<Table> tables = histories.stream().map(history -> history.table).toList();
-        tables.forEach(
-                table -> script.add(server.create(Server.SOURCE, table) + " -- partitions: " + table.partitions));
-        var comparison = new Comparison();
-        try (var pipeline = new Pipeline("seeds", node, server, tables)) {
-            start(pipeline);
-            for (int round = 0; round <= ROUNDS; round++) {
-                pipeline.awaitSources();
-                pipeline.compare(comparison);
-                System.out.printf(
-                        "after %d rounds and %d statements for sinks: %s%n",
-                        round, pipeline.statementsRun(), comparison.counts());
-                report(pipeline, comparison);
-                if (round < ROUNDS) {
-                    change(pipeline, roundsWithKill.contains(round));
-                }
-            }
-            return failures(pipeline, comparison);
+        tables = histories.stream().map(history -> history.table).toList();
+        for (Table table : tables) {
+            table.fullIdentity |= table.columns.stream().map(Table.Column::type).anyMatch(needFullIdentity::contains);
+            script.add(server.create(Server.SOURCE, table) + " -- partitions: " + table.partitions);
         }
     }
 
-    private static List<String> failures(Pipeline pipeline, Comparison comparison) {
-        var failures = new ArrayList<>(comparison.failures());
-        pipeline.stops().forEach((route, cause) -> failures.add(0, route.target() + " stopped: " + cause));
-        return failures;
+    List<String> snapshot() {
+        List<String> rows = histories.stream()
+                .flatMap(history -> history.snapshot().stream())
+                .toList();
+        note(rows);
+        return rows;
+    }
+
+    /** Compares the copies after the snapshot and after each round, and returns the failures. */
+    List<String> run(Pipeline pipeline) throws IOException {
+        var comparison = new Comparison();
+        for (int round = 0; round <= ROUNDS; round++) {
+            pipeline.compare(tables, comparison);
+            System.out.printf(
+                    "%d tables after %s and %d statements for sinks: %s%n",
+                    tables.size(), events, pipeline.statementsRun(), comparison.counts());
+            report(pipeline, comparison);
+            if (round < ROUNDS) {
+                change(pipeline, roundsWithKill.contains(round));
+            }
+        }
+        return comparison.failures();
     }
 
     /** A search for a table's name in this file finds its whole story. */
@@ -89,29 +90,15 @@ final class Seeds {
                     .forEach(line -> lines.add("-- said: " + line));
             said.refusals().forEach((row, reason) -> lines.add("-- refused " + row.key() + ": " + reason));
         }
-        failures(pipeline, comparison).forEach(line -> lines.add("-- FAILED " + line));
+        comparison.failures().forEach(line -> lines.add("-- FAILED " + line));
         Files.write(Path.of("target", "seeds-" + server.getClass().getSimpleName() + ".sql"), lines);
     }
 
-    private void start(Pipeline pipeline) {
-        // At the default level, a new name for a NOT NULL column stops the source until the user allows that schema.
-        await().until(
-                        () -> node.send("PUT", "/config", Map.of("compatibility", "NONE")),
-                        response -> response.status() != 503)
-                .ok();
-        List<String> rows = histories.stream()
-                .flatMap(history -> history.snapshot().stream())
-                .toList();
-        script.addAll(rows);
-        pipeline.write(rows);
-        List<String> demands = pipeline.createSources(List.of());
-        if (!demands.isEmpty()) {
-            pipeline.write(demands.stream()
-                    .map(line -> line.substring(line.indexOf("ALTER TABLE")) + ";")
-                    .toList());
-            assertThat(pipeline.createSources(List.of())).isEmpty();
-        }
-        pipeline.createSinks();
+    private void note(List<String> statements) {
+        script.addAll(statements);
+        statements.stream()
+                .flatMap(line -> VERB.matcher(line).results())
+                .forEach(verb -> events.merge(verb.group(1), 1, Integer::sum));
     }
 
     /** After a kill, the second half of each table's changes happens while there is no worker. */
@@ -128,12 +115,13 @@ final class Seeds {
             });
             early.addAll(changes.subList(0, changes.size() / 2));
             late.addAll(changes.subList(changes.size() / 2, changes.size()));
-            script.addAll(changes);
+            note(changes);
         }
         inTargets.keySet().removeAll(pipeline.stops().keySet());
         inTargets.forEach((route, statements) -> server.sql(route.target(), statements));
         if (kill && pipeline.stops().isEmpty()) {
             pipeline.writeAndKill(early);
+            events.merge("kill", 1, Integer::sum);
         } else {
             pipeline.write(early);
         }

@@ -18,8 +18,8 @@ interface Server extends AutoCloseable {
     /** The types in the server's catalog that {@link #values} neither has nor omits with a reason. */
     List<String> typesWithoutValues();
 
-    /** Leaves each place with empty schemas. */
-    void reset();
+    /** Whether the log has all columns of an updated row, whatever the table's definition. */
+    boolean logsWholeRows();
 
     List<String> sql(String place, String script);
 
