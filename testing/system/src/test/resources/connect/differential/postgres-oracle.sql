@@ -30,9 +30,7 @@ DECLARE
     result text = format('%s', value);
     stored regtype = pg_typeof(value);
 BEGIN
-    IF type ~ '^(real|double)' AND result IN ('-0', '{-0}') THEN
-        RETURN replace(result, '-', ''); -- In SQL, the two zeros are equal.
-    ELSIF stored = type::regtype AND type !~ '^(numeric|decimal)\(' THEN
+    IF stored = type::regtype AND type !~ '^(numeric|decimal)\(' THEN
         RETURN result;
     ELSIF stored = 'bytea'::regtype THEN
         result = convert_from(result::bytea, 'UTF8');

@@ -18,13 +18,18 @@ record Announcements(Collection<String> ofSource, Collection<String> ofSink, Map
     record Row(String table, String key) {}
 
     /** A warning with one of these phrases is only about the values that match. */
-    private static final Map<String, Pattern> ONLY_ABOUT = Map.of(
-            "dimensions", Pattern.compile("^(\\{\\{|\\[)"),
-            "an array with NaN", Pattern.compile("NaN|Infinity|\\.\\d*00}"),
-            "an array with a NULL", Pattern.compile("NULL"),
-            "the year 0000", Pattern.compile("^0$"),
-            "a fraction may change", Pattern.compile("\\d[.e]\\d|base64:"),
-            "zero month", Pattern.compile("-00"));
+    private static final Map<String, Pattern> ONLY_ABOUT = Map.ofEntries(
+            only("dimensions", "^(\\{\\{|\\[)"),
+            only(": NaN ", "NaN"),
+            only("an array with NaN", "NaN|Infinity|\\.\\d*00}"),
+            only("an array with a NULL", "NULL"),
+            only("the year 294247", "2942[4-7]\\d-"),
+            only("2^31 hours", "\\d{10}:"),
+            only("from 2^63 on", "^(9223372036854775808|\\d{20})$"),
+            only("October 1582", "^1582-10-(0[5-9]|1[0-4])"),
+            only("the year 0000", "^0$"),
+            only("a fraction may change", "\\d[.e]\\d|base64:"),
+            only("zero month", "-00"));
 
     boolean refuses(Table table, String key) {
         return refusals.containsKey(new Row(table.qualified(), key));
@@ -51,6 +56,10 @@ record Announcements(Collection<String> ofSource, Collection<String> ofSink, Map
         Pattern whole = Pattern.compile("(?<!\\p{Alnum})" + Pattern.quote(name) + "\\b");
         return lines.stream()
                 .filter(line -> line.contains(name) && whole.matcher(line).find());
+    }
+
+    private static Map.Entry<String, Pattern> only(String phrase, String values) {
+        return Map.entry(phrase, Pattern.compile(values));
     }
 
     private static boolean isAbout(String line, String value) {

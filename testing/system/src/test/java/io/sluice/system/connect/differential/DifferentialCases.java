@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.system.connect.differential;
 
-import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -34,13 +33,15 @@ abstract class DifferentialCases {
             "sluice.connect.worker.consumer.heartbeat.interval.ms", "500",
             "sluice.connect.worker.consumer.fetch.max.wait.ms", "100");
 
-    private ConnectNode node;
-    private Server server;
+    ConnectNode node;
+    Server server;
 
     abstract Server startServer(Path folder) throws IOException;
 
     /** The arguments of each {@code sluice connect install}. */
     abstract List<String> installations();
+
+    abstract Set<HardType> typesThatNeedFullIdentity();
 
     @BeforeAll
     void start(@TempDir Path database, @TempDir Path data) throws IOException {
@@ -72,19 +73,21 @@ abstract class DifferentialCases {
     /** The matrix and the seeds share their connectors, whose start takes longer than their work. */
     @Test
     void hardValuesRandomChangesAndKillsLeaveOnlyAnnouncedDifferences() throws IOException {
-        Set<HardType> needFullIdentity = server.logsWholeRows() ? Set.of() : typesThatNeedFullIdentity();
+        Set<HardType> needFullIdentity = typesThatNeedFullIdentity();
         var matrix = new Matrix(server, needFullIdentity);
         var seeds = new Seeds(server, needFullIdentity, Seed.get(), Integer.getInteger("sluice.differential.seeds", 1));
         var tables = new ArrayList<>(matrix.tables);
         tables.addAll(seeds.tables);
-        allowAnyChangeOfSchemas();
+        // At the default level, each new name for a NOT NULL column would restart the source of all tables.
+        setCompatibility("NONE");
         try (var pipeline = new Pipeline("copy", node, server, tables)) {
             pipeline.write(matrix.snapshot());
             pipeline.write(seeds.snapshot());
-            assertThat(pipeline.createSources()).as("refusals of create --from").isEmpty();
+            assertThat(pipeline.createSources(Unconverted.KEEP_RUNNING)).isEmpty();
             pipeline.createSinks();
 
             var failures = new ArrayList<>(matrix.run(pipeline));
+            failures.addAll(Unconverted.failures(node.workerLog(), pipeline));
             failures.addAll(seeds.run(pipeline));
 
             pipeline.stops().forEach((route, cause) -> failures.add(0, route.target() + " stopped: " + cause));
@@ -92,26 +95,9 @@ abstract class DifferentialCases {
         }
     }
 
-    /** Asks {@code create}, so that all other types must keep their large values without that remedy. */
-    private Set<HardType> typesThatNeedFullIdentity() {
-        List<HardType> types = server.values().types();
-        var table = new Table("public", "all_types", Set.of(Route.CREATED));
-        types.forEach(type -> table.columns.add(new Table.Column(type.name(), type, false)));
-        try (var pipeline = new Pipeline("probe", node, server, List.of(table))) {
-            List<String> demands = pipeline.createSources().stream()
-                    .filter(line -> line.endsWith("REPLICA IDENTITY FULL"))
-                    .toList();
-            return types.stream()
-                    .filter(type ->
-                            Announcements.naming(demands, type.name()).findAny().isPresent())
-                    .collect(toSet());
-        }
-    }
-
-    /** At the default level, a new name for a NOT NULL column stops the source until the user allows that schema. */
-    private void allowAnyChangeOfSchemas() {
+    void setCompatibility(String level) {
         await().until(
-                        () -> node.send("PUT", "/config", Map.of("compatibility", "NONE")),
+                        () -> node.send("PUT", "/config", Map.of("compatibility", level)),
                         response -> response.status() != 503)
                 .ok();
     }

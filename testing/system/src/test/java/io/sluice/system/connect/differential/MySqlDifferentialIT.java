@@ -4,6 +4,7 @@ package io.sluice.system.connect.differential;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 
 @Tag("connect")
@@ -17,5 +18,11 @@ class MySqlDifferentialIT extends DifferentialCases {
     @Override
     List<String> installations() {
         return List.of("jdbc --with mysql", "mysql");
+    }
+
+    /** MySQL logs whole rows. */
+    @Override
+    Set<HardType> typesThatNeedFullIdentity() {
+        return Set.of();
     }
 }

@@ -44,11 +44,6 @@ final class MySqlServer implements Server {
     }
 
     @Override
-    public boolean logsWholeRows() {
-        return true;
-    }
-
-    @Override
     public List<String> sql(String place, String script) {
         return mysql.sql(schema(place, "public"), values.setup() + script);
     }

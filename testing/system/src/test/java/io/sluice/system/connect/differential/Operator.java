@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.system.connect.differential;
 
+import static org.awaitility.Awaitility.await;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.system.clients.Command;
 import io.sluice.system.connect.ConnectNode;
@@ -15,11 +17,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/** Does what a user does: it creates connectors, reads what they say, and runs the statements that sinks wait for. */
-final class Operator {
+/** Does what a user does: it creates connectors, reads what they say, and runs what their errors ask for. */
+final class Operator implements AutoCloseable {
     private static final String CONNECTORS = "/connect/connectors";
     private static final String RUN = "run: ";
+    private static final Pattern COMMAND = Pattern.compile("sluice (schemas configure \\S+ --compatibility NONE)");
 
     private final ConnectNode node;
     private final Server server;
@@ -75,8 +80,7 @@ final class Operator {
             if (error.isEmpty() || traces.isEmpty() || !lines(connector).add(error)) {
                 continue;
             }
-            if (error.contains(RUN)) {
-                server.sql(places.get(connector), error.substring(error.lastIndexOf(RUN) + RUN.length()));
+            if (obey(connector, error)) {
                 statements++;
                 // The node would do this too, but only after its delay.
                 node.send("POST", CONNECTORS + "/" + connector + "/tasks/0/restart", null);
@@ -116,5 +120,30 @@ final class Operator {
                 .valueStream()
                 .filter(entry -> places.containsKey(entry.path("name").asText()))
                 .toList();
+    }
+
+    @Override
+    public void close() {
+        for (String connector : places.keySet()) {
+            await().until(
+                            () -> node.send("DELETE", CONNECTORS + "/" + connector, null)
+                                    .status(),
+                            List.of(204, 404)::contains);
+        }
+    }
+
+    /** Returns false if the error names nothing to run. */
+    private boolean obey(String connector, String error) {
+        Matcher command = COMMAND.matcher(error);
+        if (command.find()) {
+            ConnectNode.command(command.group(1).split(" ", -1))
+                    .with("--bootstrap", node.bootstrap())
+                    .run("");
+            return true;
+        } else if (error.contains(RUN)) {
+            server.sql(places.get(connector), error.substring(error.lastIndexOf(RUN) + RUN.length()));
+            return true;
+        }
+        return false;
     }
 }

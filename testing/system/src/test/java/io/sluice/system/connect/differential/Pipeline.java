@@ -73,9 +73,11 @@ final class Pipeline implements AutoCloseable {
     }
 
     /** Returns the output of the commands that were refused. Without any, the sources run. */
-    List<String> createSources() {
-        List<String> refusals = operator.create(
-                routes.stream().map(this::sourceCreation).distinct().toList());
+    List<String> createSources(String... settings) {
+        List<String> refusals = operator.create(routes.stream()
+                .map(route -> sourceCreation(route, List.of(settings)))
+                .distinct()
+                .toList());
         if (refusals.isEmpty()) {
             // The marker may be part of the snapshot, but no later change can be.
             awaitMarker();
@@ -97,6 +99,15 @@ final class Pipeline implements AutoCloseable {
         await("a change").pollInSameThread().until(() -> topics.poll() || written.isCompletedExceptionally());
         worker.destroyForcibly();
         written.join();
+    }
+
+    /** Waits until each source has sent all changes so far, or has stopped. */
+    void awaitMarker() {
+        String label = "<" + name + ++marker + ">";
+        write(List.of("INSERT INTO " + MARKERS + " VALUES ('" + label + "');"));
+        for (Route route : routes) {
+            awaitUnlessStopped(route, source(route), () -> topics.endsWith(source(route) + "." + MARKERS, label));
+        }
     }
 
     /** Waits until the sinks have taken all changes so far, and compares the copies of some tables. */
@@ -146,6 +157,7 @@ final class Pipeline implements AutoCloseable {
     @Override
     public void close() {
         topics.close();
+        operator.close();
     }
 
     private void createTables(String place, List<Table> created) {
@@ -154,17 +166,16 @@ final class Pipeline implements AutoCloseable {
                 created.stream().map(table -> server.create(place, table)).collect(joining("\n")));
     }
 
-    private Operator.Creation sourceCreation(Route route) {
+    private Operator.Creation sourceCreation(Route route, List<String> settings) {
         String names = tables.stream()
                 .filter(table -> table.routes.stream().anyMatch(other -> other.format.equals(route.format)))
                 .map(Table::qualified)
                 .collect(joining(",", MARKERS + ",", ""));
         var arguments = new ArrayList<>(List.of("--from", server.url(Server.SOURCE), "--tables", names));
         arguments.addAll(format(route));
-        // By default, the first value that Debezium cannot convert stops the source, and no later one would be tried.
-        arguments.add("event.converting.failure.handling.mode=warn");
         // A repeated snapshot would send the markers before the other tables are complete.
         arguments.add("errors.max.retries=0");
+        arguments.addAll(settings);
         return new Operator.Creation(source(route), Server.SOURCE, arguments);
     }
 
@@ -178,14 +189,6 @@ final class Pipeline implements AutoCloseable {
 
     private static List<String> format(Route route) {
         return route == Route.JSON ? List.of() : List.of("--format", route.format);
-    }
-
-    private void awaitMarker() {
-        String label = "<" + name + ++marker + ">";
-        write(List.of("INSERT INTO " + MARKERS + " VALUES ('" + label + "');"));
-        for (Route route : routes) {
-            awaitUnlessStopped(route, source(route), () -> topics.endsWith(source(route) + "." + MARKERS, label));
-        }
     }
 
     private void awaitUnlessStopped(Route route, String connector, Callable<Boolean> done) {

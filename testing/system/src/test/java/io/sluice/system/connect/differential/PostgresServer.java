@@ -41,11 +41,6 @@ final class PostgresServer implements Server {
     }
 
     @Override
-    public boolean logsWholeRows() {
-        return false;
-    }
-
-    @Override
     public List<String> sql(String place, String script) {
         return postgres.sql(place, script);
     }

@@ -18,9 +18,6 @@ interface Server extends AutoCloseable {
     /** The types in the server's catalog that {@link #values} neither has nor omits with a reason. */
     List<String> typesWithoutValues();
 
-    /** Whether the log has all columns of an updated row, whatever the table's definition. */
-    boolean logsWholeRows();
-
     List<String> sql(String place, String script);
 
     String url(String place);
