@@ -6,17 +6,15 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.system.clients.Command;
 import io.sluice.system.connect.ConnectNode;
-import io.sluice.testing.OwnThread;
+import io.sluice.system.connect.LoadedCli;
 import io.sluice.testing.Patience;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -43,27 +41,21 @@ final class Operator implements AutoCloseable {
         this.server = server;
     }
 
-    /** Creates them all at once. Returns the output of the commands that were refused. */
+    /** Returns the output of the commands that were refused. */
     List<String> create(List<Creation> creations) {
-        var results = new LinkedHashMap<Creation, CompletableFuture<Command.Result>>();
+        var refusals = new ArrayList<String>();
         for (Creation creation : creations) {
             Command command = ConnectNode.command("connect", "create", "--bootstrap", node.bootstrap())
                     .with("--timeout", Long.toString(Patience.WITHIN.toSeconds()), creation.connector())
                     .with(creation.arguments().toArray(String[]::new));
-            results.put(
-                    creation,
-                    CompletableFuture.supplyAsync(() -> command.tryRun(Server.PASSWORD + "\n"), OwnThread::start));
-        }
-        var refusals = new ArrayList<String>();
-        results.forEach((creation, future) -> {
-            Command.Result result = future.join();
+            Command.Result result = LoadedCli.tryRun(command);
             if (result.exitCode() == 0 || result.errors().contains("was created, but has failed")) {
                 places.put(creation.connector(), creation.place());
                 result.errors().lines().forEach(lines(creation.connector())::add);
             } else {
                 result.errors().lines().forEach(refusals::add);
             }
-        });
+        }
         return refusals;
     }
 
@@ -136,9 +128,7 @@ final class Operator implements AutoCloseable {
     private boolean obey(String connector, String error) {
         Matcher command = COMMAND.matcher(error);
         if (command.find()) {
-            ConnectNode.command(command.group(1).split(" ", -1))
-                    .with("--bootstrap", node.bootstrap())
-                    .run("");
+            LoadedCli.run(ConnectNode.command(command.group(1).split(" ", -1)).with("--bootstrap", node.bootstrap()));
             return true;
         } else if (error.contains(RUN)) {
             server.sql(places.get(connector), error.substring(error.lastIndexOf(RUN) + RUN.length()));

@@ -173,6 +173,7 @@ final class Pipeline implements AutoCloseable {
                 .collect(joining(",", MARKERS + ",", ""));
         var arguments = new ArrayList<>(List.of("--from", server.url(Server.SOURCE), "--tables", names));
         arguments.addAll(format(route));
+        arguments.add("database.password=" + Server.PASSWORD);
         // A repeated snapshot would send the markers before the other tables are complete.
         arguments.add("errors.max.retries=0");
         arguments.addAll(settings);
@@ -183,6 +184,7 @@ final class Pipeline implements AutoCloseable {
         String names = String.join(",", byTopic(route).keySet());
         var arguments = new ArrayList<>(List.of("--to", server.url(route.target()), "--topics", names));
         arguments.addAll(format(route));
+        arguments.add("connection.password=" + Server.PASSWORD);
         arguments.addAll(server.sinkSettings(route.target()));
         return new Operator.Creation(sink(route), route.target(), arguments);
     }
