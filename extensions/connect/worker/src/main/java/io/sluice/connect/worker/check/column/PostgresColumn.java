@@ -96,9 +96,8 @@ record PostgresColumn(
         type.loss(settings).map(Finding::warning).ifPresent(findings::add);
         type.rareLoss(settings).map(Finding::note).ifPresent(findings::add);
         if (anyShape) {
-            findings.add(Finding.warning(
-                    "an array loses its elements if it has several dimensions, and begins at 1 in a copy;"
-                            + " use jsonb, or add CHECK (array_ndims(COLUMN) = 1 AND array_lower(COLUMN, 1) = 1)"));
+            findings.add(Finding.warning(type.lossOfShape(settings)
+                    + "; use jsonb, or add CHECK (array_ndims(COLUMN) = 1 AND array_lower(COLUMN, 1) = 1)"));
         }
         if (settings.readsChanges()) {
             lossInChanges(settings).map(Finding::warning).ifPresent(findings::add);

@@ -25,6 +25,9 @@ record PostgresType(String declared, String base, int modifier, boolean array, b
     /** Arrays of these are as good as their elements. */
     private static final Set<String> ELEMENTS = names("float4 float8 bytea date time timetz timestamp timestamptz");
 
+    /** Debezium parses the elements of these arrays, and takes an inner array for an element. */
+    private static final Set<String> TIMES = names("date time timetz timestamp timestamptz");
+
     /** Debezium does not know these, but it can pass their text on. */
     private static final Set<String> AS_TEXT = names("""
             name pg_lsn tsquery jsonpath tid xid xid8 cid pg_snapshot txid_snapshot aclitem cube seg lquery ltxtquery
@@ -84,6 +87,13 @@ record PostgresType(String declared, String base, int modifier, boolean array, b
                 Optional.of("a time part of 2^31 hours or more stops the source; if it can occur, store it as text");
             default -> Optional.empty();
         };
+    }
+
+    /** What becomes of an array that is not a plain list. */
+    String lossOfShape(SourceSettings settings) {
+        return TIMES.contains(base)
+                ? "an array begins at 1 in a copy, and one with several dimensions " + failure(settings)
+                : "an array loses its elements if it has several dimensions, and begins at 1 in a copy";
     }
 
     /** Whether a value can be large, and Debezium has no way to say that an update has left it alone. */
