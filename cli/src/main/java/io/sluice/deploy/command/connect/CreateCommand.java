@@ -236,8 +236,9 @@ final class CreateCommand implements Callable<Integer> {
         List<String> names = preset.tables().stream()
                 .map(table -> name + "." + table.replaceAll("[^\\w.-]", "_"))
                 .toList();
+        Map<String, String> limits = Map.of("max.message.bytes", Preset.CHANGE_BYTES_MAX);
         // Whatever the answer is: the worker may have been faster, and has the rights of another user.
-        names.forEach(topic -> client.status("POST", "/v1/topics", Map.of("name", topic)));
+        names.forEach(topic -> client.status("POST", "/v1/topics", Map.of("name", topic, "configs", limits)));
         return names;
     }
 

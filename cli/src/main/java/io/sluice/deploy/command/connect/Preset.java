@@ -30,7 +30,7 @@ record Preset(Map<String, String> settings, String passwordSetting, List<String>
     static final String FILES_SINK = "io.sluice.connectors.files.FilesSinkConnector";
 
     /** A larger change stops its source. One of this size still fits into the dead letters, with their headers. */
-    private static final String CHANGE_BYTES_MAX = Integer.toString(16 << 20);
+    static final String CHANGE_BYTES_MAX = Integer.toString(16 << 20);
 
     private static final int SLOT_LENGTH_MAX = 63;
     private static final Pattern SPECIAL = Pattern.compile("[\\p{ASCII}&&\\W]");
