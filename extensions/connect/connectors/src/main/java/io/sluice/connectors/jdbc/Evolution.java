@@ -16,8 +16,12 @@ import java.util.Set;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
 
-/** Follows the changes of a source's columns: it alters the table, waits for a user to do so, or warns. */
-record Evolution(Database database, Options options, Routes routes, Warnings warnings) {
+/**
+ * Follows the changes of a source's columns: it alters the table, waits for a user to do so, or warns.
+ *
+ * @param redelivers whether the records are dead letters, of which one that never fits must not hold up the others
+ */
+record Evolution(Database database, Options options, Routes routes, Warnings warnings, boolean redelivers) {
     /** Returns true if the table has changed, and false to go on as it is. Throws a {@link TableProblem} to wait. */
     boolean resolve(Table table, Change given, List<Misfit> misfits) throws SQLException {
         // A delete without a key needs all columns of its old row.
@@ -31,7 +35,7 @@ record Evolution(Database database, Options options, Routes routes, Warnings war
                 return true;
             } else if (misfit instanceof Misfit.MissingKey) {
                 requireKey(table, change);
-            } else if (misfit instanceof Misfit.OtherType other) {
+            } else if (misfit instanceof Misfit.OtherType other && !redelivers) {
                 new Diagnosis(database, options).explainType(table.name(), other.column(), change, other.reason());
             }
         }
@@ -136,7 +140,10 @@ record Evolution(Database database, Options options, Routes routes, Warnings war
     }
 
     private void requireKey(Table table, Change change) {
-        if (!options.waitsForColumns || change.key() == null) {
+        boolean waits = change.key() instanceof OldRow
+                ? !redelivers && options.waitsForValuesOf(change)
+                : options.waitsForColumns;
+        if (!waits || change.key() == null) {
             return;
         } else if (change.key() instanceof OldRow) {
             throw new TableProblem("The record " + Change.position(change.record()) + " for the table " + table.name()

@@ -226,7 +226,7 @@ public final class JdbcSinkTask extends RedeliveringTask {
             Object deadLetters = settings.originals().get("errors.deadletterqueue.topic.name");
             refused = new RefusedOffsets(
                     database, offsets.connector(), deadLetters instanceof String topic && !topic.isBlank());
-            var evolution = new Evolution(database, options, routes, warnings);
+            var evolution = new Evolution(database, options, routes, warnings, redelivers());
             tables = new Tables(evolution, new TopicIds(settings));
         }
     }

@@ -8,8 +8,11 @@ import io.sluice.connectors.SourceTable;
 import io.sluice.connectors.WrongSetting;
 import io.sluice.connectors.jdbc.Write.Action;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
+import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.header.Header;
+import org.apache.kafka.connect.sink.SinkRecord;
 
 /** How the sink writes. The defaults keep a copy; under the class name of Confluent's sink they are that sink's. */
 final class Options {
@@ -67,10 +70,15 @@ final class Options {
 
     /** A value from a table shows that the source's column is wider. Any other value may just be wrong. */
     boolean waitsForValuesOf(Change change) {
-        // Unlike the envelope, this header outlasts ExtractNewRecordState.
-        Header origin = change.record().headers().lastWithName("__debezium.context.connectorName");
-        return waitsForTypes
-                && (SourceTable.isRelational(change) || (origin != null && !"mongodb".equals(origin.value())));
+        return waitsForTypes && (SourceTable.isRelational(change) || isUnwrappedRow(change.record()));
+    }
+
+    /** This header outlasts ExtractNewRecordState. The event of an outbox has it too, but its key has no fields. */
+    private static boolean isUnwrappedRow(SinkRecord record) {
+        Header origin = record.headers().lastWithName("__debezium.context.connectorName");
+        return origin != null
+                && !"mongodb".equals(origin.value())
+                && (record.key() instanceof Map || record.key() instanceof Struct);
     }
 
     /** The other sinks count attempts, and this one measures their time. */

@@ -25,7 +25,7 @@ final class Writer {
     private final boolean redelivers;
     private SinkRecord unwritten;
 
-    /** A redelivery waits for nothing, because one record would keep all others from being delivered. */
+    /** A redelivery does not wait here, because one record would keep all others from being delivered. */
     Writer(Database database, Batch batch, Options options, boolean redelivers) {
         this.database = database;
         this.batch = batch;

@@ -32,6 +32,10 @@ public abstract class RedeliveringTask extends BatchSinkTask {
         return Set.of();
     }
 
+    protected final boolean redelivers() {
+        return context instanceof DetachedContext;
+    }
+
     /** No dead letter is left. */
     protected void forgetRefusals() {}
 

@@ -180,6 +180,22 @@ class TableTest {
         assertThat(write.values()).containsOnly("x");
     }
 
+    @Test
+    void anUnwrappedRowIsWaitedForButNotTheEventOfAnOutbox() {
+        List<Change> changes = List.of(change("{'id':1}", "{}"), change("1", "{}"));
+        changes.forEach(one -> one.record().headers().addString("__debezium.context.connectorName", "postgresql"));
+
+        assertThat(changes.stream().map(OptionsTest.options("")::waitsForValuesOf)).containsExactly(true, false);
+    }
+
+    @Test
+    void aRedeliveryDoesNotWaitForALetterThatNeverFits() throws Exception {
+        var evolution = new Evolution(null, OptionsTest.options(""), null, null, true);
+        List<Misfit> hopeless = List.of(new Misfit.MissingKey(), new Misfit.OtherType(table.columns().get(0), ""));
+
+        assertThat(evolution.resolve(table, envelope("postgresql", "u", null, "{}"), hopeless)).isFalse();
+    }
+
     private Write plan(Change change) {
         return table.plan(change, Action.UPSERT, misfits);
     }
