@@ -29,8 +29,6 @@ class MySqlSourceIT {
             CREATE DATABASE shop;
             CREATE TABLE shop.stock (item VARCHAR(20) PRIMARY KEY, price DECIMAL(6, 2));
             INSERT INTO shop.stock VALUES ('apples', 1.50), ('pears', 2.25);
-            CREATE TABLE shop.lots (id INT PRIMARY KEY, item VARCHAR(20),
-                FOREIGN KEY (item) REFERENCES shop.stock (item) ON DELETE CASCADE);
             CREATE USER debezium IDENTIFIED BY '%s';
             GRANT SELECT, RELOAD, SHOW DATABASES, REPLICATION SLAVE, REPLICATION CLIENT ON *.* TO debezium;
             """.formatted(PASSWORD);
@@ -51,7 +49,7 @@ class MySqlSourceIT {
                 var consumer = consumer(node)) {
             mysql.sql("mysql", SHOP);
             String url = "mysql://debezium@127.0.0.1:" + mysql.port() + "/shop";
-            ConnectNode.command("connect", "create", "shop", "--from", url, "--tables", "stock,lots")
+            ConnectNode.command("connect", "create", "shop", "--from", url, "--tables", "stock")
                     .with("--bootstrap", node.bootstrap())
                     .run(PASSWORD + "\n");
             consumer.assign(List.of(new TopicPartition("shop.shop.stock", 0)));
@@ -76,8 +74,6 @@ class MySqlSourceIT {
                             "pears d none",
                             "pears tombstone",
                             "plums c 0.75");
-            await().untilAsserted(() -> assertThat(node.get("/v1/connectors").body())
-                    .contains("a foreign key deletes or updates in shop.lots;", "\"faults\":0"));
             assertThat(node.get("/connect/connectors/shop").body() + node.workerLog())
                     .doesNotContain(PASSWORD);
         }

@@ -11,17 +11,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
+import java.util.Set;
 
 /** The catalog of MySQL. Debezium itself checks the binary log when its task starts. */
 record MySqlSource(DebeziumSettings settings, Connection connection) implements SourceDatabase {
     private static final String TABLES = """
-            SELECT table_schema, CONCAT(table_schema, '.', table_name), CONCAT_WS(',',
-                IF((table_schema, table_name) IN (SELECT table_schema, table_name
-                    FROM information_schema.statistics WHERE non_unique = 0), NULL, 'NO_KEY'),
-                IF((table_schema, table_name) IN (SELECT constraint_schema, table_name
-                    FROM information_schema.referential_constraints
-                    WHERE update_rule IN ('CASCADE', 'SET NULL') OR delete_rule IN ('CASCADE', 'SET NULL')),
-                    'CASCADES', NULL))
+            SELECT table_schema, CONCAT(table_schema, '.', table_name), (table_schema, table_name) IN
+                (SELECT table_schema, table_name FROM information_schema.statistics WHERE non_unique = 0)
             FROM information_schema.tables WHERE table_type = 'BASE TABLE' ORDER BY 2""";
 
     /** Debezium's names for TLS, and the driver's. The password must not travel less safely than the user has asked. */
@@ -53,7 +49,12 @@ record MySqlSource(DebeziumSettings settings, Connection connection) implements 
     @Override
     public Plan plan() throws SQLException {
         List<Table> tables = rows(connection, TABLES).stream()
-                .map(row -> new Table(row.get(0), row.get(1), row.get(1), null, Trait.parse(row.get(2))))
+                .map(row -> new Table(
+                        row.get(0),
+                        row.get(1),
+                        row.get(1),
+                        null,
+                        "1".equals(row.get(2)) ? Set.of() : Set.of(Trait.NO_KEY)))
                 .toList();
         return Plan.withoutPublication(settings, tables);
     }

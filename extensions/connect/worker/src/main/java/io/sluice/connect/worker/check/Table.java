@@ -26,8 +26,6 @@ record Table(String schema, String name, String quoted, String parent, Set<Trait
         DEFERRABLE_KEY,
         NO_IDENTITY,
         FULL_IDENTITY,
-        /** A foreign key of MySQL changes its rows. */
-        CASCADES,
         /** The publication sends no changes under its name. */
         UNPUBLISHED,
         /** The publication names it, and does not merely cover its parent, schema or database. */

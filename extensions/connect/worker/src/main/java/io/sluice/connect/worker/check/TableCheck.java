@@ -28,11 +28,6 @@ final class TableCheck {
                     .filter(sharing -> sharing.size() > 1)
                     .forEach(sharing -> findings.add(sharedTopic(settings, sharing)));
         }
-        List<Table> cascading = tables.stream().filter(table -> table.is(Trait.CASCADES)).toList();
-        if (settings.streams() && !cascading.isEmpty()) {
-            findings.add(Finding.note("the binary log can lack what a foreign key deletes or updates in "
-                    + Finding.names(cascading) + "; change those rows with statements of their own"));
-        }
         return findings;
     }
 
