@@ -31,11 +31,16 @@ public final class MirrorCommand {
             Optional<Mirror> mirror = new MirrorConnectors(client, name).find();
             boolean isDamaged = !state.damage().isEmpty();
             Map<String, Object> fields = ordered(
-                    "name", name,
-                    "from", mirror.map(Mirror::from).orElse(null),
-                    "kind", mirror.map(found -> found.kind().word()).orElse(null),
-                    "state", isDamaged && state.isRunning() ? "damaged" : state.word(),
-                    "error", isDamaged && state.error() == null ? state.damage().get(0) : state.error());
+                    "name",
+                    name,
+                    "from",
+                    mirror.map(Mirror::from).orElse(null),
+                    "kind",
+                    mirror.map(found -> found.kind().word()).orElse(null),
+                    "state",
+                    isDamaged && state.isRunning() ? "damaged" : state.word(),
+                    "error",
+                    isDamaged && state.error() == null ? state.damage().get(0) : state.error());
             json.add(fields);
             table.row(fields.values().toArray());
             fields.put("damage", state.damage());

@@ -117,7 +117,8 @@ public record Change(
         }
         var change = new Change(record, key, row, origin, update, List.of());
         // These rows are always whole, so what resembles a placeholder is data.
-        boolean whole = origin.equals("mongodb") || (operation.equals("r") && (origin.equals("postgresql") || origin.equals("mysql")));
+        boolean whole = origin.equals("mongodb")
+                || (operation.equals("r") && (origin.equals("postgresql") || origin.equals("mysql")));
         return whole ? change : change.withoutPlaceholders();
     }
 

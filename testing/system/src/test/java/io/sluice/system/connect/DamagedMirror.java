@@ -107,9 +107,7 @@ record DamagedMirror(String from, MirrorPeer source, ConnectNode node, MirrorPee
         }
         source.commit("slow", "d-cut", 5);
 
-        assertThat(String.join(
-                        "\n",
-                        LoadedCli.run(mirror("finish", "--quiet-for", "0", "--trust-names"))))
+        assertThat(String.join("\n", LoadedCli.run(mirror("finish", "--quiet-for", "0", "--trust-names"))))
                 .contains("slow has yet to pass 1 aborted record in d-cut-0.", "Copied without topic ids: d-old.")
                 .doesNotContain("reader has yet");
     }

@@ -159,7 +159,11 @@ class DocumentValuesIT {
         String name = "mongo-" + format;
         create(name, "--to=mongodb://127.0.0.1:" + mongo.port() + "/" + name, all, "collection=hard");
         for (String index : List.of("index-" + format, "stream-" + format)) {
-            create(index, "--to=elasticsearch://127.0.0.1:" + search.port() + "/" + index, all, "table.mismatch=refuse");
+            create(
+                    index,
+                    "--to=elasticsearch://127.0.0.1:" + search.port() + "/" + index,
+                    all,
+                    "table.mismatch=refuse");
         }
     }
 
@@ -209,8 +213,11 @@ class DocumentValuesIT {
         JsonNode all = OpenSearch.JSON.readTree(json.replaceAll("(?<=[:,\\[ ])-0\\.0(?=[,\\]}])", "\"-0\""));
         for (JsonNode document : all.findValues("_source")) {
             int id = document.get("id").asInt();
-            if (id >= 0 && rows.get(id).table().equals(KEPT) == document.path("updated").asBoolean()) {
-                script.append(insert("copies", sink, id, document.get(rows.get(id).type().name())));
+            if (id >= 0
+                    && rows.get(id).table().equals(KEPT)
+                            == document.path("updated").asBoolean()) {
+                script.append(insert(
+                        "copies", sink, id, document.get(rows.get(id).type().name())));
             }
         }
         for (JsonNode connector : sluice.node.get("/v1/connectors").json().get("connectors")) {
@@ -230,7 +237,9 @@ class DocumentValuesIT {
                     .get()
                     .offset();
             for (var letter : sluice.read(letters.topic(), (int) count)) {
-                byte[] reason = letter.headers().lastHeader("__connect.errors.exception.message").value();
+                byte[] reason = letter.headers()
+                        .lastHeader("__connect.errors.exception.message")
+                        .value();
                 JsonNode id = OpenSearch.JSON.readTree(letter.key()).get("id");
                 script.append(insert("refusals", sink, id, new String(reason, UTF_8)));
             }

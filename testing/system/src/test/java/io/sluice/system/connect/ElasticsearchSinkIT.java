@@ -84,7 +84,8 @@ class ElasticsearchSinkIT {
 
         awaitDocuments("newer", Map.of("1", 6, "2", 2));
         await().untilAsserted(() -> assertThat(sink.warnings()).doesNotContain("skips records"));
-        assertThat(search.call("GET", "/sluice_notes/_search?q=kind:warning", "").toString())
+        assertThat(search.call("GET", "/sluice_notes/_search?q=kind:warning", "")
+                        .toString())
                 .doesNotContain("skips records");
     }
 
@@ -117,7 +118,10 @@ class ElasticsearchSinkIT {
     @Test
     void anExternalTargetIsNotCreated() throws Exception {
         try (var sink = sink(
-                "outer", "outer", "external.resource.usage=datastream", "topic.to.external.resource.mapping=outer:own")) {
+                "outer",
+                "outer",
+                "external.resource.usage=datastream",
+                "topic.to.external.resource.mapping=outer:own")) {
             sluice.send("outer", "1", "{'n':1}");
             sink.awaitProblem("Create own");
 
@@ -125,7 +129,8 @@ class ElasticsearchSinkIT {
             search.call("PUT", "/_data_stream/own", "");
             sink.restart();
 
-            await().until(() -> search.call("GET", "/own/_count", "").path("count").asInt() == 1);
+            await().until(() ->
+                    search.call("GET", "/own/_count", "").path("count").asInt() == 1);
         }
     }
 

@@ -59,7 +59,9 @@ public final class LoadedCli {
         try {
             Path jar = SluiceProcess.launcher().getParent().resolveSibling("lib/sluice.jar");
             var loader = new URLClassLoader(new URL[] {jar.toUri().toURL()}, ClassLoader.getPlatformClassLoader());
-            loader.loadClass("io.sluice.deploy.logging.Logging").getMethod("off").invoke(null);
+            loader.loadClass("io.sluice.deploy.logging.Logging")
+                    .getMethod("off")
+                    .invoke(null);
             return loader;
         } catch (IOException | ReflectiveOperationException e) {
             throw new IllegalStateException(e);

@@ -115,15 +115,13 @@ final class Migration implements AutoCloseable {
         type(guide.command("security user set")).run("wonderland\n");
         await("compaction").until(() -> old.read("prices").size() < PRICES_A_ROUND);
         awaitCopy();
-        List<String> status =
-                LoadedCli.run(type(guide.command("mirror status").with("--quiet-for", "0")));
+        List<String> status = LoadedCli.run(type(guide.command("mirror status").with("--quiet-for", "0")));
         await("no lag, although aborted records follow the last copy")
                 .pollInterval(Duration.ofMillis(500))
                 .until(() -> LoadedCli.run(type(ConnectNode.command("connect", "list", "--json")))
                         .toString()
                         .matches(".*\"ageMs\" ?: ?0\\b.*"));
-        List<String> finish =
-                LoadedCli.run(type(guide.command("mirror finish").with("--quiet-for", "0")));
+        List<String> finish = LoadedCli.run(type(guide.command("mirror finish").with("--quiet-for", "0")));
 
         // Then
         assertThat(status)

@@ -104,9 +104,7 @@ class MovingConnectorsIT {
     }
 
     private static void mirror(OwnConnectors target, String... words) {
-        LoadedCli.run(ConnectNode.command("mirror")
-                .with(words)
-                .with("--bootstrap", target.node.bootstrap()));
+        LoadedCli.run(ConnectNode.command("mirror").with(words).with("--bootstrap", target.node.bootstrap()));
     }
 
     private static Map<String, String> source(Postgres postgres) {

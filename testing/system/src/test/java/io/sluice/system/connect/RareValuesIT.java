@@ -69,7 +69,8 @@ class RareValuesIT {
                 CREATE TABLE nan (id int PRIMARY KEY DEFERRABLE, price numeric(5, 2),
                     twice int GENERATED ALWAYS AS (2 * id) STORED);
                 ALTER TABLE nan REPLICA IDENTITY FULL""");
-        assertThat(createSource("nan", "avro")).contains("public.nan.price: NaN stops", "nan.id: a copy loses rows", "nan.twice: changes lack");
+        assertThat(createSource("nan", "avro"))
+                .contains("public.nan.price: NaN stops", "nan.id: a copy loses rows", "nan.twice: changes lack");
 
         postgres.sql("shop", "INSERT INTO nan VALUES (1, 'NaN')");
 
@@ -79,7 +80,9 @@ class RareValuesIT {
     @Test
     void aFieldThatMongoDbHasRemovedBecomesNullAlsoAfterARestart() {
         // Given
-        postgres.sql("copy", "CREATE TABLE docs (_id int PRIMARY KEY, gone int, firm int NOT NULL DEFAULT 0, own int DEFAULT 9)");
+        postgres.sql(
+                "copy",
+                "CREATE TABLE docs (_id int PRIMARY KEY, gone int, firm int NOT NULL DEFAULT 0, own int DEFAULT 9)");
         String envelope = "{'op':'u','source':{'connector':'mongodb','db':'a','collection':'docs'},'after':%s}";
         sluice.createTopics("docs");
         sluice.send("docs", "{'_id':1}", envelope.formatted("{'_id':1,'Gone':2,'firm':3}"));

@@ -160,14 +160,16 @@ abstract class RefusalCases {
                 END $$;
                 CREATE TRIGGER hold BEFORE INSERT ON hasty FOR EACH ROW EXECUTE FUNCTION hold();""");
         call("POST", "hasty/refused/redelivery");
-        sluice.awaiting().until(() -> !sql("SELECT 1 FROM pg_stat_activity WHERE wait_event = 'PgSleep'").isEmpty());
+        sluice.awaiting().until(() -> !sql("SELECT 1 FROM pg_stat_activity WHERE wait_event = 'PgSleep'")
+                .isEmpty());
 
         // When
         call("PUT", "hasty/resume");
 
         // Then
         sluice.awaiting().until(() -> node.workerLog().contains("hasty starts after the end of its redelivery"));
-        assertThat(call("GET", "hasty/refused/redelivery").path("state").asText()).isEqualTo("RUNNING");
+        assertThat(call("GET", "hasty/refused/redelivery").path("state").asText())
+                .isEqualTo("RUNNING");
         assertThat(call("GET", "hasty/tasks")).isEmpty();
         sql("SELECT nextval('released')");
         awaitRows("hasty", "2");

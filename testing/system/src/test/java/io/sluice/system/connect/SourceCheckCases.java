@@ -48,7 +48,13 @@ abstract class SourceCheckCases {
 
         assertThat(refused(settings("table.include.list", "public.(deferred|PARTED|fine)")))
                 .contains("2 error", "public.deferred has a deferrable", "ALTER TABLE public.leaf REPLICA IDENTITY");
-        assertThat(refused(settings("table.include.list", "public.f.*", "publication.autocreate.mode", "all_tables", "snapshot.mode", "no_data")))
+        assertThat(refused(settings(
+                        "table.include.list",
+                        "public.f.*",
+                        "publication.autocreate.mode",
+                        "all_tables",
+                        "snapshot.mode",
+                        "no_data")))
                 .contains("would refuse to update or delete rows of public.deferred, public.leaf");
         assertThat(sql(PUBLISHED)).isEmpty();
     }
@@ -132,11 +138,14 @@ abstract class SourceCheckCases {
 
     @Test
     void aChangeThatTheBrokerRefusesFailsTheTaskBeforeItsTransactionTimesOut() {
-        database("large", "CREATE TABLE t (id int PRIMARY KEY, v text); INSERT INTO t VALUES (1, repeat('x', 2000000))");
+        database(
+                "large", "CREATE TABLE t (id int PRIMARY KEY, v text); INSERT INTO t VALUES (1, repeat('x', 2000000))");
 
-        sluice.node.create(name, settings(
-                "producer.override.max.request.size", "4000000",
-                "producer.override.transaction.timeout.ms", "600000"));
+        sluice.node.create(
+                name,
+                settings(
+                        "producer.override.max.request.size", "4000000",
+                        "producer.override.transaction.timeout.ms", "600000"));
 
         await().untilAsserted(() -> assertThat(overview().path("error").asText())
                 .contains("A change for large.public.t is too large", "max.message.bytes"));

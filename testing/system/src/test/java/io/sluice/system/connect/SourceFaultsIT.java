@@ -36,19 +36,22 @@ class SourceFaultsIT {
         sql("ALTER USER postgres PASSWORD '" + OwnConnectors.PASSWORD + "'");
         sql("CREATE TABLE stock (item text PRIMARY KEY); INSERT INTO stock VALUES ('first')");
         sql("CREATE PUBLICATION dbz_publication FOR ALL TABLES");
-        ConnectNode.command("connect", "install", "postgres", "--data", data.toString()).run("");
+        ConnectNode.command("connect", "install", "postgres", "--data", data.toString())
+                .run("");
         node = ConnectNode.start(data, Map.of("sluice.connect.slot.warn.bytes", "30000000"));
-        node.create("shop", Map.of(
-                "connector.class", "io.debezium.connector.postgresql.PostgresConnector",
-                "database.hostname", "127.0.0.1",
-                "database.port", postgres.port(),
-                "database.user", "postgres",
-                "database.password", OwnConnectors.PASSWORD,
-                "database.dbname", "postgres",
-                "plugin.name", "pgoutput",
-                "topic.prefix", "shop",
-                "message.prefix.exclude.list", "filler",
-                "sluice.check.interval.ms", "500"));
+        node.create(
+                "shop",
+                Map.of(
+                        "connector.class", "io.debezium.connector.postgresql.PostgresConnector",
+                        "database.hostname", "127.0.0.1",
+                        "database.port", postgres.port(),
+                        "database.user", "postgres",
+                        "database.password", OwnConnectors.PASSWORD,
+                        "database.dbname", "postgres",
+                        "plugin.name", "pgoutput",
+                        "topic.prefix", "shop",
+                        "message.prefix.exclude.list", "filler",
+                        "sluice.check.interval.ms", "500"));
         awaitHealthy();
     }
 
@@ -102,7 +105,8 @@ class SourceFaultsIT {
         sql("CREATE TABLE keyless (id int)");
 
         awaitOverview("/warnings/0", "public.keyless has no primary key, so PostgreSQL refuses");
-        await().untilAsserted(() -> assertThat(node.metric("sluice_connector_faults")).isEqualTo(1));
+        await().untilAsserted(
+                        () -> assertThat(node.metric("sluice_connector_faults")).isEqualTo(1));
         sql("DROP TABLE keyless");
         awaitHealthy();
     }
@@ -113,7 +117,8 @@ class SourceFaultsIT {
         awaitOverview("/error", "A change for shop.public.large is too large");
 
         node.sluice("topics", "configure", "shop.public.large", "max.message.bytes=4000000");
-        node.send("PATCH", SOURCE + "/config", Map.of("producer.override.max.request.size", "4000000")).ok();
+        node.send("PATCH", SOURCE + "/config", Map.of("producer.override.max.request.size", "4000000"))
+                .ok();
 
         awaitHealthy();
     }
@@ -129,7 +134,8 @@ class SourceFaultsIT {
 
     private void loseSlot() {
         sql("ALTER SYSTEM SET max_slot_wal_keep_size = 0; SELECT pg_reload_conf()");
-        await().until(() -> sql(FILL_LOG + "CHECKPOINT; SELECT wal_status FROM pg_replication_slots").contains("lost"));
+        await().until(() -> sql(FILL_LOG + "CHECKPOINT; SELECT wal_status FROM pg_replication_slots")
+                .contains("lost"));
         sql("ALTER SYSTEM RESET max_slot_wal_keep_size; SELECT pg_reload_conf()");
     }
 
@@ -152,7 +158,8 @@ class SourceFaultsIT {
     private void awaitHealthy() {
         String item = "item-" + ++rows;
         sql("INSERT INTO stock VALUES ('" + item + "')");
-        await().untilAsserted(() -> assertThat(node.get("/v1/topics/shop.public.stock/partitions/0/records?offset=0").body())
+        await().untilAsserted(() -> assertThat(node.get("/v1/topics/shop.public.stock/partitions/0/records?offset=0")
+                        .body())
                 .contains(item));
         awaitOverview("/faults", "0");
     }

@@ -127,16 +127,26 @@ abstract class TableChangeCases extends JdbcSinkCases {
         URI url = URI.create(url("shop"));
         String type = isMySql() ? "MySqlConnector" : "PostgresConnector";
         var settings = Map.of(
-                "name", "split",
-                "connector.class", type,
-                "database.hostname", url.getHost(),
-                "database.port", Integer.toString(url.getPort()),
-                "database.user", url.getUserInfo(),
-                "database.password", OwnConnectors.PASSWORD,
-                "database.dbname", "shop",
-                "plugin.name", "pgoutput",
-                "publication.name", "few",
-                "table.include.list", schema() + ".split");
+                "name",
+                "split",
+                "connector.class",
+                type,
+                "database.hostname",
+                url.getHost(),
+                "database.port",
+                Integer.toString(url.getPort()),
+                "database.user",
+                url.getUserInfo(),
+                "database.password",
+                OwnConnectors.PASSWORD,
+                "database.dbname",
+                "shop",
+                "plugin.name",
+                "pgoutput",
+                "publication.name",
+                "few",
+                "table.include.list",
+                schema() + ".split");
 
         String warnings = sluice.node
                 .send("PUT", "/connect/connector-plugins/" + type + "/config/validate", settings)

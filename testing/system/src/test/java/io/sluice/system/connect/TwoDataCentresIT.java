@@ -114,9 +114,9 @@ class TwoDataCentresIT {
         }
         westNode.awaitTasks("large.records", "FAILED");
         // The task runs for a moment whenever the node restarts it.
-        await().untilAsserted(
-                        () -> assertThat(LoadedCli.tryRun(mirror("status", "large")).lines())
-                                .anyMatch(line -> line.matches(".*failed: .*larger than.*")));
+        await().untilAsserted(() -> assertThat(
+                        LoadedCli.tryRun(mirror("status", "large")).lines())
+                .anyMatch(line -> line.matches(".*failed: .*larger than.*")));
 
         // When
         LoadedCli.run(create.with("producer.override.compression.type=gzip"));
@@ -242,7 +242,8 @@ class TwoDataCentresIT {
     }
 
     private void assertStatusShowsTheAge() {
-        assertThat(LoadedCli.run(guide.command("mirror status"))).anyMatch(line -> line.matches("east.orders +1 +none"));
+        assertThat(LoadedCli.run(guide.command("mirror status")))
+                .anyMatch(line -> line.matches("east.orders +1 +none"));
         // A task is unassigned for a moment whenever Connect restarts it.
         await().untilAsserted(() -> assertThat(LoadedCli.run(guide.command("mirror list")))
                 .anyMatch(line -> line.matches("east +" + eastNode.bootstrap() + " +prefix +running +-")));

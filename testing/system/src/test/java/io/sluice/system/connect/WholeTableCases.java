@@ -16,7 +16,10 @@ abstract class WholeTableCases extends TableChangeCases {
     @AfterEach
     void deleteSource() {
         if (source != null) {
-            await().until(() -> sluice.node.send("DELETE", "/connect/connectors/" + source, null).status() == 204);
+            await().until(() -> sluice.node
+                            .send("DELETE", "/connect/connectors/" + source, null)
+                            .status()
+                    == 204);
             source = null;
         }
     }
@@ -77,7 +80,9 @@ abstract class WholeTableCases extends TableChangeCases {
         runStatement("parts has no partition");
         for (String column : new String[] {"price", "day"}) {
             assertThat(awaitProblem("parts." + column + " cannot read")).doesNotContain("free", "soon");
-            sql("copy", "ALTER TABLE parts " + (isMySql() ? "MODIFY " + column : "ALTER " + column + " TYPE") + " text");
+            sql(
+                    "copy",
+                    "ALTER TABLE parts " + (isMySql() ? "MODIFY " + column : "ALTER " + column + " TYPE") + " text");
             restart("parts");
         }
         expect("SELECT id FROM parts ORDER BY id", "1", "3");

@@ -85,7 +85,9 @@ class BackupIT {
     }
 
     private SluiceProcess start() throws IOException {
-        SluiceProcess node = SluiceProcess.in(folder.resolve("data")).javaOptions(JvmOptions.SLUICE).start();
+        SluiceProcess node = SluiceProcess.in(folder.resolve("data"))
+                .javaOptions(JvmOptions.SLUICE)
+                .start();
         bootstrap = node.bootstrap();
         return node;
     }

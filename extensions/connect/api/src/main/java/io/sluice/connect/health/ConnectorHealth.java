@@ -66,7 +66,9 @@ public final class ConnectorHealth {
      * </pre>
      */
     public CompletionStage<ArrayNode> ofWorker() {
-        return ask("/sluice/sources").thenCombine(ask("/sluice/task-warnings"), ArrayNode::addAll).thenApply(reports -> reports.addAll(mirrors.get()));
+        return ask("/sluice/sources")
+                .thenCombine(ask("/sluice/task-warnings"), ArrayNode::addAll)
+                .thenApply(reports -> reports.addAll(mirrors.get()));
     }
 
     /** Updates the metrics if that is due. Does not block. */
@@ -95,8 +97,9 @@ public final class ConnectorHealth {
         counted.forEach((connector, all) -> {
             for (Refusals one : all) {
                 Tags tags = Tags.of("connector", connector, "topic", one.topic());
-                one.kinds().forEach((kind, count) ->
-                        records.put(tags.and("table", kind.table(), "reason", kind.reason()), count));
+                one.kinds()
+                        .forEach((kind, count) ->
+                                records.put(tags.and("table", kind.table(), "reason", kind.reason()), count));
             }
         });
         refused.set(records);

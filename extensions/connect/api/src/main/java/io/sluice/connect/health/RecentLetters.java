@@ -40,8 +40,7 @@ final class RecentLetters {
         while (!letters.isEmpty() && letters.peek().offset() < first) {
             byOrigin.compute(
                     letters.remove().origin(),
-                    (origin, all) ->
-                            all.records() == 1 ? null : new Count(all.records() - 1, all.lastReason()));
+                    (origin, all) -> all.records() == 1 ? null : new Count(all.records() - 1, all.lastReason()));
         }
         next = Math.max(next, first);
         return next;

@@ -25,11 +25,27 @@ public record RefusalKind(String table, String reason) {
             "unique", List.of("duplicate key", "duplicate entry", "unique column", "exclusion constraint"),
             "not_null", List.of("not-null constraint", "cannot be null", "not allow null", "have a default value"),
             "check", List.of("check constraint", "failed validation"),
-            "too_large", List.of("too long", "out of range", "overflow", "larger than", "deeper than", "immense term", "34 digits"),
+            "too_large",
+                    List.of(
+                            "too long",
+                            "out of range",
+                            "overflow",
+                            "larger than",
+                            "deeper than",
+                            "immense term",
+                            "34 digits"),
             "unknown_column", List.of("has no column", "dynamic introduction"),
             "missing_value", List.of("did not send", "has lost the elements"),
             "key", List.of("its key", "no key", "needs a key", "key of a delete", "primary key"),
-            "invalid_value", List.of("invalid", "incorrect", "malformed", "not valid", "failed to parse", "\" needs ", "not an object"));
+            "invalid_value",
+                    List.of(
+                            "invalid",
+                            "incorrect",
+                            "malformed",
+                            "not valid",
+                            "failed to parse",
+                            "\" needs ",
+                            "not an object"));
 
     /** @param stage where Connect has met the error, such as {@code VALUE_CONVERTER} */
     static RefusalKind of(String stage, String message) {

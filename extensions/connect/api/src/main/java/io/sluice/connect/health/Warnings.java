@@ -14,6 +14,7 @@ public final class Warnings {
 
     /** Those about what is wrong now. The others are notes, which can last as long as a table's columns. */
     public static Stream<String> faults(JsonNode report) {
-        return all(report).limit(report.path("warnings").size() - report.path("notes").asLong());
+        return all(report)
+                .limit(report.path("warnings").size() - report.path("notes").asLong());
     }
 }

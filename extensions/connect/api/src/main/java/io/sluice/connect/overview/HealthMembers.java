@@ -56,7 +56,8 @@ final class HealthMembers {
                 .forEach(slot -> entry.putObject("slot")
                         .put("retainedBytes", slot.retainedBytes())
                         .put("state", slot.state()));
-        List<String> faults = reports.stream().flatMap(Warnings::faults).distinct().toList();
+        List<String> faults =
+                reports.stream().flatMap(Warnings::faults).distinct().toList();
         List<String> all = Stream.concat(faults.stream(), reports.stream().flatMap(Warnings::all))
                 .distinct()
                 .toList();

@@ -27,7 +27,8 @@ class RecentLettersTest {
 
         letters.moveTo(1, 4);
 
-        assertThat(Refusals.merged(letters.of("copy").stream())).containsExactly(new Refusals("b", "last line", Map.of(RefusalKind.UNKNOWN, 2L)));
+        assertThat(Refusals.merged(letters.of("copy").stream()))
+                .containsExactly(new Refusals("b", "last line", Map.of(RefusalKind.UNKNOWN, 2L)));
     }
 
     @Test
@@ -60,7 +61,8 @@ class RecentLettersTest {
     void aTopicForManyTablesHasFewKinds() {
         letters.moveTo(0, 100);
 
-        LongStream.range(0, 100).forEach(n -> add(n, "copy", "a", "The record a was refused: table t" + n + ": too long"));
+        LongStream.range(0, 100)
+                .forEach(n -> add(n, "copy", "a", "The record a was refused: table t" + n + ": too long"));
 
         Refusals all = Refusals.merged(letters.of("copy").stream()).get(0);
         assertThat(all.kinds()).hasSize(Refusals.KINDS_MAX + 1).containsEntry(new RefusalKind("", "too_large"), 90L);

@@ -22,13 +22,17 @@ class HealthMembersTest {
         JsonNode ofOlderBuild = Json.MAPPER.createObjectNode();
         ObjectNode entry = Json.MAPPER.createObjectNode().put("name", "a");
         new HealthMembers(List.of(node, node, ofOlderBuild), 100, showsErrors)
-                .addTo(entry, List.of(new Refusals("stock", "pears", Map.of(new RefusalKind("", "check"), 2L))), mayRead);
+                .addTo(
+                        entry,
+                        List.of(new Refusals("stock", "pears", Map.of(new RefusalKind("", "check"), 2L))),
+                        mayRead);
         return entry;
     }
 
     @Test
     void theFaultsOfAllReportsComeBeforeTheNotes() throws IOException {
-        JsonNode entry = entry("'warnings': ['harm', 'note'], 'notes': 1}, {'connector': 'a', 'warnings': ['gap']", true, true);
+        JsonNode entry =
+                entry("'warnings': ['harm', 'note'], 'notes': 1}, {'connector': 'a', 'warnings': ['gap']", true, true);
 
         assertThat(entry.path("faults").asInt()).isEqualTo(2);
         assertThat(entry.path("warnings")).extracting(JsonNode::asText).containsExactly("harm", "gap", "note");

@@ -34,7 +34,8 @@ public record Note(Map<String, ?> fields) {
     }
 
     static Note ofColumns(String connector, SourceTable source, String target, Set<?> columns) {
-        var fields = new HashMap<String, Object>(ofSource(connector, source, COLUMNS_OF + target).fields());
+        var fields = new HashMap<String, Object>(
+                ofSource(connector, source, COLUMNS_OF + target).fields());
         fields.put("kind", "columns");
         fields.put("columns", columns.stream().map(Object::toString).sorted().toList());
         return new Note(fields);

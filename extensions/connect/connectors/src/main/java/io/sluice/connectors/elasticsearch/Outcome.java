@@ -73,7 +73,8 @@ record Outcome(Kind kind, String reason) {
     /** For a reason that is about a column. More users may see a task's state than its records. */
     static String withoutValue(String reason) {
         return reason.replaceFirst(
-                "(?s) in document with id .*", ": the value is out of range or of another type, or the name is reserved");
+                "(?s) in document with id .*",
+                ": the value is out of range or of another type, or the name is reserved");
     }
 
     static boolean isRetriable(int status) {

@@ -154,8 +154,10 @@ final class Server {
         Answer answer = call("POST", path(index) + "/_mget", Json.write(Map.of("ids", List.of(id))));
         Map<?, ?> found = answer.body().get("docs") instanceof List<?> all ? (Map<?, ?>) all.get(0) : answer.body();
         if (found.get("error") instanceof Map<?, ?> error
-                && !String.valueOf(error.get("type")).matches("(index_not_found|illegal_argument|security)_exception")) {
-            throw new TableProblem("The sink waits until it can read the index " + index + ": " + Outcome.reason(error));
+                && !String.valueOf(error.get("type"))
+                        .matches("(index_not_found|illegal_argument|security)_exception")) {
+            throw new TableProblem(
+                    "The sink waits until it can read the index " + index + ": " + Outcome.reason(error));
         }
         return found.get("_source") instanceof Map<?, ?> source ? source : Map.of();
     }

@@ -74,7 +74,8 @@ final class Capacity {
     /** For a field that {@link Conversion} has refused. Times, shapes and inner arrays are refused for their values. */
     boolean isOtherKind(Object field) {
         if (column.array() && field instanceof List<?> items) {
-            return items.stream().anyMatch(item -> item != null && !item.toString().startsWith("[") && isOtherKind(item));
+            return items.stream()
+                    .anyMatch(item -> item != null && !item.toString().startsWith("[") && isOtherKind(item));
         }
         return switch (column.kind()) {
             case INTEGER, DECIMAL, FLOAT, BINARY, BITS -> true;

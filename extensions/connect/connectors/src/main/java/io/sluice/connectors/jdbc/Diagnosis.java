@@ -13,10 +13,12 @@ import org.apache.kafka.connect.data.Schema;
 /** Finds out whether a refused write shows a problem of its whole table, and then throws a {@link TableProblem}. */
 record Diagnosis(Database database, Options options) {
     /** These have the type of their column, but lie outside the range that one of the databases gives it. */
-    private static final Pattern EXTREME = Pattern.compile("(?i)NaN|-?infinity|after the year.*|\\d{4,}-\\d\\d-\\d\\d.*|-?\\d{4,}:.*|P-?\\d+Y.*");
+    private static final Pattern EXTREME =
+            Pattern.compile("(?i)NaN|-?infinity|after the year.*|\\d{4,}-\\d\\d-\\d\\d.*|-?\\d{4,}:.*|P-?\\d+Y.*");
 
     /** Debezium garbles the values of these types, so the source's own type cannot read them either. */
-    private static final Set<String> GARBLED = Set.of("box[]", "int2vector", "oidvector", "int2vector[]", "oidvector[]");
+    private static final Set<String> GARBLED =
+            Set.of("box[]", "int2vector", "oidvector", "int2vector[]", "oidvector[]");
 
     void explain(Write write, SQLException error) throws SQLException {
         if (SqlErrors.isNullViolation(error)) {
@@ -118,7 +120,8 @@ record Diagnosis(Database database, Options options) {
             return items.stream().anyMatch(item -> item != null && isExtreme(column, item));
         }
         return switch (column.kind()) {
-            case DECIMAL, FLOAT, DATE, TIMESTAMP, INTERVAL -> EXTREME.matcher(value.toString()).matches();
+            case DECIMAL, FLOAT, DATE, TIMESTAMP, INTERVAL ->
+                EXTREME.matcher(value.toString()).matches();
             default -> column.type().startsWith("enum(") && value.equals("");
         };
     }

@@ -28,8 +28,9 @@ final class RefusedOffsets {
     RefusedOffsets(Database database, String connector, boolean hasDeadLetters) throws SQLException {
         this.database = database;
         this.connector = connector;
-        String definition = "connector %1$s, topic %1$s, topic_partition integer, record_offset bigint, PRIMARY KEY (%2$s)"
-                .formatted(TableDefinition.keyText(database.dialect()), String.join(", ", COLUMNS));
+        String definition =
+                "connector %1$s, topic %1$s, topic_partition integer, record_offset bigint, PRIMARY KEY (%2$s)"
+                        .formatted(TableDefinition.keyText(database.dialect()), String.join(", ", COLUMNS));
         available = hasDeadLetters && database.provide("sluice_refused", definition, true);
     }
 
@@ -39,15 +40,21 @@ final class RefusedOffsets {
             update(
                     "INSERT INTO sluice_refused (" + String.join(", ", COLUMNS) + ") VALUES (?, ?, ?, ?)"
                             + database.dialect().onConflict(COLUMNS, List.of()),
-                    records.stream().map(one -> List.of(
-                            connector, one.originalTopic(), one.originalKafkaPartition(), one.originalKafkaOffset())));
+                    records.stream()
+                            .map(one -> List.of(
+                                    connector,
+                                    one.originalTopic(),
+                                    one.originalKafkaPartition(),
+                                    one.originalKafkaOffset())));
         }
     }
 
     /** Forgets what the sink is going to read again, and commits. */
     void rewind(Collection<TopicPartition> partitions, Map<TopicPartition, Long> positions) throws SQLException {
-        update("DELETE" + FROM, partitions.stream()
-                .map(one -> List.of(connector, one.topic(), one.partition(), positions.getOrDefault(one, 0L))));
+        update(
+                "DELETE" + FROM,
+                partitions.stream()
+                        .map(one -> List.of(connector, one.topic(), one.partition(), positions.getOrDefault(one, 0L))));
         database.connection().commit();
     }
 

@@ -56,7 +56,8 @@ final class SqlErrors {
     }
 
     static boolean isUnreadableValue(SQLException e) {
-        return hasState(unwrap(e), UNREADABLE_STATES) || UNREADABLE_CODES.contains(unwrap(e).getErrorCode());
+        return hasState(unwrap(e), UNREADABLE_STATES)
+                || UNREADABLE_CODES.contains(unwrap(e).getErrorCode());
     }
 
     /** PostgreSQL gives this error the state of a CHECK, and translates its message. */
@@ -136,7 +137,9 @@ final class SqlErrors {
         SQLException error = unwrap(e);
         try {
             Object fields = error.getClass().getMethod("getServerErrorMessage").invoke(error);
-            return fields == null ? null : (String) fields.getClass().getMethod(getter).invoke(fields);
+            return fields == null
+                    ? null
+                    : (String) fields.getClass().getMethod(getter).invoke(fields);
         } catch (ReflectiveOperationException otherDriver) {
             return null;
         }

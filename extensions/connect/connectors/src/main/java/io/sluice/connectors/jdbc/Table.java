@@ -178,7 +178,8 @@ final class Table {
         String table = name.quoted(dialect);
         String start = action == Action.DELETE
                 ? "DELETE FROM " + table
-                : "UPDATE " + table + " SET " + assignments(assigned.stream().map(this::quoted).toList(), ", ");
+                : "UPDATE " + table + " SET "
+                        + assignments(assigned.stream().map(this::quoted).toList(), ", ");
         return start + dialect.whereOne(table, match.sql());
     }
 

@@ -227,7 +227,10 @@ public final class MongoSinkTask extends DocumentSinkTask {
     /** An ordered bulk write ends at its first error, or before a TRUNCATE. Returns how many writes are settled. */
     private int writeUntilRefused(String collection, List<Write> writes, Batch batch) {
         try {
-            var models = writes.stream().map(Write::model).takeWhile(Objects::nonNull).toList();
+            var models = writes.stream()
+                    .map(Write::model)
+                    .takeWhile(Objects::nonNull)
+                    .toList();
             documents(collection).bulkWrite(models);
             return models.size();
         } catch (MongoBulkWriteException e) {
@@ -258,7 +261,8 @@ public final class MongoSinkTask extends DocumentSinkTask {
             } else if (OTHER_TYPE.matcher(reason).find()) {
                 // The rule quotes values, and more users may see a task's state than its records.
                 List<String> fields = rule.getArray("propertiesNotSatisfied", new BsonArray()).stream()
-                        .map(field -> field.asDocument().getString("propertyName").getValue())
+                        .map(field ->
+                                field.asDocument().getString("propertyName").getValue())
                         .toList();
                 waitForColumn(target, Change.of(record), "its validator demands another bsonType in " + fields);
             }

@@ -88,7 +88,8 @@ class ConfluentSettingsTest {
         SinkRecord record = record("1", "{}").newRecord("shop", 0, null, 1, null, Map.of("@timestamp", 5), 0L);
 
         assertThat(lines(stream, record)).contains("'@timestamp':'1970-01-01T00:00:00Z'");
-        assertThat(lines(stream + " data.stream.timestamp.field=@timestamp", record)).contains("'@timestamp':5");
+        assertThat(lines(stream + " data.stream.timestamp.field=@timestamp", record))
+                .contains("'@timestamp':5");
     }
 
     @Test

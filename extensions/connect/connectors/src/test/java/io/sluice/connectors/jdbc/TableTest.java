@@ -175,7 +175,8 @@ class TableTest {
     void anExcludedFieldIsNoPartOfTheOldRow() {
         Change delete = change(null, "{'op':'d','source':{'connector':'mysql'},'before':{'a':'x','secret':'y'}}");
 
-        Write write = plan(OptionsTest.options("field.exclude.list=secret").projection.apply(delete));
+        Write write =
+                plan(OptionsTest.options("field.exclude.list=secret").projection.apply(delete));
 
         assertThat(write.values()).containsOnly("x");
     }
@@ -185,15 +186,18 @@ class TableTest {
         List<Change> changes = List.of(change("{'id':1}", "{}"), change("1", "{}"));
         changes.forEach(one -> one.record().headers().addString("__debezium.context.connectorName", "postgresql"));
 
-        assertThat(changes.stream().map(OptionsTest.options("")::waitsForValuesOf)).containsExactly(true, false);
+        assertThat(changes.stream().map(OptionsTest.options("")::waitsForValuesOf))
+                .containsExactly(true, false);
     }
 
     @Test
     void aRedeliveryDoesNotWaitForALetterThatNeverFits() throws Exception {
         var evolution = new Evolution(null, OptionsTest.options(""), null, null, true);
-        List<Misfit> hopeless = List.of(new Misfit.MissingKey(), new Misfit.OtherType(table.columns().get(0), ""));
+        List<Misfit> hopeless = List.of(
+                new Misfit.MissingKey(), new Misfit.OtherType(table.columns().get(0), ""));
 
-        assertThat(evolution.resolve(table, envelope("postgresql", "u", null, "{}"), hopeless)).isFalse();
+        assertThat(evolution.resolve(table, envelope("postgresql", "u", null, "{}"), hopeless))
+                .isFalse();
     }
 
     private Write plan(Change change) {

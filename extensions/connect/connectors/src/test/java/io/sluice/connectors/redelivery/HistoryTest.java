@@ -96,7 +96,8 @@ class HistoryTest {
     @Test
     void anotherRecordAtItsOffsetDoesNotVouchForALetter() {
         Letter letter = new Letter(0, record(0, 0, "1:*"), Letter.BY_TASK);
-        History history = new History(List.of(letter), HistoryTest::effect, id -> unwritten, Map.of(FIRST, position), spareBytes);
+        History history =
+                new History(List.of(letter), HistoryTest::effect, id -> unwritten, Map.of(FIRST, position), spareBytes);
 
         history.add(record(0, 0, "2:*"));
 
@@ -116,7 +117,8 @@ class HistoryTest {
                 topic.add(record);
             }
         }
-        var history = new History(letters, HistoryTest::effect, id -> unwritten, Map.of(FIRST, position, SECOND, position), spareBytes);
+        var history = new History(
+                letters, HistoryTest::effect, id -> unwritten, Map.of(FIRST, position, SECOND, position), spareBytes);
         topic.forEach(history::add);
         history.end();
         return letters.stream()

@@ -36,7 +36,8 @@ record Connectors(NodeConnect connect, Map<String, String> refusals) {
         }
         ObjectNode body = Json.MAPPER.createObjectNode().put("name", name);
         create.settings().forEach(body.putObject("config")::put);
-        List<String> found = warningsOf(body.withObjectProperty("config").deepCopy().put("name", name));
+        List<String> found =
+                warningsOf(body.withObjectProperty("config").deepCopy().put("name", name));
         JsonNode created = connect.call("POST", CONNECTORS, body);
         found.forEach(warnings);
         String direction = created.path("type").asText();

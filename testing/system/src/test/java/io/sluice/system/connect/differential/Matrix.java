@@ -60,7 +60,9 @@ final class Matrix {
         Path file = Path.of("target", "matrix-" + server.getClass().getSimpleName() + ".txt");
         System.out.printf(
                 "%s: %d types, %s%n",
-                Files.write(file, lines).toAbsolutePath(), server.values().types().size(), comparison.counts());
+                Files.write(file, lines).toAbsolutePath(),
+                server.values().types().size(),
+                comparison.counts());
         return comparison.failures();
     }
 

@@ -119,7 +119,8 @@ final class Pipeline implements AutoCloseable {
         var source = new Contents(server, Server.SOURCE, compared);
         operator.readWarnings();
         running().forEach(route -> {
-            List<Table> copied = tables(route).stream().filter(compared::contains).toList();
+            List<Table> copied =
+                    tables(route).stream().filter(compared::contains).toList();
             var copy = new Contents(server, route.target(), copied);
             Announcements said = announcements(route);
             copied.forEach(table -> comparison.add(route, table, source.of(table), copy.of(table), said));

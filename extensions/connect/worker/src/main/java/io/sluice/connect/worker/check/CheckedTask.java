@@ -66,7 +66,12 @@ final class CheckedTask extends SourceTask {
     private volatile boolean isStreaming;
     private volatile List<SourceRecord> uncommitted = List.of();
 
-    CheckedTask(Supplier<SourceTask> tasks, CoverageStore store, SourceMonitor monitor, UnsentRecords unsent, TruncateFilter truncates) {
+    CheckedTask(
+            Supplier<SourceTask> tasks,
+            CoverageStore store,
+            SourceMonitor monitor,
+            UnsentRecords unsent,
+            TruncateFilter truncates) {
         this.tasks = tasks;
         this.stream = tasks.get();
         this.store = store;

@@ -108,13 +108,17 @@ final class DatabaseCheck {
 
     /** Only these have the rare values of ordinary types, of which nearly every running source would warn. */
     List<String> warnings() {
-        Stream<String> lines = findings.stream().filter(finding -> !refuses(finding)).map(Finding::line);
+        Stream<String> lines =
+                findings.stream().filter(finding -> !refuses(finding)).map(Finding::line);
         return Stream.concat(lines, rareValues.stream()).toList();
     }
 
     /** What is wrong now, be it a problem or a warning. */
     List<String> faults() {
-        return findings.stream().filter(finding -> !finding.isNote()).map(Finding::line).toList();
+        return findings.stream()
+                .filter(finding -> !finding.isNote())
+                .map(Finding::line)
+                .toList();
     }
 
     List<String> notes() {
@@ -138,11 +142,7 @@ final class DatabaseCheck {
 
     /** These settings can harm a table that was selected before. */
     private boolean changesPublishing() {
-        return Stream.of(
-                        "plugin.name",
-                        "publication.name",
-                        DebeziumSettings.PUBLICATION_MODE,
-                        IdentityRules.SETTING)
+        return Stream.of("plugin.name", "publication.name", DebeziumSettings.PUBLICATION_MODE, IdentityRules.SETTING)
                 .anyMatch(key ->
                         !settings.get(key, "").equals(stored.orElse(settings).get(key, "")));
     }

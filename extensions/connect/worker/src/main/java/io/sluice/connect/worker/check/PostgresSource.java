@@ -110,9 +110,16 @@ record PostgresSource(DebeziumSettings settings, Connection connection) implemen
         if (!publishes()) {
             return Plan.withoutPublication(settings, tables);
         }
-        List<String> row = rows(connection, PUBLICATION, Publication.SHARED_COMMENT, name).get(0);
+        List<String> row =
+                rows(connection, PUBLICATION, Publication.SHARED_COMMENT, name).get(0);
         Publication publication = new Publication(
-                row.get(0), isTrue(row, 1), isTrue(row, 2), isTrue(row, 3), isTrue(row, 4), isTrue(row, 5), isTrue(row, 6));
+                row.get(0),
+                isTrue(row, 1),
+                isTrue(row, 2),
+                isTrue(row, 3),
+                isTrue(row, 4),
+                isTrue(row, 5),
+                isTrue(row, 6));
         return PublicationPlanner.plan(settings, publication, tables);
     }
 

@@ -150,7 +150,11 @@ final class PublicationPlanner {
     }
 
     private boolean isDropped(Table table) {
-        return rewrites && !publication.shared() && table.is(Trait.LISTED) && !selected.contains(table) && !selected.isEmpty();
+        return rewrites
+                && !publication.shared()
+                && table.is(Trait.LISTED)
+                && !selected.contains(table)
+                && !selected.isEmpty();
     }
 
     private void check(Table table) {
@@ -196,7 +200,9 @@ final class PublicationPlanner {
                 && table.is(Trait.NO_IDENTITY)
                 && !table.is(Trait.UNLOGGED)
                 && !table.is(Trait.PARTITIONED)
-                && (isCovered(table) || !selected.contains(table) || identities.statement(table).isEmpty());
+                && (isCovered(table)
+                        || !selected.contains(table)
+                        || identities.statement(table).isEmpty());
     }
 
     private static String identityLine(Table table, String effect) {

@@ -19,7 +19,12 @@ public final class SourceReports {
      * @param notes how many of the warnings, at their end, only say what could happen
      */
     public record Report(
-            String connector, String slot, Long slotRetainedBytes, boolean slotLost, List<String> warnings, int notes) {}
+            String connector,
+            String slot,
+            Long slotRetainedBytes,
+            boolean slotLost,
+            List<String> warnings,
+            int notes) {}
 
     @GET
     public List<Report> list(@Context Herder herder) {

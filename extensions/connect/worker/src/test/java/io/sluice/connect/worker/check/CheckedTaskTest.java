@@ -23,7 +23,11 @@ class CheckedTaskTest {
         Map<String, String> settings = new HashMap<>(Map.of(
                 "connector.class", "MySql", "database.jdbc.driver", Refusing.class.getName(), "driver.state", "57P03"));
         var task = new CheckedTask(
-                MirrorHeartbeatTask::new, null, new SourceMonitor(null, null), new UnsentRecords(), new TruncateFilter(null, null));
+                MirrorHeartbeatTask::new,
+                null,
+                new SourceMonitor(null, null),
+                new UnsentRecords(),
+                new TruncateFilter(null, null));
 
         // When
         task.start(settings);

@@ -45,7 +45,8 @@ class PlanTest {
         assertThat(plan(settings, NONE, FRESH, KEYLESS).statements())
                 .containsExactly("CREATE PUBLICATION p FOR TABLE s.fresh; " + NONE.markAsShared());
         assertThat(plan(settings, NONE).statements()).containsExactly("CREATE PUBLICATION p; " + NONE.markAsShared());
-        assertThat(plan(settings, SHARED, OLD, FRESH).statements()).containsExactly("ALTER PUBLICATION p ADD TABLE s.fresh");
+        assertThat(plan(settings, SHARED, OLD, FRESH).statements())
+                .containsExactly("ALTER PUBLICATION p ADD TABLE s.fresh");
         assertThat(plan(settings, SHARED, OLD).followsNewTables()).isTrue();
         assertThat(plan(settings, OWN, OLD, FRESH).statements()).isEmpty();
     }
@@ -68,7 +69,8 @@ class PlanTest {
     void aParentWithoutAKeyIsPublishedOnlyForItsOwnTopic() {
         Table root = table("root", null, Trait.UNPUBLISHED, Trait.PARTITIONED, Trait.NO_KEY);
 
-        assertThat(plan(settings(), NONE, root, LEAF).statements()).containsExactly("CREATE PUBLICATION p FOR TABLE s.leaf");
+        assertThat(plan(settings(), NONE, root, LEAF).statements())
+                .containsExactly("CREATE PUBLICATION p FOR TABLE s.leaf");
         assertThat(plan(settings(), NONE, root, LEAF).followsNewTables()).isTrue();
         assertThat(plan(settings("table.include.list=s.root"), NONE, root, LEAF).findings())
                 .singleElement()
@@ -93,9 +95,11 @@ class PlanTest {
         Table foreign = table("keyless", null, Trait.UNPUBLISHED, Trait.NO_IDENTITY, Trait.NOT_OWNED);
 
         assertThat(plan(settings, NONE, KEYLESS).statements())
-                .containsExactly("ALTER TABLE s.keyless REPLICA IDENTITY FULL", "CREATE PUBLICATION p FOR TABLE s.keyless");
+                .containsExactly(
+                        "ALTER TABLE s.keyless REPLICA IDENTITY FULL", "CREATE PUBLICATION p FOR TABLE s.keyless");
         assertThat(problems(settings, NONE, foreign)).hasSize(1);
-        assertThat(problems(settings("replica.identity.autoset.values=s.*:FULL,.*:FULL"), NONE, KEYLESS)).hasSize(1);
+        assertThat(problems(settings("replica.identity.autoset.values=s.*:FULL,.*:FULL"), NONE, KEYLESS))
+                .hasSize(1);
     }
 
     @Test
@@ -174,7 +178,8 @@ class PlanTest {
 
         assertThat(problems(settings(), OWN, tables)).singleElement().asString().endsWith(remedy);
         assertThat(problems(settings(remedy), OWN, tables)).isEmpty();
-        assertThat(plan(settings("transforms=route"), OWN, tables[0], table("订单", null, Trait.UNPUBLISHED)).copied())
+        assertThat(plan(settings("transforms=route"), OWN, tables[0], table("订单", null, Trait.UNPUBLISHED))
+                        .copied())
                 .hasSize(2);
     }
 

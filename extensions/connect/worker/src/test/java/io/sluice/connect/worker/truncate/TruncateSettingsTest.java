@@ -43,7 +43,8 @@ class TruncateSettingsTest {
 
         assertThat(settings(jdbc, "transforms=a", FLAT).sinkWarning()).isPresent();
         assertThat(settings(jdbc, FLAT).sinkWarning()).isEmpty();
-        assertThat(settings(jdbc, "transforms=a", FLAT, "truncate.enabled=false").sinkWarning())
+        assertThat(settings(jdbc, "transforms=a", FLAT, "truncate.enabled=false")
+                        .sinkWarning())
                 .isEmpty();
         assertThat(settings("connector.class=FilesSink", "transforms=a", FLAT).sinkWarning())
                 .isEmpty();

@@ -75,7 +75,8 @@ public final class ColumnCheck {
                             settings.nulls().map(Finding::warning).ifPresent(findings::add);
                         }
                         for (Finding finding : findings) {
-                            groups.computeIfAbsent(new Group(finding.rare() ? "" : table, finding), group -> new ArrayList<>())
+                            groups.computeIfAbsent(
+                                            new Group(finding.rare() ? "" : table, finding), group -> new ArrayList<>())
                                     .add(column);
                         }
                     }

@@ -20,7 +20,14 @@ import java.util.Set;
  * @param zeroDates whether the server's mode allows a zero for a month or a day
  * @param cascades whether a foreign key changes it, or deletes its row
  */
-record MySqlColumn(String base, String declared, String charset, int digits, boolean counter, boolean zeroDates, boolean cascades) {
+record MySqlColumn(
+        String base,
+        String declared,
+        String charset,
+        int digits,
+        boolean counter,
+        boolean zeroDates,
+        boolean cascades) {
     static final String QUERY = """
             SELECT CONCAT(table_schema, '.', table_name) AS relation, column_name AS name, data_type AS base,
                 column_type AS declared, COALESCE(character_set_name, '') AS encoding, datetime_precision AS digits,
@@ -39,7 +46,8 @@ record MySqlColumn(String base, String declared, String charset, int digits, boo
 
     private static final Set<String> CHARSETS = Set.of("utf8mb4", "utf8mb3", "utf8", "utf16", "ascii", "latin1");
     private static final Set<String> DATES = Set.of("date", "datetime", "timestamp");
-    private static final String ZEROS = "a date with a zero month or day becomes NULL or 1970-01-01; correct such dates";
+    private static final String ZEROS =
+            "a date with a zero month or day becomes NULL or 1970-01-01; correct such dates";
     private static final String UNSIGNED_MODE = "bigint.unsigned.handling.mode";
 
     static MySqlColumn of(ResultSet row) throws SQLException {
@@ -59,9 +67,11 @@ record MySqlColumn(String base, String declared, String charset, int digits, boo
         rareLoss(settings).map(Finding::note).ifPresent(findings::add);
         if (DATES.contains(base)) {
             // A strict server still has the dates that an earlier mode or a session has allowed.
-            findings.add(zeroDates
-                    ? Finding.warning(ZEROS + ", and add STRICT_TRANS_TABLES, NO_ZERO_IN_DATE and NO_ZERO_DATE to sql_mode")
-                    : Finding.note(ZEROS));
+            findings.add(
+                    zeroDates
+                            ? Finding.warning(ZEROS
+                                    + ", and add STRICT_TRANS_TABLES, NO_ZERO_IN_DATE and NO_ZERO_DATE to sql_mode")
+                            : Finding.note(ZEROS));
         }
         if (cascades && settings.readsChanges()) {
             findings.add(Finding.warning("a copy may miss what the foreign key's CASCADE or SET NULL does, because"
@@ -77,7 +87,9 @@ record MySqlColumn(String base, String declared, String charset, int digits, boo
                 Optional.of("the snapshot moves 5 to 14 October 1582 by ten days; if they can occur, use DATE or text");
             case "bigint" ->
                 when(
-                        declared.contains("unsigned") && !settings.is(UNSIGNED_MODE, "precise") && unsigned(settings).isEmpty(),
+                        declared.contains("unsigned")
+                                && !settings.is(UNSIGNED_MODE, "precise")
+                                && unsigned(settings).isEmpty(),
                         "numbers from 2^63 on become negative, except in an unsigned column of MySQL; if they can occur,"
                                 + " use Avro with " + UNSIGNED_MODE + "=precise");
             default -> Optional.empty();

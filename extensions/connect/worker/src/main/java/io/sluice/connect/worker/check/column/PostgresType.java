@@ -76,7 +76,8 @@ record PostgresType(String declared, String base, int modifier, boolean array, b
             case "float4", "float8", "point", "line", "circle" -> settings.negativeZero();
             case "numeric" ->
                 when(
-                        settings.decimalMode().equals("precise") && loss(settings).isEmpty(),
+                        settings.decimalMode().equals("precise")
+                                && loss(settings).isEmpty(),
                         "NaN stops the source; if it can occur, set decimal.handling.mode=string");
             case "timestamp" ->
                 when(

@@ -93,7 +93,8 @@ final class SourceSettings {
     }
 
     Optional<String> negativeZero() {
-        boolean json = is("value.converter.format", "json-schema") || get("value.converter", "").contains("json");
+        boolean json = is("value.converter.format", "json-schema")
+                || get("value.converter", "").contains("json");
         return when(json && hasSchemas(), "-0 becomes 0; use Avro, or JSON without schemas");
     }
 

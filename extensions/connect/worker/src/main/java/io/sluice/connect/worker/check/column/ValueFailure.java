@@ -14,8 +14,9 @@ public final class ValueFailure {
     }
 
     private static final String NOT_CONVERTED = "DebeziumException: Failed to properly convert data value for ";
-    private static final String SKIP = "leave the column out with column.exclude.list, or send NULL for such values with"
-            + " event.converting.failure.handling.mode=warn";
+    private static final String SKIP =
+            "leave the column out with column.exclude.list, or send NULL for such values with"
+                    + " event.converting.failure.handling.mode=warn";
 
     private static final List<Remedy> REMEDIES = List.of(
             Remedy.of(NOT_CONVERTED + ".* of type numeric", "Set decimal.handling.mode=string, " + SKIP),
