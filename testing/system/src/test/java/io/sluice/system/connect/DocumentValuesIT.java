@@ -132,7 +132,7 @@ class DocumentValuesIT {
     private String ordinaryRow(String table) {
         return tables.get(table).stream()
                 .map(type -> type.sql().equals("bit(70)") ? "NULL" : type.ordinary())
-                .collect(joining(", ", "INSERT INTO " + table + " VALUES (" + -(++markers) + ", NULL, ", ");"));
+                .collect(joining(", ", "INSERT INTO " + table + " VALUES (" + nextMarker() + ", NULL, ", ");"));
     }
 
     private String inserts(boolean kept) {
@@ -182,10 +182,15 @@ class DocumentValuesIT {
 
     /** Each table gets a row with a negative id, which follows all its earlier changes. */
     private void awaitSinks() {
-        sql(tables.keySet().stream().map(table -> insert(table, -(++markers))).collect(joining()));
+        sql(tables.keySet().stream().map(table -> insert(table, nextMarker())).collect(joining()));
         for (String sink : SINKS) {
             sluice.awaiting().pollInterval(Duration.ofMillis(200)).until(() -> markersIn(sink) >= markers);
         }
+    }
+
+    private int nextMarker() {
+        markers++;
+        return -markers;
     }
 
     private long markersIn(String sink) throws Exception {
