@@ -9,7 +9,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
-import java.util.function.BooleanSupplier;
 
 /**
  * What is appended: gathered, written with one write, answered. An append with {@code acks=-1} is answered when the high
@@ -36,6 +35,10 @@ final class Appends {
     private static final AppendResult DISK_FULL = new AppendResult.Rejected(
             ErrorCode.KAFKA_STORAGE_ERROR, "the broker's disk is full: retry when it has free space");
 
+    private static final AppendResult REPLICA_DISK_FULL = new AppendResult.Rejected(
+            ErrorCode.KAFKA_STORAGE_ERROR,
+            "the partition needs a replica whose disk is full: retry when it has free space");
+
     private static final AppendResult TOO_FEW_REPLICAS = new AppendResult.Rejected(
             ErrorCode.NOT_ENOUGH_REPLICAS, "not written: fewer replicas are in sync than min.insync.replicas");
 
@@ -44,7 +47,7 @@ final class Appends {
             "written, but fewer replicas are in sync than min.insync.replicas");
 
     private final PartitionStore store;
-    private final BooleanSupplier enoughReplicas;
+    private final Replication replication;
     private final ReadablePartition handle;
     private final DiskRoom disk;
     private final PartitionMeters meters;
@@ -54,16 +57,15 @@ final class Appends {
     private List<Gathered> spare = new ArrayList<>();
     private boolean diskFull;
 
-    /** @param enoughReplicas whether {@code min.insync.replicas} is met */
     Appends(
             PartitionStore store,
-            BooleanSupplier enoughReplicas,
+            Replication replication,
             ReadablePartition handle,
             DiskRoom disk,
             PartitionMeters meters,
             int epoch) {
         this.store = store;
-        this.enoughReplicas = enoughReplicas;
+        this.replication = replication;
         this.handle = handle;
         this.disk = disk;
         this.meters = meters;
@@ -77,15 +79,16 @@ final class Appends {
      * @return whether it waits for {@link #write} now; otherwise it is answered
      */
     boolean gather(PartitionCommand.Append append, boolean enrolled) throws IOException {
-        if (append.acks == ALL && !enoughReplicas.getAsBoolean()) {
+        if (append.acks == ALL && !replication.hasEnoughReplicas()) {
             meters.tooFewReplicas.increment();
             handle.answer(append, TOO_FEW_REPLICAS);
             return false;
         }
         // A marker ends a transaction, which readers and retention wait for.
-        if (append.marker == null && !disk.admits(handle.partition(), append.bytes)) {
+        AppendResult noRoom = append.marker == null ? takeRoom(append.bytes) : null;
+        if (noRoom != null) {
             meters.diskFullRefusals.increment();
-            handle.answer(append, DISK_FULL);
+            handle.answer(append, noRoom);
             return false;
         }
         AppendResult result;
@@ -105,6 +108,14 @@ final class Appends {
             return false;
         }
         return true;
+    }
+
+    /** Returns the refusal, or null if there is room. */
+    private AppendResult takeRoom(int bytes) {
+        if (replication.needsFullDisk()) {
+            return disk.admits(handle.partition(), 0) ? REPLICA_DISK_FULL : DISK_FULL;
+        }
+        return disk.admits(handle.partition(), bytes) ? null : DISK_FULL;
     }
 
     private AppendResult prepare(PartitionCommand.Append append, boolean enrolled) throws IOException {
@@ -193,7 +204,7 @@ final class Appends {
         while (!uncommitted.isEmpty() && uncommitted.peek().lastOffset() < highWatermark) {
             Uncommitted committed = uncommitted.poll();
             handle.answer(
-                    committed.append(), enoughReplicas.getAsBoolean() ? committed.result() : TOO_FEW_REPLICAS_NOW);
+                    committed.append(), replication.hasEnoughReplicas() ? committed.result() : TOO_FEW_REPLICAS_NOW);
         }
     }
 

@@ -52,8 +52,7 @@ final class Leading implements Term {
         this.handle = handle;
         this.upkeep = upkeep;
         this.replication = replication;
-        appends = new Appends(
-                store, replication::hasEnoughReplicas, handle, node.disk(), node.meters(), handle.leaderEpoch());
+        appends = new Appends(store, replication, handle, node.disk(), node.meters(), handle.leaderEpoch());
         transactions = new TransactionGate(node, store, handle, appends);
         readers = new Readers(handle, node);
         service = new ServiceKeeper(actor, node.services(), handle);

@@ -61,6 +61,7 @@ final class Replication {
     private boolean spreads;
     private boolean fetchesSnapshot;
     private boolean toldHighWatermark;
+    private boolean waitsForRoom;
     private int minInsyncReplicas;
     private int passedOn;
     private long retryMs = RETRY_MIN_MS;
@@ -115,7 +116,7 @@ final class Replication {
     }
 
     boolean isCaughtUp() {
-        return core.isCaughtUp();
+        return core.isCaughtUp() && !waitsForRoom;
     }
 
     boolean hasVote() {
@@ -134,8 +135,17 @@ final class Replication {
         return core.set().isEnough(minInsyncReplicas);
     }
 
+    /** Whether nothing can be committed without a replica whose disk is full. */
+    boolean needsFullDisk() {
+        ReplicaSet set = core.set();
+        return node.disk().leavesFewer(spec.partition(), set.voters(), set.commitQuorum(minInsyncReplicas));
+    }
+
+    /** A replica with a full disk misses records like one that is away. */
     boolean hasAllReplicas() {
-        return core.set().voters().size() >= core.set().assigned();
+        List<Integer> voters = core.set().voters();
+        return voters.size() >= core.set().assigned()
+                && !node.disk().leavesFewer(spec.partition(), voters, voters.size());
     }
 
     void changeSet(ReplicaSet set) throws IOException {
@@ -459,6 +469,13 @@ final class Replication {
      *     cut while they were on their way
      */
     private boolean writeFetched() throws IOException {
+        waitsForRoom = answered.records() != null
+                && StoredReplicaLog.hasData(answered.records())
+                && !node.disk().admitsCopy(spec.partition(), answered.records().remaining(), hasVote() && needsFullDisk());
+        if (waitsForRoom) {
+            waitForRoom();
+            return false;
+        }
         AppendResult result = answered.records() == null ? null : replicaLog.prepareFetched(answered.records());
         if (result == null) {
             return true;
@@ -480,9 +497,20 @@ final class Replication {
         } catch (DiskFullException full) {
             actor.getLog()
                     .warn("{}: the disk is full; replication is paused until there is free space", spec.partition());
-            deleteAsLeaderDid();
-            retryLater();
+            waitsForRoom = true;
+            waitForRoom();
             return false;
+        }
+    }
+
+    /** An election does not wait for space: the replica that has the records leads instead. */
+    private void waitForRoom() {
+        deleteAsLeaderDid();
+        if (core.role() == ReplicaCore.Role.CATCHING_UP) {
+            send(answered.from(), new ReplicaMessage.TakeOver(answered.answer().epoch()));
+            stepsDown = true;
+        } else {
+            retryLater();
         }
     }
 

@@ -108,6 +108,16 @@ public record StoredReplicaLog(PartitionStore store, Tiering tiering) implements
         return store.prepare(records, AppendOrigin.REPLICATION, -1);
     }
 
+    /** Whether what a leader has sent contains more than the markers of transactions. */
+    static boolean hasData(ByteBuffer records) {
+        cutToWholeBatches(records);
+        int at = records.position();
+        while (records.limit() - at >= BatchHeader.SIZE && BatchHeader.isControl(records, at)) {
+            at += (int) BatchHeader.sizeInBytes(records, at);
+        }
+        return at < records.limit();
+    }
+
     /** A slice of a log may end within a batch. */
     private static void cutToWholeBatches(ByteBuffer records) {
         int end = records.position();

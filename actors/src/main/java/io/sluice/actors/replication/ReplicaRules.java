@@ -39,7 +39,7 @@ class ReplicaRules {
 
     /** How many replicas must hold a record before it is committed. */
     int commitQuorum(ReplicaSet set, int minInsyncReplicas) {
-        return Math.min(set.size(), Math.max(set.majority(), minInsyncReplicas));
+        return set.commitQuorum(minInsyncReplicas);
     }
 
     /** Only the answer to the last fetch is about the log as it is now. */

@@ -41,6 +41,11 @@ public record ReplicaSet(int version, List<Integer> voters, int assigned) {
         return voters.size() >= Math.min(assigned, minInsyncReplicas);
     }
 
+    /** How many voters must hold a record before it is committed. */
+    public int commitQuorum(int minInsyncReplicas) {
+        return Math.min(size(), Math.max(majority(), minInsyncReplicas));
+    }
+
     boolean has(int node) {
         return voters.contains(node);
     }
