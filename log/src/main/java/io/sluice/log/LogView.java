@@ -72,6 +72,30 @@ public interface LogView {
     /** Bytes of all segments on this disk. */
     long sizeBytes();
 
+    /** The known damage from the local start on, ascending. A read that meets it throws {@link DamagedRangeException}. */
+    default List<Damage> damage() {
+        return List.of();
+    }
+
+    /** False if the segment that holds an offset is known to have a record for each of its offsets. Reads no file. */
+    default boolean mayHaveGaps(long offset) {
+        return true;
+    }
+
+    /**
+     * Reads and checks the first batches of a range, for the repair of another replica. Not for an event loop.
+     *
+     * @throws LogCorruptException if nothing can be vouched for
+     */
+    default VerifiedBatches readVerified(long from, long to, int maxBytes) throws IOException {
+        LogSlice slice = read(from, maxBytes, true, Bound.LOG_END);
+        try {
+            return VerifiedBatches.of(slice.copy(), from, Math.min(to, logEndOffset()));
+        } finally {
+            slice.release();
+        }
+    }
+
     /** How far a reader may look. */
     enum Bound {
         HIGH_WATERMARK,

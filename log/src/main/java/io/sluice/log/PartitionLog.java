@@ -16,6 +16,9 @@ import io.sluice.log.recovery.Checkpoints;
 import io.sluice.log.recovery.LogFolder;
 import io.sluice.log.recovery.Recovered;
 import io.sluice.log.recovery.Recovery;
+import io.sluice.log.repair.LogRepair;
+import io.sluice.log.repair.SegmentCheck;
+import io.sluice.log.repair.SegmentRepair;
 import io.sluice.log.retention.RetentionPolicy;
 import io.sluice.log.segment.Segment;
 import io.sluice.log.segment.SegmentSet;
@@ -56,6 +59,8 @@ public final class PartitionLog implements AutoCloseable {
     private final Checkpoints checkpoints;
     private final LogCompaction compaction;
     private final LogWriter writer;
+    private final LogRepair repair;
+    private final boolean mayHaveLostEnd;
 
     private final TieredLog tier;
     private LogConfig config;
@@ -71,19 +76,26 @@ public final class PartitionLog implements AutoCloseable {
         this.checkpoints = new Checkpoints(folder, context.background(), recovered);
         this.segments = new SegmentSet(
                 context.files(), context.openSegments(), path, recovered.segments(), recovered.logEndOffset());
-        this.compaction = LogCompaction.open(context, path, segments);
         this.writer = new LogWriter(context, folder, segments, checkpoints, recovered);
+        this.compaction = LogCompaction.open(context, path, segments, writer::planList);
+        this.repair = new LogRepair(context, folder, segments, checkpoints, writer, compaction);
+        this.mayHaveLostEnd = recovered.mayHaveLostEnd();
         this.tier = new TieredLog(this, context, folder, segments, checkpoints, writer, recovered.tier());
+        repair.report();
     }
 
     /**
      * Opens the folder, or makes it. After an unclean stop only what may be torn is read again.
-     *
-     * @throws LogCorruptException if a batch in the middle is damaged: names file, position, offset and cause
+     * A log with damaged segments opens too: see {@link LogView#damage}.
      */
     public static PartitionLog open(LogContext context, Path folder, LogConfig config) throws IOException {
         LogCompaction.recover(context, folder);
-        return new PartitionLog(context, folder, config, Recovery.recover(context, folder));
+        return new PartitionLog(context, folder, config, Recovery.recover(context, folder, config.compact()));
+    }
+
+    /** Whether opening has found signs that the log once had records beyond its end. The replica is suspect then. */
+    public boolean mayHaveLostEnd() {
+        return mayHaveLostEnd;
     }
 
     /**
@@ -240,10 +252,7 @@ public final class PartitionLog implements AutoCloseable {
      * written nothing is forgotten, also if there is nothing to cut: records of an older epoch may come in its place. Nothing may be prepared.
      */
     public void truncateTo(long offset) throws IOException {
-        writer.requireIntact();
-        if (!writer.preparation().pending().isEmpty()) {
-            throw new IllegalStateException("prepared appends have not been written yet");
-        }
+        requireIdle();
         if (offset >= writer.logEndOffset()) {
             checkpoints.change(checkpoints.epochs().truncateFromEnd(writer.logEndOffset()));
             return;
@@ -259,10 +268,19 @@ public final class PartitionLog implements AutoCloseable {
         }
     }
 
+    private void requireIdle() throws IOException {
+        writer.requireIntact();
+        if (!writer.preparation().pending().isEmpty()) {
+            throw new IllegalStateException("prepared appends have not been written yet");
+        }
+    }
+
     private void cutAt(long offset) throws IOException {
         tier.evictions().complete();
         compaction.truncating(offset);
-        writer.truncateTo(offset);
+        repair.truncating(offset);
+        writer.truncateTo(offset, logStartOffset);
+        repair.report();
         highWatermark = Math.min(highWatermark, writer.logEndOffset());
     }
 
@@ -273,10 +291,7 @@ public final class PartitionLog implements AutoCloseable {
      * @param epochBefore leader epoch of the record before {@code offset}; -1 if it is not known
      */
     public void restartAt(long offset, int epochBefore) throws IOException {
-        writer.requireIntact();
-        if (!writer.preparation().pending().isEmpty()) {
-            throw new IllegalStateException("prepared appends have not been written yet");
-        }
+        requireIdle();
         try {
             cutAt(localStartOffset());
             writer.restartAt(offset, epochBefore);
@@ -302,6 +317,9 @@ public final class PartitionLog implements AutoCloseable {
         if (offset > logStartOffset) {
             startAt(offset);
             deleteOldSegments();
+            if (writer.preparation().pending().isEmpty()) {
+                repair.startMoved(logStartOffset);
+            }
         }
         return logStartOffset;
     }
@@ -344,6 +362,7 @@ public final class PartitionLog implements AutoCloseable {
                 deletion.reason(),
                 logStartOffset);
         segments.deleteOldest(deletion.segments());
+        writer.listInBackground(true);
     }
 
     /** A changed topic configuration; acts at once. */
@@ -368,6 +387,7 @@ public final class PartitionLog implements AutoCloseable {
         }
         tier.maintain();
         deleteOldSegments();
+        repair.startMoved(logStartOffset);
         writer.producers()
                 .expire(nowMs, context.limits().producerIdExpirationMs().getAsLong());
         writer.flush(config, nowMs);
@@ -417,14 +437,81 @@ public final class PartitionLog implements AutoCloseable {
         compaction.discard(job);
     }
 
+    /** The highest offset below which compaction has removed all replaced records. */
+    public long cleanedBefore() throws IOException {
+        return compaction.cleanedBefore();
+    }
+
+    /** The offset after the last tombstone or marker that has expired here, or 0. */
+    public long purgedBefore() throws IOException {
+        return compaction.purgedBefore();
+    }
+
+    /**
+     * A check of the segment that holds an offset, or of the first one: run it on any thread, then {@link #recordCheck} it.
+     *
+     * @return null at or beyond the log's end
+     */
+    public SegmentCheck planCheck(long offset) {
+        return repair.planCheck(offset);
+    }
+
+    /**
+     * Takes over what a check has found: a new {@link #view} is to be published. Nothing may be prepared.
+     *
+     * @return false if the segment has changed meanwhile, so that the result says nothing
+     */
+    public boolean recordCheck(SegmentCheck check) throws IOException {
+        requireIdle();
+        try {
+            return repair.recordCheck(check, logStartOffset);
+        } catch (IOException e) {
+            writer.fail(e);
+            throw e;
+        }
+    }
+
+    /**
+     * A repair of the damage from an offset on, which must not lie within a batch. Feed and finish it on another thread,
+     * then hand it to {@link #applyRepair} or {@link #discardRepair}. It cancels the repair before.
+     *
+     * @return null if that offset is not damaged
+     */
+    public SegmentRepair planRepair(long from) throws IOException {
+        writer.requireIntact();
+        return repair.plan(from, localView());
+    }
+
+    /**
+     * Puts a finished repair in place: a new {@link #view} is to be published. Nothing may be prepared.
+     *
+     * @return false if it is empty, or the segment has changed meanwhile
+     */
+    public boolean applyRepair(SegmentRepair finished) throws IOException {
+        requireIdle();
+        try {
+            return repair.apply(finished, logStartOffset, config.compact());
+        } catch (IOException e) {
+            writer.fail(e);
+            throw e;
+        }
+    }
+
+    /** What a repair has written goes; nothing is changed. */
+    public void discardRepair(SegmentRepair unwanted) throws IOException {
+        repair.discard(unwanted);
+    }
+
     /** Clean stop: everything forced and marked, so that the next open scans nothing. */
     @Override
     public void close() throws IOException {
         try {
+            repair.cancel();
             compaction.close();
             writer.close();
             tier.close();
         } finally {
+            writer.release();
             tier.evictions().abandon();
             segments.close();
         }
@@ -433,6 +520,8 @@ public final class PartitionLog implements AutoCloseable {
     /** Closes and deletes the folder. Slices already taken stay readable. */
     public void delete() throws IOException {
         compaction.cancel();
+        writer.release();
+        repair.cancel();
         tier.evictions().abandon();
         writer.fail(new IOException("the log was deleted"));
         for (Segment segment : segments.list()) {

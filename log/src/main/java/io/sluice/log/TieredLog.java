@@ -19,6 +19,7 @@ import io.sluice.log.tier.TieredView;
 import io.sluice.log.tier.Trailer;
 import io.sluice.log.tier.Upload;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.util.UUID;
 import java.util.function.IntFunction;
 import org.slf4j.Logger;
@@ -216,8 +217,12 @@ public final class TieredLog {
     }
 
     private long timeOf(Segment segment) throws IOException {
-        long writtenMs = context.files().lastWrittenMs(segment.path());
-        return segment.maxTimestampMs() < 0 ? writtenMs : Math.min(writtenMs, segment.maxTimestampMs());
+        try {
+            long writtenMs = context.files().lastWrittenMs(segment.path());
+            return segment.maxTimestampMs() < 0 ? writtenMs : Math.min(writtenMs, segment.maxTimestampMs());
+        } catch (LogCorruptException | NoSuchFileException damaged) {
+            return 0; // The store has a better copy.
+        }
     }
 
     /** Completes the active segment, so that it can be uploaded. */
@@ -307,7 +312,7 @@ public final class TieredLog {
             log.settleCompaction();
             if (offset < writer.logEndOffset()) {
                 // The store was rolled back. After a crash, even an empty later segment would leave a gap in the log.
-                writer.truncateTo(offset);
+                writer.truncateTo(offset, logStartOffset);
             }
             checkpoints.beforeCut(offset);
             folder.deleteEpochs();

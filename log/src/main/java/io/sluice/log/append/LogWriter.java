@@ -12,6 +12,7 @@ import io.sluice.log.recovery.Durability;
 import io.sluice.log.recovery.LogFolder;
 import io.sluice.log.recovery.Recovered;
 import io.sluice.log.recovery.Replay;
+import io.sluice.log.segment.Extent;
 import io.sluice.log.segment.Segment;
 import io.sluice.log.segment.SegmentSet;
 import io.sluice.log.transaction.AbortedTransactions;
@@ -45,22 +46,33 @@ public final class LogWriter {
     private IOException broken;
 
     public LogWriter(
-            LogContext context, LogFolder folder, SegmentSet segments, Checkpoints checkpoints, Recovered recovered) {
+            LogContext context, LogFolder folder, SegmentSet segments, Checkpoints checkpoints, Recovered recovered) throws IOException {
         this.context = context;
         this.folder = folder;
         this.segments = segments;
         this.checkpoints = checkpoints;
-        this.durability = new Durability(context, folder.path(), recovered.recoveryPoint());
+        this.durability = new Durability(context, folder.path(), recovered.recoveryPoint(), recovered.listed());
         this.logEndOffset = recovered.logEndOffset();
         this.lastEpoch = recovered.lastEpoch();
         if (recovered.recoveryPoint() < logEndOffset) {
             durability.fileMade(); // The process that made these segments may have died before it forced the folder.
         }
-        continueWith(recovered.producers());
+        continueWith(recovered.replay());
+        if (recovered.listed().isEmpty() && segments.damage().isEmpty()) {
+            listInBackground(false);
+        }
     }
 
-    private void continueWith(ProducerStates states) {
-        producers = states;
+    /** Restores the producers and transactions from the files. Nothing may be prepared. */
+    public void replay(long logStartOffset) throws IOException {
+        changed = true;
+        continueWith(Replay.run(context, folder, segments.list(), logStartOffset, logEndOffset, checkpoints.epochs()));
+    }
+
+    private void continueWith(Replay.Result replay) throws IOException {
+        segments.holesChanged();
+        segments.setUndecided(replay.undecided());
+        producers = replay.producers();
         preparation = new Preparation(context.decompressors(), producers, context.clock());
         pending = preparation.pending();
         rewind();
@@ -99,6 +111,7 @@ public final class LogWriter {
         LeaderEpochHistory epochsBefore = checkpoints.epochs();
         Segment activeBefore = segments.active();
         int lastEpochBefore = lastEpoch;
+        boolean followsRoll = activeBefore.sizeBytes() == 0 && segments.array().length > 1;
         try {
             changed = true;
             checkpoints.beforeWrite();
@@ -124,6 +137,9 @@ public final class LogWriter {
             if (config.tier().enabled() && endBefore < segments.active().baseOffset()) {
                 snapshotForEviction();
             }
+        }
+        if (followsRoll || segments.active() != activeBefore) {
+            listInBackground(false);
         }
         if (unforcedSinceMs < 0) {
             unforcedSinceMs = context.clock().millis();
@@ -168,14 +184,14 @@ public final class LogWriter {
             roll(pending.baseOffset(pending.firstBatch(first)), settledEnd);
         }
         Segment active = segments.active();
-        if (active.sizeBytes() == 0) {
-            durability.fileMade();
-        }
         ByteBuffer[] buffers = pending.buffers();
         active.write(
                 first == 0 ? buffers : Arrays.copyOfRange(buffers, first, end),
                 end - first,
                 context.clock().millis());
+        if (active.sizeBytes() == 0) {
+            durability.fileMade(); // Not earlier: a force in the background would take the note and miss the file.
+        }
         for (int batch = pending.firstBatch(first); batch < pending.endBatch(end - 1); batch++) {
             active.added(
                     pending.baseOffset(batch),
@@ -186,6 +202,9 @@ public final class LogWriter {
             // Also for the epoch of the batch before, which the history forgets if all of its records are deleted.
             lastEpoch = pending.leaderEpoch(batch);
             checkpoints.epochBegins(lastEpoch, pending.baseOffset(batch));
+            if (lastEpoch != checkpoints.epochs().lastEpoch()) {
+                active.setFingerprint(Extent.UNKNOWN); // The history can't vouch for this batch.
+            }
         }
         active.publish();
         logEndOffset = active.endOffset();
@@ -223,7 +242,7 @@ public final class LogWriter {
         segments.roll(baseOffset);
         try {
             complete.storeIndex();
-            folder.writeSnapshot(producers, settledEnd);
+            writeSnapshot(settledEnd);
             checkpoints.advanceTo(durability.forcedUpTo(), logEndOffset);
         } catch (IOException e) {
             // Only a quicker opening is lost; if the disk is full, the write that follows says so.
@@ -236,7 +255,7 @@ public final class LogWriter {
 
     /** Nothing is prepared: the next append goes to the log's end. */
     private void rewind() {
-        preparation.rewind(logEndOffset, segments.active());
+        preparation.rewind(logEndOffset, lastEpoch, segments.active());
     }
 
     /** @throws IOException if the state on disk is unknown after an earlier failure */
@@ -272,6 +291,19 @@ public final class LogWriter {
         roll(logEndOffset, logEndOffset);
         storeAborted(logEndOffset);
         rewind();
+        listInBackground(false);
+    }
+
+    /** See {@link Durability#listInBackground}. */
+    public void listInBackground(boolean replaces) {
+        durability.listInBackground(segments.array(), logEndOffset, segments.extents(), replaces);
+    }
+
+    /** Segments were replaced or found damaged. The result forces the folder, and then replaces the list. */
+    public Durability.Listing planList() {
+        changed = true;
+        durability.fileMade();
+        return durability.planList(segments.array(), logEndOffset, segments.extents(), true);
     }
 
     /** Forces to disk what is written. */
@@ -291,15 +323,23 @@ public final class LogWriter {
         if (unforcedSinceMs >= 0 && nowMs - unforcedSinceMs >= config.flushMs()) {
             force();
         }
-        durability.forceInBackground(segments.array(), logEndOffset);
+        listInBackground(false);
         checkpoints.advanceTo(durability.forcedUpTo(), logEndOffset);
     }
 
     /** Removes the batch that holds the offset and all later ones. */
-    public void truncateTo(long offset) throws IOException {
+    public void truncateTo(long offset, long logStartOffset) throws IOException {
         changed = true;
-        checkpoints.beforeCut(offset);
-        durability.truncatedTo(offset);
+        List<Extent> kept = segments.extentsBelow(offset);
+        // The offset may lie within a batch.
+        long end = kept.isEmpty()
+                ? Math.min(offset, segments.array()[0].baseOffset())
+                : Math.min(offset, kept.get(kept.size() - 1).endOffset());
+        checkpoints.beforeCut(end);
+        if (durability.listsBeyond(end)) {
+            durability.planList(segments.array(), logEndOffset, kept, true).run();
+        }
+        durability.truncatedTo(end);
         segments.truncateTo(offset);
         logEndOffset = segments.active().endOffset();
         checkpoints.change(checkpoints.epochs().truncateFromEnd(logEndOffset));
@@ -307,7 +347,7 @@ public final class LogWriter {
         // What was cut must not come back after a power loss and be taken for what was written in its place.
         segments.active().force();
         context.files().forceDirectory(folder.path());
-        continueWith(Replay.run(context, folder, segments.list(), logEndOffset));
+        replay(logStartOffset);
     }
 
     /** Continues a log without visible records at a later offset. See {@link io.sluice.log.PartitionLog#restartAt}. */
@@ -328,6 +368,9 @@ public final class LogWriter {
     public void continueAt(long offset, LeaderEpochHistory epochs) throws IOException {
         changed = true;
         checkpoints.beforeCut(offset);
+        if (durability.listsBeyond(-1)) {
+            durability.planList(segments.array(), logEndOffset, List.of(), true).run();
+        }
         durability.truncatedTo(offset);
         segments.roll(offset);
         segments.deleteOldest(segments.array().length - 1);
@@ -341,12 +384,12 @@ public final class LogWriter {
         } catch (DiskFullException full) {
             LOG.debug("{}: no space for the recovery point; it is written with the next flush", folder.path());
         }
-        continueWith(Replay.run(context, folder, List.of(), offset));
+        continueWith(Replay.run(context, folder, List.of(), offset, offset, epochs));
     }
 
     /** Forces everything and marks a clean stop, unless nothing has changed or the log has failed. */
     public void close() throws IOException {
-        if (changed && broken == null) {
+        if (broken == null && (changed || !durability.lists(segments.extents()))) {
             durability.requireIntact();
             try {
                 storeAll();
@@ -356,12 +399,18 @@ public final class LogWriter {
         }
     }
 
+    /** The background leaves the folder alone from now on. */
+    public void release() {
+        durability.close();
+    }
+
     private void storeAll() throws IOException {
         force();
         Segment last = segments.lastWithBatches();
         if (last == null) {
             return;
         }
+        durability.planList(segments.array(), logEndOffset, segments.extents(), false).run();
         last.storeIndex();
         storeProducers(last);
         checkpoints.cleanStop(logEndOffset, lastEpoch, last.baseOffset(), last.sizeBytes());
@@ -372,6 +421,12 @@ public final class LogWriter {
         if (producers.firstAbortOffset() < logEndOffset) {
             last.aborted().store(logEndOffset);
         }
-        folder.writeSnapshot(producers, logEndOffset);
+        writeSnapshot(logEndOffset);
+    }
+
+    private void writeSnapshot(long offset) throws IOException {
+        if (segments.undecided().isEmpty()) {
+            folder.writeSnapshot(producers, offset);
+        }
     }
 }

@@ -41,6 +41,7 @@ public final class Preparation {
 
     private Segment active;
     private long nextOffset;
+    private int lastEpoch;
     private long segmentBaseOffset;
     private long segmentBytes;
 
@@ -58,7 +59,8 @@ public final class Preparation {
     }
 
     /** Nothing is prepared: the next append goes to the log's end. */
-    public void rewind(long logEndOffset, Segment active) {
+    public void rewind(long logEndOffset, int lastEpoch, Segment active) {
+        this.lastEpoch = lastEpoch;
         pending.clear();
         this.active = active;
         this.nextOffset = logEndOffset;
@@ -153,6 +155,7 @@ public final class Preparation {
     /** A leader's batches: their offsets are as they are, and must go on where the log ends. */
     private Rejected replicated(ByteBuffer batches, long nowMs) {
         long lowest = nextOffset;
+        int epoch = lastEpoch;
         for (int at = batches.position(); at < batches.limit(); at += (int) BatchHeader.sizeInBytes(batches, at)) {
             long base = BatchHeader.baseOffset(batches, at);
             if (base < lowest) {
@@ -160,8 +163,16 @@ public final class Preparation {
                         ErrorCode.OFFSET_OUT_OF_RANGE,
                         "batch starts at offset " + base + ", but the log already ends at " + lowest);
             }
+            if (BatchHeader.leaderEpoch(batches, at) < epoch) {
+                return new Rejected(
+                        ErrorCode.CORRUPT_MESSAGE,
+                        "batch at offset " + base + " has leader epoch " + BatchHeader.leaderEpoch(batches, at)
+                                + ", but follows epoch " + epoch);
+            }
+            epoch = BatchHeader.leaderEpoch(batches, at);
             lowest = BatchHeader.lastOffset(batches, at) + 1;
         }
+        lastEpoch = epoch;
         for (int at = batches.position(); at < batches.limit(); at += (int) BatchHeader.sizeInBytes(batches, at)) {
             producers.copied(batches, at, nowMs);
         }

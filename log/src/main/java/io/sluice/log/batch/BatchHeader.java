@@ -47,7 +47,9 @@ public final class BatchHeader {
     static final int LEADER_EPOCH_AT = 12;
     static final int MAGIC_AT = 16;
     static final int CRC_AT = 17;
-    static final int ATTRIBUTES_AT = 21;
+    /** The CRC covers everything from here on. */
+    public static final int ATTRIBUTES_AT = 21;
+
     static final int LAST_OFFSET_DELTA_AT = 23;
     static final int BASE_TIMESTAMP_AT = 27;
     static final int MAX_TIMESTAMP_AT = 35;

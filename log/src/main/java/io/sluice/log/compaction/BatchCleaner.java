@@ -43,6 +43,7 @@ final class BatchCleaner {
     private long recordsRead;
     private long recordsKept;
     private long batchesChanged;
+    private long purgedBefore;
 
     /**
      * @param producers the known producers by their id
@@ -73,6 +74,11 @@ final class BatchCleaner {
         return batchesChanged;
     }
 
+    /** The offset after the last tombstone or marker that has expired so far. */
+    long purgedBefore() {
+        return purgedBefore;
+    }
+
     long recordsRead() {
         return recordsRead;
     }
@@ -91,6 +97,7 @@ final class BatchCleaner {
         ProducerState producer = producers.get(batch.producerId());
         boolean obsolete = !needed && (producer == null || producer.lastMarkerOffset() != batch.baseOffset());
         if (obsolete && isPastHorizon(batch)) {
+            purgedBefore = batch.lastOffset() + 1;
             batchesChanged++;
             return null;
         }
@@ -125,7 +132,9 @@ final class BatchCleaner {
         boolean tombstones = false;
         for (Record record : records) {
             boolean tombstone = record.key() != null && record.value() == null;
-            if ((!tombstone || !tombstonesMayGo) && isLatest(record)) {
+            if (tombstone && tombstonesMayGo) {
+                purgedBefore = record.offset() + 1;
+            } else if (isLatest(record)) {
                 kept.add(record);
                 tombstones |= tombstone;
             }

@@ -12,6 +12,8 @@ import io.sluice.log.batch.Decompressor;
 import io.sluice.log.batch.EndMarker;
 import io.sluice.log.batch.Record;
 import io.sluice.log.producer.ProducerState;
+import io.sluice.log.segment.Extent;
+import io.sluice.log.segment.Findings;
 import io.sluice.log.segment.HeldSegment;
 import io.sluice.log.segment.Segment;
 import io.sluice.log.segment.SegmentBuilder;
@@ -134,6 +136,10 @@ public final class CompactionJob {
                     groups.add(group);
                 }
             }
+            synchronized (creating) {
+                requireWanted();
+                new CleanerMarks(cleaner.purgedBefore(), 0).raise(context.files(), folder, plan.firstDirtyOffset());
+            }
             done = true;
         } finally {
             millis = Math.max(0, context.clock().millis() - beganMs);
@@ -248,9 +254,11 @@ public final class CompactionJob {
         List<Segment> replaced = new ArrayList<>();
         List<Integer> replacedBytes = new ArrayList<>();
         boolean changed = false;
+        boolean epochsAgree = true;
         do {
             HeldSegment source = sources.get(nextSource);
             changed |= cleanSegment(source);
+            epochsAgree &= inspect(source).agreesWith(log.view()::epochAt);
             replaced.add(source.segment());
             replacedBytes.add((int) source.summary().sizeBytes());
             nextSource++;
@@ -263,6 +271,9 @@ public final class CompactionJob {
         }
         long end = summary(nextSource - 1).endOffset();
         Segment cleaned = finish(end, end > log.firstAbortOffset() ? aborted : null);
+        if (!epochsAgree) {
+            cleaned.setFingerprint(Extent.UNKNOWN);
+        }
         if (cleaned.maxTimestampMs() < 0) {
             // What has no timestamp ages with its file.
             context.files()
@@ -271,6 +282,14 @@ public final class CompactionJob {
         bytesBefore += replacedBytes.stream().mapToLong(Integer::intValue).sum();
         bytesAfter += cleaned.sizeBytes();
         return new CleanedGroup(replaced, replacedBytes, end, cleaned);
+    }
+
+    /** The cleaned segment gets a new fingerprint, which would hide a wrong offset for good. */
+    private Findings inspect(HeldSegment source) throws IOException {
+        // The segment has just been read, so this is not throttled.
+        Findings findings = source.inspectHeaders(log.view()::epochAt, bytes -> requireWanted());
+        findings.requireOnly(List.of(), source.summary().baseOffset());
+        return findings;
     }
 
     private SegmentBuilder create(long baseOffset) throws IOException {
@@ -365,7 +384,7 @@ public final class CompactionJob {
 
     private static LogCorruptException corrupt(HeldSegment source, CorruptBatchException cause) {
         return new LogCorruptException(
-                String.format("segment %020d.log: %s", source.summary().baseOffset(), cause.getMessage()));
+                String.format("segment %020d.log: %s", source.summary().baseOffset(), cause.getMessage()), source.summary().baseOffset());
     }
 
     /** What was done; complete once {@link #run} has ended. */

@@ -5,6 +5,7 @@ import io.sluice.log.LogConfig;
 import io.sluice.log.LogContext;
 import io.sluice.log.LogCorruptException;
 import io.sluice.log.SegmentSummary;
+import io.sluice.log.recovery.Durability;
 import io.sluice.log.segment.HeldSegment;
 import io.sluice.log.segment.Segment;
 import io.sluice.log.segment.SegmentSet;
@@ -45,6 +46,7 @@ public final class LogCompaction {
     private final LogContext context;
     private final Path folder;
     private final SegmentSet segments;
+    private final Supplier<Durability.Listing> lister;
     private long firstDirtyOffset;
     private boolean unfinished;
     private CompactionJob running;
@@ -52,6 +54,8 @@ public final class LogCompaction {
     private Step step = Step.IDLE;
     private List<CleanedGroup> pending = List.of();
     private long pendingCleanUpTo;
+    /** Lists the committed segments. Null in the other steps. */
+    private Durability.Listing listing;
     /** Counts the steps, so that a late answer of the background is not taken for that of another step. */
     private int stepNumber;
 
@@ -60,7 +64,8 @@ public final class LogCompaction {
     /** The step after which the background has forced the folder. */
     private volatile int forcedStep = -1;
 
-    private LogCompaction(LogContext context, Path folder, SegmentSet segments, long firstDirtyOffset) {
+    private LogCompaction(LogContext context, Path folder, SegmentSet segments, Supplier<Durability.Listing> lister, long firstDirtyOffset) {
+        this.lister = lister;
         this.context = context;
         this.folder = folder;
         this.segments = segments;
@@ -73,7 +78,7 @@ public final class LogCompaction {
     }
 
     /** Reads the checkpoint; without one, or if it is damaged, all is dirty. */
-    public static LogCompaction open(LogContext context, Path folder, SegmentSet segments) throws IOException {
+    public static LogCompaction open(LogContext context, Path folder, SegmentSet segments, Supplier<Durability.Listing> lister) throws IOException {
         Path file = folder.resolve(CleanerCheckpoint.FILE);
         ByteBuffer content = context.files().readWhole(file);
         long firstDirty = 0;
@@ -84,7 +89,30 @@ public final class LogCompaction {
                 LOG.warn("{}; compaction starts again at the beginning of the log", e.getMessage());
             }
         }
-        return new LogCompaction(context, folder, segments, firstDirty);
+        return new LogCompaction(context, folder, segments, lister, firstDirty);
+    }
+
+    /** See {@link io.sluice.log.PartitionLog#cleanedBefore}. */
+    public long cleanedBefore() throws IOException {
+        return Math.max(firstDirtyOffset, marks().cleanedBefore());
+    }
+
+    /** See {@link io.sluice.log.PartitionLog#purgedBefore}. */
+    public long purgedBefore() throws IOException {
+        return marks().purgedBefore();
+    }
+
+    private CleanerMarks marks() throws IOException {
+        return CleanerMarks.read(context.files(), folder, firstDirtyOffset);
+    }
+
+    /** A repair may bring old values back from an offset on. They must go again before any later tombstone does. */
+    public void dirtyFrom(long offset) throws IOException {
+        if (firstDirtyOffset > offset) {
+            new CleanerMarks(0, firstDirtyOffset).raise(context.files(), folder, firstDirtyOffset);
+            checkpoint(offset);
+            context.files().forceDirectory(folder);
+        }
     }
 
     /**
@@ -100,7 +128,7 @@ public final class LogCompaction {
             long committedOffset,
             Supplier<CompactionJob.LogState> state)
             throws IOException {
-        if (running != null || step != Step.IDLE || !settings.config().compact()) {
+        if (running != null || step != Step.IDLE || !settings.config().compact() || !segments.damage().isEmpty()) {
             return null;
         }
         CompactionPlan plan = decide(settings.config(), logStartOffset, committedOffset);
@@ -155,6 +183,7 @@ public final class LogCompaction {
         }
         CompactionStats stats = job.stats();
         pending = committed;
+        listing = committed.isEmpty() ? null : lister.get();
         pendingCleanUpTo = whole ? stats.cleanUpTo() : firstDirtyOffset;
         unfinished = whole && !stats.complete();
         step = Step.COMMITTED;
@@ -205,8 +234,9 @@ public final class LogCompaction {
         if (!forceRequested) {
             forceRequested = true;
             int number = stepNumber;
+            Durability.Listing planned = listing;
             try {
-                context.background().execute(() -> force(number));
+                context.background().execute(() -> force(number, planned));
             } catch (RejectedExecutionException e) {
                 LOG.debug("{}: stopping; compaction is finished when the log is closed or reopened", folder);
             }
@@ -214,9 +244,17 @@ public final class LogCompaction {
         return forcedStep == stepNumber;
     }
 
-    private void force(int number) {
-        try {
+    private void force(Durability.Listing planned) throws IOException {
+        if (planned == null) {
             context.files().forceDirectory(folder);
+        } else {
+            planned.run();
+        }
+    }
+
+    private void force(int number, Durability.Listing planned) {
+        try {
+            force(planned);
             forcedStep = number;
         } catch (IOException e) {
             // What is in place already stays so; the old files go when the log is opened again.
@@ -226,6 +264,7 @@ public final class LogCompaction {
 
     private void next() throws IOException {
         stepNumber++;
+        listing = null;
         forceRequested = false;
         switch (step) {
             case COMMITTED -> {
@@ -253,7 +292,7 @@ public final class LogCompaction {
     public void settleNow() throws IOException {
         while (step != Step.IDLE) {
             if (forcedStep != stepNumber) {
-                context.files().forceDirectory(folder);
+                force(listing);
             }
             next();
         }

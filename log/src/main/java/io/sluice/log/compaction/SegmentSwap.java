@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.log.compaction;
 
+import io.sluice.log.file.LogFile;
 import io.sluice.log.file.LogFiles;
 import io.sluice.log.segment.SegmentFiles;
+import io.sluice.log.segment.SegmentList;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,7 +19,7 @@ import java.util.regex.Pattern;
  *   step                                               after a crash before the next step, recovery
  *   A.log.cleaned written and forced                   deletes it; A B C are untouched
  *   {@link #commit}: A.log.cleaned -> A-D.log.swap             goes on with the steps that follow
- *   folder forced
+ *   folder forced, list of segments replaced
  *   {@link #clear}: B.* and C.* deleted,                      the same
  *          A.index and A.aborted replaced
  *   folder forced
@@ -89,7 +91,11 @@ final class SegmentSwap {
                 // A name that a crashed process left may be in memory only: it must be on disk before anything is
                 // deleted for it.
                 files.forceDirectory(folder);
-                clear(files, folder, base, Long.parseLong(swap.group(2)), names);
+                long end = Long.parseLong(swap.group(2));
+                try (LogFile cleaned = files.open(folder.resolve(name))) {
+                    new SegmentList(files, folder).swap(base, end, cleaned.size());
+                }
+                clear(files, folder, base, end, names);
                 files.forceDirectory(folder);
                 files.replace(folder.resolve(name), folder.resolve(SegmentFiles.log(base)));
                 files.forceDirectory(folder);

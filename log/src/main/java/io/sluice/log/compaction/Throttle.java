@@ -33,7 +33,7 @@ public final class Throttle {
     }
 
     /** Waits until these bytes fit the rate. */
-    void pass(long bytes) {
+    public void pass(long bytes) {
         if (bytesPerSecond == UNLIMITED) {
             return;
         }

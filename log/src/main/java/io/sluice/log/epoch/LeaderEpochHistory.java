@@ -65,6 +65,18 @@ public final class LeaderEpochHistory {
         return new LeaderEpochHistory(newEpochs, newStarts);
     }
 
+    /** A repair has brought a batch of an epoch whose start was hidden by the damage. */
+    public LeaderEpochHistory including(int epoch, long offset) {
+        if (epoch <= epochAt(offset)) {
+            return this;
+        }
+        LeaderEpochHistory all = truncateFromEnd(offset).assign(epoch, offset);
+        for (Entry later : entries()) {
+            all = later.epoch() > epoch ? all.assign(later.epoch(), later.startOffset()) : all;
+        }
+        return all;
+    }
+
     /** The newest epoch, or -1. */
     public int lastEpoch() {
         return epochs.length == 0 ? -1 : epochs[epochs.length - 1];

@@ -136,6 +136,15 @@ public final class Checkpoints {
         }
     }
 
+    /** Returns when the epochs are on disk. */
+    public void storeEpochs() throws IOException {
+        if (epochsUnsaved || epochsUnforced) {
+            folder.writeEpochs(epochs, true);
+            epochsUnsaved = false;
+            epochsUnforced = false;
+        }
+    }
+
     /** The log is about to be cut: after a crash in between, what was cut must not count as forced. */
     public void beforeCut(long offset) throws IOException {
         LogFolder essential = folder.essential();
@@ -150,11 +159,7 @@ public final class Checkpoints {
     /** The log is closed and on disk as a whole. */
     public void cleanStop(long logEndOffset, int lastEpoch, long activeBaseOffset, long activeBytes)
             throws IOException {
-        if (epochsUnsaved || epochsUnforced) {
-            folder.writeEpochs(epochs, true);
-            epochsUnsaved = false;
-            epochsUnforced = false;
-        }
+        storeEpochs();
         forcedUpTo(logEndOffset);
         folder.writeCleanStop(logEndOffset, lastEpoch, activeBaseOffset, activeBytes);
         marked = true;

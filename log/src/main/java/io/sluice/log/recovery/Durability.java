@@ -3,12 +3,16 @@ package io.sluice.log.recovery;
 
 import io.sluice.log.LogContext;
 import io.sluice.log.OffsetOutOfRangeException;
+import io.sluice.log.segment.Extent;
 import io.sluice.log.segment.Segment;
+import io.sluice.log.segment.SegmentList;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Knows how far a log is forced to disk, and forces it: at once when the writer asks, else in the background, so that a
@@ -16,13 +20,19 @@ import java.util.concurrent.RejectedExecutionException;
  *
  * <p>A failed force in the background is told to the writer at its next call: the kernel may have dropped what could not be
  * written, so the log must go through recovery.
+ *
+ * <p>It also keeps the {@link SegmentList}, which must never promise more than a power loss leaves.
  */
 public final class Durability {
+    private static final Logger LOG = LoggerFactory.getLogger(Durability.class);
+    private static final long CLOSED = Long.MAX_VALUE;
+
     /** A partition's folder, its topic's, and the one of all topics. */
     private static final int LEVELS = 3;
 
     private final LogContext context;
     private final Path folder;
+    private final SegmentList list;
     private final Object forcing = new Object();
 
     private volatile long forcedUpTo;
@@ -33,8 +43,26 @@ public final class Durability {
     /** Truncations so far; the writer's, guarded by {@code forcing} for the background. */
     private int cuts;
 
+    /** The newest list that was planned, and how many were. The writer's. */
+    private List<Extent> listed;
+
+    private long listsPlanned;
+
+    /** The number of the list that is in the folder, guarded by {@code list}. An older one never follows it. */
+    private long listWritten;
+
+    private volatile boolean listFailed;
+
+    /** Forces the segments as they were when it was planned, and then lists them. Any thread may run it. */
+    @FunctionalInterface
+    public interface Listing {
+        void run() throws IOException;
+    }
+
     /** @param forcedUpTo the recovery point: everything below is on disk */
-    public Durability(LogContext context, Path folder, long forcedUpTo) {
+    public Durability(LogContext context, Path folder, long forcedUpTo, List<Extent> listed) {
+        this.list = new SegmentList(context.files(), folder);
+        this.listed = listed;
         this.context = context;
         this.folder = folder;
         this.forcedUpTo = forcedUpTo;
@@ -83,6 +111,81 @@ public final class Durability {
         } catch (RejectedExecutionException e) {
             // The node stops: closing the log forces what is left.
             scheduledUpTo = forcedUpTo;
+        }
+    }
+
+    /** Whether the list says this, or soon will. */
+    public boolean lists(List<Extent> extents) {
+        return !listFailed && extents.equals(listed);
+    }
+
+    public boolean listsBeyond(long offset) {
+        return !listed.isEmpty() && listed.get(listed.size() - 1).endOffset() > offset;
+    }
+
+    /** @param replaces the old list is about to be wrong, so a power loss must not bring it back */
+    public Listing planList(Segment[] segments, long logEndOffset, List<Extent> extents, boolean replaces) {
+        listed = extents;
+        listFailed = false;
+        long number = ++listsPlanned;
+        List<Segment> unforced = extents.isEmpty() ? List.of() : unforced(segments);
+        long upTo = extents.isEmpty() ? 0 : logEndOffset;
+        int cutsNow = cuts;
+        return () -> {
+            try {
+                forceSegments(unforced, upTo, cutsNow);
+            } catch (IOException e) {
+                failure = e;
+                throw e;
+            }
+            requireIntact();
+            writeList(number, extents, replaces);
+        };
+    }
+
+    /** Forces and lists everything that is written by now, soon. The next call makes up for a failure. */
+    public void listInBackground(Segment[] segments, long logEndOffset, List<Extent> extents, boolean replaces) {
+        if (lists(extents)) {
+            forceInBackground(segments, logEndOffset);
+            return;
+        }
+        Listing listing = planList(segments, logEndOffset, extents, replaces);
+        try {
+            context.background().execute(() -> {
+                try {
+                    listing.run();
+                } catch (IOException e) {
+                    LOG.debug("{}: the list of segments is written with the next flush", folder, e);
+                }
+            });
+        } catch (RejectedExecutionException stopping) {
+            listFailed = true;
+        }
+    }
+
+    private void writeList(long number, List<Extent> extents, boolean replaces) throws IOException {
+        synchronized (list) {
+            if (number > listWritten) {
+                boolean written = false;
+                try {
+                    if (!replaces) {
+                        list.update(extents);
+                    }
+                    written = !replaces || list.replace(extents);
+                    listWritten = number;
+                } finally {
+                    listFailed = !written;
+                }
+            } else if (replaces && listWritten != CLOSED) {
+                context.files().forceDirectory(folder);
+            }
+        }
+    }
+
+    /** No list is written from now on: the folder may be deleted, or opened again. */
+    public void close() {
+        synchronized (list) {
+            listWritten = CLOSED;
         }
     }
 

@@ -29,6 +29,7 @@ import org.slf4j.LoggerFactory;
  *   NNNNNNNNNNNNNNNNNNNN.snapshot    producers as of offset N
  *   leader-epochs                    which leader epoch began where
  *   log-start                        log start offset, if it is not that of the first segment
+ *   segments.list.tmp                see {@link io.sluice.log.segment.SegmentList}
  *   tier                             see {@link TierFile}
  *   recovery-point                   everything below this offset is forced to disk
  *   clean-stop                       end offset, last epoch, base offset and size of the last segment, when the log was closed
@@ -92,9 +93,13 @@ public final class LogFolder {
         files.delete(folder.resolve(CLEAN_STOP));
     }
 
+    /** @return -1 if the file is damaged */
     long readLogStart() throws IOException {
         long[] values = readValues(LOG_START, 1);
-        return values == null ? 0 : values[0];
+        if (values != null) {
+            return values[0];
+        }
+        return files.readWhole(folder.resolve(LOG_START)) == null ? 0 : -1;
     }
 
     /** @param durable after a power loss too */

@@ -2,7 +2,7 @@
 package io.sluice.log.recovery;
 
 import io.sluice.log.epoch.LeaderEpochHistory;
-import io.sluice.log.producer.ProducerStates;
+import io.sluice.log.segment.Extent;
 import io.sluice.log.segment.Segment;
 import java.util.List;
 
@@ -16,6 +16,8 @@ import java.util.List;
  * @param recoveryPoint everything below it is forced to disk
  * @param cleanStop the folder says that the log was closed; the mark must go before anything is written
  * @param epochsUnsaved their file may lack what recovery has learnt from the batches, or may not be forced
+ * @param listed what the list of segments says
+ * @param mayHaveLostEnd see {@link io.sluice.log.PartitionLog#mayHaveLostEnd}
  */
 public record Recovered(
         List<Segment> segments,
@@ -26,5 +28,7 @@ public record Recovered(
         boolean cleanStop,
         LeaderEpochHistory epochs,
         boolean epochsUnsaved,
-        ProducerStates producers,
-        TierFile tier) {}
+        Replay.Result replay,
+        TierFile tier,
+        List<Extent> listed,
+        boolean mayHaveLostEnd) {}

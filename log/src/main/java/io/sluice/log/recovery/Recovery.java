@@ -2,21 +2,22 @@
 package io.sluice.log.recovery;
 
 import io.sluice.log.LogContext;
-import io.sluice.log.LogCorruptException;
-import io.sluice.log.batch.BatchHeader;
 import io.sluice.log.epoch.LeaderEpochHistory;
 import io.sluice.log.file.LogFile;
 import io.sluice.log.file.LogFiles;
+import io.sluice.log.segment.Extent;
+import io.sluice.log.segment.Findings;
+import io.sluice.log.segment.Hole;
+import io.sluice.log.segment.Inspection;
 import io.sluice.log.segment.Segment;
 import io.sluice.log.segment.SegmentFiles;
-import io.sluice.log.segment.SegmentIndex;
-import io.sluice.log.segment.SegmentScan;
+import io.sluice.log.segment.SegmentList;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.function.LongToIntFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,22 +29,26 @@ import org.slf4j.LoggerFactory;
  *   <li>Else every batch beyond the recovery point is read and its CRC compared. What a crash has torn is cut: an end of a
  *       file that is no whole batch, with no whole batch behind it. A torn segment that is not the last one (a power loss: its bytes were not on disk,
  *       those of a later segment were) ends the log there, and the later segments go.
- *   <li>Anything else, such as a damaged batch with whole ones behind it, is not what a crash does: {@link LogCorruptException}.
+ *   <li>Anything else is not what a crash does, such as a damaged batch with whole ones behind it, or less than the
+ *       {@link SegmentList} promises. It becomes a {@link Hole}, and the log opens.
  * </ul>
  */
 public final class Recovery {
     private static final Logger LOG = LoggerFactory.getLogger(Recovery.class);
-    private static final int INDEX_INTERVAL_BYTES = 4096;
 
     private final LogContext context;
     private final LogFiles files;
     private final Path path;
     private final LogFolder folder;
-    private final List<LogFiles.Entry> logs = new ArrayList<>();
+    private final List<FoundSegment> logs = new ArrayList<>();
     private final List<Segment> segments = new ArrayList<>();
     private LeaderEpochHistory epochs = LeaderEpochHistory.EMPTY;
+    private LeaderEpochHistory storedEpochs;
     private long endOffset;
     private int lastEpoch = -1;
+    private long recoveryPoint;
+    private boolean gapsAreTears;
+    private boolean mayHaveLostEnd;
 
     private Recovery(LogContext context, Path path) {
         this.context = context;
@@ -55,54 +60,43 @@ public final class Recovery {
     /**
      * Opens a folder, or makes it.
      *
-     * @throws LogCorruptException if a batch in the middle is damaged: names file, position, offset and cause
+     * @param compacted whether the topic is compacted, so that a follower may leave gaps between its segments
      */
-    public static Recovered recover(LogContext context, Path path) throws IOException {
-        return new Recovery(context, path).run();
+    public static Recovered recover(LogContext context, Path path, boolean compacted) throws IOException {
+        List<LogFiles.Entry> entries = context.files().list(path);
+        Recovery recovery = new Recovery(context, path);
+        return entries.isEmpty() ? recovery.create() : recovery.run(entries, compacted);
     }
 
-    private Recovered run() throws IOException {
-        List<LogFiles.Entry> entries = files.list(path);
-        if (entries.isEmpty()) {
-            files.makeDirectories(path);
-            return new Recovered(
-                    List.of(),
-                    0,
-                    0,
-                    -1,
-                    0,
-                    false,
-                    epochs,
-                    false,
-                    Replay.run(context, folder, List.of(), 0),
-                    TierFile.NONE);
-        }
-        for (LogFiles.Entry entry : entries) {
-            if (SegmentFiles.baseOffset(entry.name(), SegmentFiles.LOG_ENDING) >= 0) {
-                logs.add(entry);
-            } else if (entry.name().endsWith(".tmp")) {
-                files.delete(path.resolve(entry.name()));
-            }
-        }
-        logs.sort(Comparator.comparing(LogFiles.Entry::name));
+    private Recovered create() throws IOException {
+        files.makeDirectories(path);
+        Replay.Result replay = Replay.run(context, folder, List.of(), 0, 0, epochs);
+        return new Recovered(List.of(), 0, 0, -1, 0, false, epochs, false, replay, TierFile.NONE, List.of(), false);
+    }
+
+    private Recovered run(List<LogFiles.Entry> entries, boolean compacted) throws IOException {
+        NavigableMap<Long, Long> sizes = FoundSegment.sizes(files, path, entries);
+        List<Extent> listed = new SegmentList(files, path).read();
+        gapsAreTears = !compacted && !listed.isEmpty();
         TierFile tier = folder.readTier();
-        long logStart = Math.max(folder.readLogStart(), tier.logStartOffset());
-        dropBelow(Math.max(logStart, tier.evictedBefore()));
+        long storedStart = folder.readLogStart();
+        long logStart = Math.max(storedStart, tier.logStartOffset());
+        long localStart = Math.max(logStart, tier.evictedBefore());
+        // Without the log start, the oldest segments count as deleted if they are gone.
+        boolean startIsLost = storedStart < 0 && !sizes.isEmpty();
+        logs.addAll(FoundSegment.match(sizes, listed, startIsLost ? Math.max(localStart, sizes.firstKey()) : localStart));
+        dropBelow(localStart);
         LeaderEpochHistory stored = folder.readEpochs();
         epochs = stored == null ? LeaderEpochHistory.EMPTY : stored;
+        storedEpochs = epochs;
         LogFolder.CleanStop stop = folder.readCleanStop();
         boolean clean = stop != null && fits(stop);
-        long recoveryPoint;
-        if (clean) {
-            openAll(stop);
-            recoveryPoint = endOffset;
-        } else {
-            recoveryPoint = logs.isEmpty() ? 0 : folder.readRecoveryPoint();
-            scanAll(recoveryPoint);
-            recoveryPoint = Math.min(recoveryPoint, endOffset);
-        }
+        recoveryPoint = clean ? stop.logEndOffset() : folder.readRecoveryPoint();
+        openAll(clean ? stop : null);
+        long forcedUpTo = Math.min(recoveryPoint, endOffset);
         logStart = settleStart(logStart, tier.evictedBefore());
         if (!clean) {
+            judgeEnd(stop);
             folder.deleteSnapshotsBeyond(endOffset);
         }
         boolean rebuilds = stored == null || beginsTooLate(stored, logStart);
@@ -118,12 +112,26 @@ public final class Recovery {
                 logStart,
                 endOffset,
                 lastEpoch,
-                recoveryPoint,
+                forcedUpTo,
                 stop != null,
                 epochs,
                 stored != null && (!clean || rebuilds || epochs.lastEpoch() < stored.lastEpoch()),
-                Replay.run(context, folder, segments, endOffset),
-                tier);
+                Replay.run(context, folder, segments, logStart, endOffset, epochs),
+                tier,
+                listed,
+                mayHaveLostEnd);
+    }
+
+    private void judgeEnd(LogFolder.CleanStop stop) {
+        // The epochs are stored with the first batch, so a segment has existed.
+        mayHaveLostEnd |= recoveryPoint > endOffset || (logs.isEmpty() && endOffset == 0 && epochs.lastEpoch() >= 0);
+        mayHaveLostEnd &= stop == null || stop.logEndOffset() != endOffset;
+        if (mayHaveLostEnd) {
+            LOG.warn(
+                    "{}: records from offset {} on may be lost; unless another replica has them, their offsets are used again",
+                    path,
+                    endOffset);
+        }
     }
 
     /** A power loss can undo a move of the log start, and keep the history that was cut there. */
@@ -152,8 +160,8 @@ public final class Recovery {
 
     /** Completes an interrupted deletion, which may have left some segments and removed others between them. */
     private void dropBelow(long logStart) throws IOException {
-        while (logs.size() > 1 && baseOffset(logs.get(1)) <= logStart) {
-            SegmentFiles.delete(files, path, baseOffset(logs.remove(0)), "");
+        while (logs.size() > 1 && logs.get(1).baseOffset() <= logStart) {
+            SegmentFiles.delete(files, path, logs.remove(0).baseOffset(), "");
         }
     }
 
@@ -161,134 +169,140 @@ public final class Recovery {
         if (logs.isEmpty()) {
             return false;
         }
-        LogFiles.Entry last = logs.get(logs.size() - 1);
-        return last.sizeBytes() == stop.activeBytes() && baseOffset(last) == stop.activeBaseOffset();
+        FoundSegment last = logs.get(logs.size() - 1);
+        return !last.isSuspicious() && last.fileBytes() == stop.activeBytes() && last.baseOffset() == stop.activeBaseOffset();
     }
 
-    private static long baseOffset(LogFiles.Entry log) {
-        return SegmentFiles.baseOffset(log.name(), SegmentFiles.LOG_ENDING);
-    }
-
-    private void openAll(LogFolder.CleanStop stop) {
-        endOffset = stop.logEndOffset();
-        lastEpoch = stop.lastEpoch();
+    /** @param stop null unless it can be trusted */
+    private void openAll(LogFolder.CleanStop stop) throws IOException {
+        long lastEnd = stop == null ? Long.MAX_VALUE : stop.logEndOffset();
         for (int i = 0; i < logs.size(); i++) {
-            segments.add(existing(i, nextBaseOffset(i, endOffset)));
-        }
-    }
-
-    private long nextBaseOffset(int log, long atTheEnd) {
-        return log < logs.size() - 1 ? baseOffset(logs.get(log + 1)) : atTheEnd;
-    }
-
-    private Segment existing(int log, long segmentEnd) {
-        LogFiles.Entry entry = logs.get(log);
-        return Segment.existing(
-                files, context.openSegments(), path, baseOffset(entry), (int) entry.sizeBytes(), segmentEnd);
-    }
-
-    private void scanAll(long recoveryPoint) throws IOException {
-        for (int i = 0; i < logs.size(); i++) {
-            long next = nextBaseOffset(i, Long.MAX_VALUE);
-            if (next <= recoveryPoint) {
-                segments.add(existing(i, next));
+            FoundSegment log = logs.get(i);
+            long end = i < logs.size() - 1 ? log.endBefore(logs.get(i + 1).baseOffset()) : lastEnd;
+            if (end <= recoveryPoint && !log.isSuspicious()) {
+                add(log.extent(end));
+                lastEpoch = -1;
             } else {
-                scanOne(i, next, recoveryPoint);
+                scan(i, end);
             }
         }
-        if (!segments.isEmpty()) {
-            Segment last = segments.get(segments.size() - 1);
-            endOffset = last.endOffset();
+        if (stop != null) {
+            lastEpoch = stop.lastEpoch();
         }
     }
 
-    /** This precedes the cut: after a crash in between, the hole would look like a gap that compaction left. */
-    private void dropBehindTear(int torn) throws IOException {
+    private Segment add(Extent extent) {
+        Segment segment = Segment.existing(files, context.openSegments(), fileOf(extent.baseOffset()), extent);
+        segments.add(segment);
+        endOffset = extent.endOffset();
+        return segment;
+    }
+
+    private Path fileOf(long baseOffset) {
+        return path.resolve(SegmentFiles.log(baseOffset));
+    }
+
+    private void scan(int i, long limit) throws IOException {
+        FoundSegment log = logs.get(i);
+        boolean last = i == logs.size() - 1;
+        Findings found = inspect(log, limit, log.isSuspicious() ? 0 : recoveryPoint);
+        List<Hole> holes = new ArrayList<>(found.holes());
+        Hole tail = holes.stream().filter(hole -> hole.end() == log.sizeBytes()).findAny().orElse(null);
+        if (log.mayHaveGrown() && isTorn(log, found, tail, limit)) {
+            cut(i, found, tail);
+            scan(i, Long.MAX_VALUE);
+            return;
+        }
+        long end = last ? found.endOffset() : limit;
+        if (last && tail != null) {
+            end = Math.max(log.listed().endOffset(), tail.from() + 1);
+            holes.set(holes.size() - 1, new Hole(tail.from(), end, tail.start(), tail.end(), tail.cause()));
+            mayHaveLostEnd |= log.fileBytes() != log.listed().sizeBytes();
+        }
+        found.epochs().forEach(this::learn);
+        lastEpoch = tail == null ? lastEpoch : -1;
+        long fingerprint = found.agreesWith(epochs::epochAt) ? found.fingerprint() : Extent.UNKNOWN;
+        add(new Extent(log.baseOffset(), end, log.sizeBytes(), fingerprint, false)).adopt(found, holes);
+    }
+
+    private Findings inspect(FoundSegment log, long limit, long quickBelow) throws IOException {
+        // Beyond the recovery point, a power loss may have left an outdated history.
+        LongToIntFunction epochAt = offset -> offset < recoveryPoint || log.listed().damaged() ? epochs.epochAt(offset) : -1;
+        Findings found;
+        try (LogFile file = log.fileBytes() == 0 ? null : files.open(fileOf(log.baseOffset()))) {
+            found = new Inspection(log.listed(), epochAt)
+                    .growingTo(log.sizeBytes(), limit, Math.min(lastEpoch, storedEpochs.epochAt(log.baseOffset() - 1)))
+                    .quickBelow(quickBelow)
+                    .run(file, bytes -> {});
+        }
+        return found.holes().isEmpty() || quickBelow <= log.baseOffset() ? found : inspect(log, limit, 0);
+    }
+
+    /** Whether a crash explains how a segment ends. It can only take what was not forced. */
+    private boolean isTorn(FoundSegment log, Findings found, Hole tail, long limit) {
+        boolean unforced = found.endOffset() >= recoveryPoint;
+        if (tail != null) {
+            return tail.start() >= log.listed().sizeBytes() && (limit == Long.MAX_VALUE || (unforced && found.cutShort()));
+        }
+        // No segment holds more offsets. A larger gap is the jump of a restore, or there is no next segment.
+        long gap = limit - Math.max(found.endOffset(), log.listed().endOffset());
+        return gapsAreTears && unforced && gap > 0 && gap <= Integer.MAX_VALUE;
+    }
+
+    /** The later segments go first: after a crash in between, the loss could look like a gap that compaction left. */
+    private void cut(int torn, Findings found, Hole tail) throws IOException {
         while (logs.size() > torn + 1) {
-            LogFiles.Entry log = logs.remove(torn + 1);
+            FoundSegment later = logs.remove(torn + 1);
             LOG.warn(
                     "{}: deleting {} ({} bytes), because the segment before it was not completely written to disk (power loss)",
                     path,
-                    log.name(),
-                    log.sizeBytes());
-            SegmentFiles.delete(files, path, baseOffset(log), "");
+                    SegmentFiles.log(later.baseOffset()),
+                    later.fileBytes());
+            SegmentFiles.delete(files, path, later.baseOffset(), "");
             files.forceDirectory(path);
+            mayHaveLostEnd = true;
         }
-    }
-
-    private void scanOne(int log, long nextBase, long recoveryPoint) throws IOException {
-        LogFiles.Entry entry = logs.get(log);
-        Path file = path.resolve(entry.name());
-        long base = baseOffset(entry);
-        ScannedSegment scanned = new ScannedSegment(base);
+        if (tail == null) {
+            return;
+        }
+        FoundSegment log = logs.get(torn);
+        Path file = fileOf(log.baseOffset());
+        LOG.warn(
+                "{}: truncated from {} to {} bytes, the log now ends at offset {}: {}",
+                file,
+                log.fileBytes(),
+                tail.start(),
+                tail.from(),
+                tail.cause());
         try (LogFile open = files.open(file)) {
-            SegmentScan.Result result = new SegmentScan(open, entry.sizeBytes()).scan(base, recoveryPoint, scanned);
-            boolean last = log == logs.size() - 1;
-            SegmentScan.Damage damage = result.damage();
-            if (damage != null) {
-                if (damage.wholeBatchAt() >= 0 || (!last && !damage.cutShort())) {
-                    throw new LogCorruptException(file + ": position " + result.sizeBytes() + ", offset "
-                            + result.endOffset() + ": " + damage.cause()
-                            + (damage.wholeBatchAt() >= 0
-                                    ? "; intact batches follow from position " + damage.wholeBatchAt()
-                                    : "; intact segments follow"));
-                }
-                LOG.warn(
-                        "{}: truncated from {} to {} bytes, the log now ends at offset {}: {}",
-                        file,
-                        entry.sizeBytes(),
-                        result.sizeBytes(),
-                        result.endOffset(),
-                        damage.cause());
-                dropBehindTear(log);
-                open.truncate(result.sizeBytes());
-            } else if (result.endOffset() > nextBase) {
-                throw new LogCorruptException(file + ": position " + result.sizeBytes() + ", offset "
-                        + result.endOffset() + ": overlaps the next segment, which starts at " + nextBase);
-            }
-            segments.add(Segment.scanned(
-                    files,
-                    context.openSegments(),
-                    path,
-                    base,
-                    (int) result.sizeBytes(),
-                    damage == null && !last ? nextBase : result.endOffset(),
-                    scanned.index,
-                    scanned.maxTimestampMs));
+            open.truncate(tail.start());
         }
+        logs.set(torn, new FoundSegment(tail.start(), log.listed(), true));
+        // A killed process leaves only the first part of a batch, which nobody has acknowledged.
+        mayHaveLostEnd |= !found.cutShort();
     }
 
-    /** What is learnt of a segment while its batches pass by. */
-    private final class ScannedSegment implements io.sluice.log.segment.HeaderVisitor {
-        private final long base;
-        private final SegmentIndex index = new SegmentIndex();
-        private long maxTimestampMs = Segment.NO_TIMESTAMP;
-
-        private ScannedSegment(long base) {
-            this.base = base;
+    private void learn(Findings.EpochRun run) {
+        lastEpoch = run.epoch();
+        if (run.lastOffset() >= recoveryPoint && !run.agreesWith(epochs::epochAt)) {
+            // A power loss may have brought back epochs that were truncated. The batches know better.
+            long higherFrom = epochs.endOfEpoch(run.epoch(), run.firstOffset()).endOffset();
+            epochs = epochs.truncateFromEnd(Math.max(recoveryPoint, Math.min(higherFrom, run.firstOffset())));
         }
-
-        @Override
-        public void batch(ByteBuffer buffer, int at, int position) {
-            long offset = BatchHeader.baseOffset(buffer, at);
-            int size = (int) BatchHeader.sizeInBytes(buffer, at);
-            index.add((int) (offset - base), position, size, maxTimestampMs, INDEX_INTERVAL_BYTES);
-            maxTimestampMs = Math.max(maxTimestampMs, BatchHeader.maxTimestamp(buffer, at));
-            learnEpoch(buffer, at);
-        }
-    }
-
-    private void learnEpoch(ByteBuffer buffer, int at) {
-        lastEpoch = BatchHeader.leaderEpoch(buffer, at);
         if (lastEpoch > epochs.lastEpoch()) {
-            epochs = epochs.assign(lastEpoch, BatchHeader.baseOffset(buffer, at));
+            epochs = epochs.assign(lastEpoch, run.firstOffset());
         }
     }
 
     private void rebuildEpochs() throws IOException {
         epochs = LeaderEpochHistory.EMPTY;
         for (Segment segment : segments) {
-            segment.visit(segment.baseOffset(), (buffer, at, position) -> learnEpoch(buffer, at));
+            Findings found = segment.inspect(new Inspection(segment.extent(), offset -> -1).quickBelow(Long.MAX_VALUE));
+            if (!found.holes().isEmpty()) {
+                found = segment.inspect(new Inspection(segment.extent(), offset -> -1));
+                segment.adopt(found, found.holes());
+            }
+            found.epochs().forEach(this::learn);
         }
     }
 }

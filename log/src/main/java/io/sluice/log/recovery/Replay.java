@@ -1,12 +1,18 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.log.recovery;
 
+import io.sluice.log.Damage;
 import io.sluice.log.LogContext;
 import io.sluice.log.LogCorruptException;
 import io.sluice.log.batch.BatchHeader;
+import io.sluice.log.epoch.LeaderEpochHistory;
 import io.sluice.log.file.LogFiles;
 import io.sluice.log.producer.ProducerSnapshot;
+import io.sluice.log.producer.ProducerState;
 import io.sluice.log.producer.ProducerStates;
+import io.sluice.log.segment.Findings;
+import io.sluice.log.segment.Hole;
+import io.sluice.log.segment.Inspection;
 import io.sluice.log.segment.Segment;
 import io.sluice.log.segment.SegmentFiles;
 import io.sluice.log.transaction.AbortedTransactions;
@@ -14,8 +20,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,6 +37,8 @@ import org.slf4j.LoggerFactory;
  *   <li>offsets after it are missing while one of its transactions is still open. Retention or compaction may have removed
  *       the marker, and the transaction would stay open for ever.
  * </ul>
+ *
+ * <p>A replay that passes over a hole is incomplete. It must be repeated after the repair, so no later snapshot may exist.
  */
 public final class Replay {
     private static final Logger LOG = LoggerFactory.getLogger(Replay.class);
@@ -36,16 +46,23 @@ public final class Replay {
     /** A segment whose file does not have these transactions. */
     private record Rebuilt(Segment segment, long endOffset, AbortedTransactions aborted) {}
 
+    /** @param undecided each hole that was passed over, from the first transaction that was open before it */
+    public record Result(ProducerStates producers, List<Damage> undecided) {}
+
     private final LogContext context;
     private final ProducerSnapshot snapshot;
-    private final ProducerStates states;
+    private final long logStartOffset;
     private final long nowMs;
     private final List<Rebuilt> rebuilt = new ArrayList<>();
+    private final List<Damage> undecided = new ArrayList<>();
+    private long completeUpTo = Long.MAX_VALUE;
+    private ProducerStates states;
     private AbortedTransactions aborted;
     private long nextOffset;
     private boolean markerMayBeMissing;
 
-    private Replay(LogContext context, ProducerSnapshot snapshot) {
+    private Replay(LogContext context, ProducerSnapshot snapshot, long logStartOffset) {
+        this.logStartOffset = logStartOffset;
         this.context = context;
         this.snapshot = snapshot;
         this.states = ProducerStates.restore(snapshot, context.limits().maxProducersPerPartition(), context.meters());
@@ -54,20 +71,40 @@ public final class Replay {
     }
 
     /** Returns the producers as of the log's end, and gives each segment its aborted transactions. */
-    public static ProducerStates run(LogContext context, LogFolder folder, List<Segment> segments, long endOffset)
+    public static Result run(LogContext context, LogFolder folder, List<Segment> segments, long logStartOffset, long endOffset, LeaderEpochHistory epochs)
             throws IOException {
         ProducerSnapshot first =
                 first(folder, segments.isEmpty() ? endOffset : segments.get(0).baseOffset());
         for (long upTo = endOffset; ; ) {
             ProducerSnapshot snapshot = segments.isEmpty() ? null : folder.readSnapshot(upTo);
             Replay replay = new Replay(
-                    context, snapshot == null || snapshot.logEndOffset() <= first.logEndOffset() ? first : snapshot);
-            if (replay.read(segments, endOffset)) {
-                replay.publish(folder.path());
-                return replay.states;
+                    context, snapshot == null || snapshot.logEndOffset() <= first.logEndOffset() ? first : snapshot, logStartOffset);
+            try {
+                if (replay.read(segments, endOffset)) {
+                    if (!replay.undecided.isEmpty()) {
+                        folder.deleteSnapshotsBeyond(replay.completeUpTo);
+                    }
+                    replay.publish(folder.path());
+                    return new Result(replay.states, List.copyOf(replay.undecided));
+                }
+                upTo = replay.snapshot.logEndOffset() - 1;
+            } catch (LogCorruptException failure) {
+                findHoles(segments, epochs, failure);
             }
-            upTo = replay.snapshot.logEndOffset() - 1;
         }
+    }
+
+    private static void findHoles(List<Segment> segments, LeaderEpochHistory epochs, LogCorruptException failure)
+            throws IOException {
+        Segment segment = segments.stream()
+                .filter(one -> one.baseOffset() == failure.offset())
+                .findAny()
+                .orElseThrow(() -> failure);
+        Findings found = segment.inspect(new Inspection(segment.extent(), epochs::epochAt));
+        if (found.confirms(segment.holes())) {
+            throw failure;
+        }
+        segment.adopt(found, found.holes());
     }
 
     /** What a replay of all segments begins with. A tiered log remembers the producers of its evicted records. */
@@ -91,7 +128,11 @@ public final class Replay {
             } else {
                 aborted = stored.transactions().below(from);
                 if (end > from) {
-                    segment.visit(from, (buffer, at, position) -> apply(buffer, at));
+                    segment.visit(from, (buffer, at, position) -> {
+                        passHoles(segment, position);
+                        apply(buffer, at);
+                    });
+                    passHoles(segment, segment.sizeBytes());
                 }
                 rebuilt.add(new Rebuilt(segment, end, aborted));
             }
@@ -112,6 +153,32 @@ public final class Replay {
             LOG.warn("{}; it is rebuilt from the log", e.getMessage());
             return null;
         }
+    }
+
+    private void passHoles(Segment segment, int position) {
+        for (Hole hole = segment.holeFrom(nextOffset); hole != null && hole.start() < position; hole = segment.holeFrom(nextOffset)) {
+            continueAt(hole.from());
+            if (hole.to() <= logStartOffset) {
+                forgetTransactions();
+            } else {
+                long open = states.transactions().firstOpenOffset();
+                undecided.add(open < hole.from()
+                        ? new Damage(open, hole.to(), "the end of a transaction may be lost, because " + hole.cause())
+                        : hole.damage());
+                completeUpTo = Math.min(completeUpTo, Math.max(nextOffset, hole.from()));
+            }
+            nextOffset = hole.to();
+        }
+    }
+
+    /** Their records are deleted, and nobody will repair their markers. */
+    private void forgetTransactions() {
+        Map<Long, ProducerState> producers = new HashMap<>(states.snapshot());
+        producers.replaceAll((id, state) -> state.withoutTransaction());
+        states = ProducerStates.restore(
+                new ProducerSnapshot(nextOffset, states.firstAbortOffset(), producers, List.of()),
+                context.limits().maxProducersPerPartition(),
+                context.meters());
     }
 
     private void apply(ByteBuffer buffer, int at) {

@@ -41,7 +41,11 @@ public final class AbortedFile {
             if (retired) {
                 throw new OffsetOutOfRangeException(path + " was deleted");
             }
-            known = read().transactions();
+            try {
+                known = read().transactions();
+            } catch (LogCorruptException damaged) {
+                throw new LogCorruptException(damaged.getMessage(), SegmentFiles.segmentOf(path.getFileName().toString()));
+            }
             cache(known);
         }
         return known;
@@ -49,6 +53,12 @@ public final class AbortedFile {
 
     public synchronized void set(AbortedTransactions transactions) {
         pinned = transactions;
+    }
+
+    /** Takes over from the segment that a repair replaces. The file stays as it is. */
+    public synchronized void inherit(AbortedFile old) {
+        cached = new SoftReference<>(null);
+        pinned = old.pinned;
     }
 
     /** Takes over what the file is known to hold. */

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.log.segment;
 
+import io.sluice.log.LogCorruptException;
 import io.sluice.log.LogSlice;
 import io.sluice.log.batch.Batch;
-import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -57,15 +57,15 @@ final class FileSlice implements LogSlice {
     public ByteBuffer copy(int bytesMax) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(Math.min(length, bytesMax));
         if (!open.file().readFully(bytes, position)) {
-            throw new EOFException("segment ends at " + (position + bytes.position()) + ", expected " + bytes.capacity()
-                    + " bytes from " + position);
+            throw new LogCorruptException("segment ends at " + (position + bytes.position()) + ", expected " + bytes.capacity()
+                    + " bytes from " + position, segment.baseOffset());
         }
         return bytes.flip();
     }
 
     @Override
     public void scan(Visitor visitor) throws IOException {
-        HeaderReader header = new HeaderReader(open.file(), segment.path(), position, position + length);
+        HeaderReader header = new HeaderReader(open.file(), segment, position, position + length);
         while (header.load() && visitor.visit(new Batch(header.buffer(), header.at()))) {
             header.skip();
         }

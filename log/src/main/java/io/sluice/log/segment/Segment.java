@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.log.segment;
 
+import io.sluice.log.LogCorruptException;
 import io.sluice.log.SegmentSummary;
 import io.sluice.log.batch.BatchHeader;
 import io.sluice.log.file.LogFile;
@@ -8,8 +9,10 @@ import io.sluice.log.file.LogFiles;
 import java.io.IOException;
 import java.lang.ref.SoftReference;
 import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.List;
 
 /**
  * One file of batches and its index. The log's writer appends to the last segment of a log; readers on any thread use what
@@ -29,6 +32,7 @@ public final class Segment {
     // The writer's.
     private int sizeBytes;
     private long endOffset;
+    private long fingerprint = Extent.UNKNOWN;
     private SegmentIndex index;
     private RecentBatches recent = new RecentBatches();
 
@@ -42,6 +46,11 @@ public final class Segment {
 
     private volatile RecentBatches.Snapshot publishedRecent = RecentBatches.Snapshot.EMPTY;
     private volatile long maxTimestampMs = UNKNOWN;
+    private volatile List<Hole> holes = List.of();
+    private volatile boolean dense;
+
+    /** Where the last verified read has ended. One that continues there need not inspect the segment again. */
+    volatile long verifiedReadEnd = -1;
 
     /** What compaction made of this segment; views that were taken before go on with it. */
     private volatile Segment replacement;
@@ -65,22 +74,19 @@ public final class Segment {
     public static Segment create(LogFiles files, OpenSegments pool, Path folder, long baseOffset) {
         Segment segment = new Segment(files, pool, folder, baseOffset);
         segment.endOffset = baseOffset;
+        segment.setFingerprint(0);
         segment.maxTimestampMs = NO_TIMESTAMP;
         segment.index = new SegmentIndex();
         segment.publishedIndex = segment.index.snapshot();
         return segment;
     }
 
-    /**
-     * A segment that is on disk and whole. Its index is loaded when it is needed.
-     *
-     * @param endOffset the offset after its last batch
-     */
-    public static Segment existing(
-            LogFiles files, OpenSegments pool, Path folder, long baseOffset, int sizeBytes, long endOffset) {
-        Segment segment = new Segment(files, pool, folder, baseOffset);
-        segment.sizeBytes = sizeBytes;
-        segment.endOffset = endOffset;
+    /** A segment that is on disk. Its index is loaded when it is needed. */
+    public static Segment existing(LogFiles files, OpenSegments pool, Path file, Extent extent) {
+        Segment segment = new Segment(files, pool, file.getParent(), extent.baseOffset(), file);
+        segment.sizeBytes = extent.sizeBytes();
+        segment.endOffset = extent.endOffset();
+        segment.setFingerprint(extent.fingerprint());
         return segment;
     }
 
@@ -117,23 +123,6 @@ public final class Segment {
                 new IndexFile.Content(index, content.maxTimestampMs()));
     }
 
-    /** A segment that was read through: its index is known already. */
-    public static Segment scanned(
-            LogFiles files,
-            OpenSegments pool,
-            Path folder,
-            long baseOffset,
-            int sizeBytes,
-            long endOffset,
-            SegmentIndex index,
-            long maxTimestampMs) {
-        Segment segment = existing(files, pool, folder, baseOffset, sizeBytes, endOffset);
-        segment.index = index;
-        segment.maxTimestampMs = maxTimestampMs;
-        segment.publishedIndex = index.snapshot();
-        return segment;
-    }
-
     public long baseOffset() {
         return baseOffset;
     }
@@ -145,6 +134,63 @@ public final class Segment {
 
     public int sizeBytes() {
         return sizeBytes;
+    }
+
+    public Extent extent() {
+        return new Extent(baseOffset, endOffset, sizeBytes, fingerprint, !holes.isEmpty());
+    }
+
+    public void setFingerprint(long value) {
+        fingerprint = value;
+        dense = extent().isDense();
+    }
+
+    boolean isDense() {
+        return dense;
+    }
+
+    /** The known damage, ascending. Nothing is appended to a segment that has any. */
+    public List<Hole> holes() {
+        return holes;
+    }
+
+    /** The first hole that ends after an offset, or null. */
+    public Hole holeFrom(long offset) {
+        List<Hole> known = holes;
+        return known.isEmpty()
+                ? null
+                : known.stream().filter(hole -> hole.to() > offset).findFirst().orElse(null);
+    }
+
+    /** Opens the file for the caller to close, outside the pool; null if it is missing. */
+    public LogFile openAgain() throws IOException {
+        return handle.openAgain();
+    }
+
+    /** Reads the whole segment as fast as the disk allows. */
+    public Findings inspect(Inspection inspection) throws IOException {
+        try (LogFile file = openAgain()) {
+            return inspection.run(file, bytes -> {});
+        }
+    }
+
+    /** Takes over the result of an inspection of all its bytes. */
+    public synchronized void adopt(Findings findings, List<Hole> damage) throws IOException {
+        holes = List.copyOf(damage);
+        index = findings.index();
+        maxTimestampMs = findings.maxTimestampMs();
+        recent = new RecentBatches();
+        publish();
+        handle.letGo(); // The name may belong to another file by now.
+        if (!damage.isEmpty()) {
+            files.delete(indexFile.path());
+            files.essential().create(path()).close();
+        }
+    }
+
+    /** Whether the index file is intact. For a complete segment, on any thread. */
+    public boolean hasStoredIndex() throws IOException {
+        return sizeBytes == 0 || indexFile.load(sizeBytes) != null;
     }
 
     public Path path() {
@@ -171,9 +217,15 @@ public final class Segment {
 
     /** What retention and compaction need to know. The largest timestamp is the file's where no record has any: else such records would stay for ever. */
     SegmentSummary summary(long end) throws IOException {
-        long largest = maxTimestampMs();
-        return new SegmentSummary(
-                baseOffset, end, sizeBytes, largest < 0 && sizeBytes > 0 ? files.lastWrittenMs(path()) : largest);
+        try {
+            long largest = maxTimestampMs();
+            boolean unknown = (largest < 0 && sizeBytes > 0) || !holes.isEmpty();
+            return new SegmentSummary(
+                    baseOffset, end, sizeBytes, unknown ? Math.max(largest, files.lastWrittenMs(path())) : largest);
+        } catch (LogCorruptException | NoSuchFileException damaged) {
+            // It does not expire before a check has recorded the damage.
+            return new SegmentSummary(baseOffset, end, sizeBytes, Long.MAX_VALUE);
+        }
     }
 
     /**
@@ -221,7 +273,13 @@ public final class Segment {
         recent.add(batchBaseOffset, lastOffsetDelta, sizeBytes);
         maxTimestampMs = Math.max(maxTimestampMs, batchMaxTimestampMs);
         sizeBytes += batchBytes;
+        if (batchBaseOffset != endOffset) {
+            dense = false;
+        }
         endOffset = batchBaseOffset + lastOffsetDelta + 1;
+        if (fingerprint != Extent.UNKNOWN) {
+            fingerprint += Extent.fingerprintOf(batchBaseOffset, endOffset);
+        }
     }
 
     /** Makes what was added visible to readers that learn of the new size. */
@@ -243,7 +301,7 @@ public final class Segment {
 
     /** Writes the index file: at a roll and at a clean stop. */
     public void storeIndex() throws IOException {
-        if (sizeBytes > 0) {
+        if (sizeBytes > 0 && holes.isEmpty()) {
             indexFile.store(index(), sizeBytes, maxTimestampMs);
         }
     }
@@ -363,7 +421,7 @@ public final class Segment {
         long largest = NO_TIMESTAMP;
         SegmentHandle.OpenFile open = handle.acquire(false);
         try {
-            HeaderReader header = new HeaderReader(open.file(), path(), 0, sizeBytes);
+            HeaderReader header = new HeaderReader(open.file(), this, 0, sizeBytes);
             for (; header.load(); header.skip()) {
                 int relative = (int) (header.baseOffset() - baseOffset);
                 built.add(relative, header.position(), (int) header.sizeInBytes(), largest, intervalBytes);
@@ -380,6 +438,11 @@ public final class Segment {
         if (sizeBytes > 0) {
             reader.visit(fromOffset, sizeBytes, visitor);
         }
+    }
+
+    /** Position of the first batch that ends at or behind an offset. */
+    public int positionOf(long offset) throws IOException {
+        return reader.locate(offset, sizeBytes);
     }
 
     /** Finds batches and cuts slices; any thread. */
@@ -408,24 +471,66 @@ public final class Segment {
         }
     }
 
+    /** What {@link #truncateTo} would leave. Damage below the offset stays damage. */
+    Extent extentBelow(long offset) throws IOException {
+        int position = offset >= endOffset ? sizeBytes : positionOf(offset);
+        long end = offset;
+        Hole hole = holeFrom(offset);
+        if (hole != null && (hole.from() <= offset || hole.start() <= position)) {
+            position = hole.from() < offset ? hole.end() : hole.start();
+        } else if (position >= sizeBytes) {
+            return extent();
+        } else if (offset > baseOffset) {
+            SegmentHandle.OpenFile open = handle.acquire(false);
+            try {
+                end = Math.min(offset, reader.headerAt(open.file(), position, sizeBytes).baseOffset());
+            } finally {
+                open.release();
+            }
+        }
+        boolean damaged = !holes.isEmpty() && holes.get(0).start() < position;
+        return new Extent(baseOffset, end, position, position == 0 ? 0 : fingerprintBelow(end), damaged);
+    }
+
+    private long fingerprintBelow(long end) throws IOException {
+        if (dense) {
+            return Extent.fingerprintOf(baseOffset, end);
+        }
+        if (fingerprint == Extent.UNKNOWN || !holes.isEmpty()) {
+            return Extent.UNKNOWN;
+        }
+        long[] left = {fingerprint};
+        visit(end, (buffer, at, position) ->
+                left[0] -= Extent.fingerprintOf(BatchHeader.baseOffset(buffer, at), BatchHeader.lastOffset(buffer, at) + 1));
+        return left[0];
+    }
+
     /** Cuts off the batch that holds {@code offset} and all behind it. */
     public void truncateTo(long offset) throws IOException {
         loadIndex();
-        int position = reader.locate(offset, sizeBytes);
-        if (position >= sizeBytes) {
+        Extent left = extentBelow(offset);
+        if (left.equals(extent())) {
             return;
         }
+        List<Hole> kept = holes.stream()
+                .filter(hole -> hole.start() < left.sizeBytes())
+                .map(hole -> new Hole(hole.from(), Math.min(hole.to(), offset), hole.start(), hole.end(), hole.cause()))
+                .toList();
+        // The bytes of a hole at the end go too: without the batches after them, they could pass for intact.
+        Hole tail = kept.isEmpty() ? null : kept.get(kept.size() - 1);
+        int position = tail != null && tail.end() == left.sizeBytes() ? tail.start() : left.sizeBytes();
         SegmentHandle.OpenFile open = handle.acquire(false);
         try {
-            long firstGone = reader.headerAt(open.file(), position, sizeBytes).baseOffset();
             open.file().truncate(position);
             if (position == 0) {
                 // force() skips an empty segment, which may have no file.
                 open.file().force();
             }
-            sizeBytes = position;
+            sizeBytes = left.sizeBytes();
             firstTimestampMs = UNKNOWN;
-            endOffset = Math.min(offset, firstGone);
+            endOffset = left.endOffset();
+            holes = kept;
+            setFingerprint(left.fingerprint());
         } finally {
             open.release();
         }

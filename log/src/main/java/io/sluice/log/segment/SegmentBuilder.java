@@ -26,6 +26,7 @@ public final class SegmentBuilder {
     private final SegmentIndex index = new SegmentIndex();
     private long maxTimestampMs = Segment.NO_TIMESTAMP;
     private int sizeBytes;
+    private long fingerprint;
 
     private SegmentBuilder(
             LogFiles files, OpenSegments pool, Path folder, long baseOffset, String ending, int indexIntervalBytes)
@@ -56,6 +57,7 @@ public final class SegmentBuilder {
             int relativeOffset = (int) (batch.baseOffset() - baseOffset);
             index.add(relativeOffset, position, batch.sizeInBytes(), maxTimestampMs, indexIntervalBytes);
             maxTimestampMs = Math.max(maxTimestampMs, batch.maxTimestampMs());
+            fingerprint += Extent.fingerprintOf(batch.baseOffset(), batch.lastOffset() + 1);
         }
         int bytes = batches.remaining();
         while (batches.hasRemaining()) {
@@ -91,6 +93,7 @@ public final class SegmentBuilder {
                 sizeBytes,
                 endOffset,
                 new IndexFile.Content(index, maxTimestampMs));
+        segment.setFingerprint(fingerprint);
         if (aborted != null) {
             files.writeAtomically(
                     folder.resolve(SegmentFiles.aborted(baseOffset) + ending), aborted.encode(endOffset), false);

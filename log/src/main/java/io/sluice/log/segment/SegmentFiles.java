@@ -12,6 +12,9 @@ public final class SegmentFiles {
     public static final String INDEX_ENDING = ".index";
     public static final String ABORTED_ENDING = ".aborted";
 
+    /** A repaired segment that counts, but is not in place yet. Builds without repairs delete it. */
+    public static final String REPAIRED_ENDING = ".repaired.tmp";
+
     /** The files beside a segment's batches. They are deleted and replaced with it, and can be rebuilt from the log. */
     public static final List<String> DERIVED_ENDINGS = List.of(INDEX_ENDING, ABORTED_ENDING);
 

@@ -6,6 +6,7 @@ import io.sluice.log.file.LogFile;
 import io.sluice.log.file.LogFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -58,6 +59,18 @@ final class SegmentHandle {
         used = true;
         pool.opened(this);
         return file;
+    }
+
+    /** Opens the file by its name, for the caller to close; null if it is missing. The shared one outlives a deletion. */
+    synchronized LogFile openAgain() throws IOException {
+        if (retired) {
+            throw new OffsetOutOfRangeException("segment " + path.getFileName() + " was deleted");
+        }
+        try {
+            return files.open(path);
+        } catch (NoSuchFileException missing) {
+            return null;
+        }
     }
 
     boolean wasUsedSinceAsked() {

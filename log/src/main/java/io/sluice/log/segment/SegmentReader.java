@@ -42,10 +42,13 @@ final class SegmentReader {
         }
         SegmentHandle.OpenFile open = handle.acquire(false);
         try {
-            HeaderReader header = new HeaderReader(open.file(), segment.path(), start, size);
+            HeaderReader header = HeaderReader.atEntry(open.file(), segment, entries, entry, size);
             for (; header.load(); header.skip()) {
                 if (header.lastOffset() >= offset) {
                     return header.position();
+                }
+                if (header.position() + header.sizeInBytes() == size) {
+                    header.verify(); // No later header confirms that this batch ends before the offset.
                 }
             }
             return size;
@@ -79,7 +82,7 @@ final class SegmentReader {
         int start = covered ? latest.position(batch - 1) : entries.position(entry);
         SegmentHandle.OpenFile open = handle.acquire(false);
         try {
-            HeaderReader header = new HeaderReader(open.file(), segment.path(), start, size);
+            HeaderReader header = new HeaderReader(open.file(), segment, start, size);
             for (; header.load(); header.skip()) {
                 if (header.lastOffset() >= end) {
                     return header.position();
@@ -163,7 +166,7 @@ final class SegmentReader {
     }
 
     HeaderReader headerAt(LogFile file, int position, int end) throws IOException {
-        HeaderReader header = new HeaderReader(file, segment.path(), position, end);
+        HeaderReader header = new HeaderReader(file, segment, position, end);
         if (!header.load()) {
             throw new IllegalStateException(segment.path() + ": invalid slice from " + position + " to " + end);
         }
@@ -175,8 +178,13 @@ final class SegmentReader {
         int start = locate(fromOffset, size);
         SegmentHandle.OpenFile open = handle.acquire(false);
         try {
-            HeaderReader header = new HeaderReader(open.file(), segment.path(), start, size);
+            HeaderReader header = new HeaderReader(open.file(), segment, start, size);
             for (; header.load(); header.skip()) {
+                // Small batches are read anyway, and a wrong transactional one could make aborted records visible.
+                if (header.sizeInBytes() <= FileWindow.PAGE_BYTES
+                        || BatchHeader.isTransactional(header.buffer(), header.at())) {
+                    header.verify();
+                }
                 visitor.batch(header.buffer(), header.at(), header.position());
             }
         } finally {

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.log.segment;
 
+import io.sluice.log.Damage;
 import io.sluice.log.SegmentSummary;
 import io.sluice.log.file.LogFiles;
 import io.sluice.log.transaction.AbortedTransactions;
@@ -20,6 +21,8 @@ public final class SegmentSet {
     private final Path folder;
     private Segment[] segments;
     private long closedBytes;
+    private List<Damage> damage = List.of();
+    private List<Damage> undecided = List.of();
 
     /** @param segments oldest first; may be empty: the first append begins at {@code startOffset} then */
     public SegmentSet(LogFiles files, OpenSegments pool, Path folder, List<Segment> segments, long startOffset) {
@@ -56,6 +59,75 @@ public final class SegmentSet {
 
     private long endOffset(int segment) {
         return segment == segments.length - 1 ? segments[segment].endOffset() : segments[segment + 1].baseOffset();
+    }
+
+    /** The last segment that begins at or before an offset, or else the first. */
+    public Segment holding(long offset) {
+        return segments[indexOf(segments, offset)];
+    }
+
+    static int indexOf(Segment[] segments, long offset) {
+        int low = 0;
+        int high = segments.length;
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (segments[middle].baseOffset() <= offset) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return Math.max(0, low - 1);
+    }
+
+    /** Where the next segment begins, or the log ends. */
+    public long endOf(Segment segment) {
+        return endOffset(indexOf(segments, segment.baseOffset()));
+    }
+
+    /** What the {@link SegmentList} says of this log. */
+    public List<Extent> extents() {
+        return withFiles(Arrays.stream(segments).map(Segment::extent).toList());
+    }
+
+    /** The same after a truncation. */
+    public List<Extent> extentsBelow(long offset) throws IOException {
+        List<Extent> extents = new ArrayList<>(segments.length);
+        for (int i = 0; i < segments.length && segments[i].baseOffset() < offset; i++) {
+            extents.add(segments[i].extentBelow(offset));
+        }
+        return withFiles(extents);
+    }
+
+    /** An empty segment at the end may have no file, and may be replaced by a later one. */
+    private static List<Extent> withFiles(List<Extent> extents) {
+        int count = extents.size();
+        while (count > 0 && extents.get(count - 1).sizeBytes() == 0) {
+            count--;
+        }
+        return List.copyOf(extents.subList(0, count));
+    }
+
+    /** The holes of all segments, also below the log start. */
+    public List<Damage> damage() {
+        return damage;
+    }
+
+    /** The holes that the last replay has passed over, each with the transactions that were open before it. */
+    public List<Damage> undecided() {
+        return undecided;
+    }
+
+    public void setUndecided(List<Damage> ranges) {
+        undecided = ranges;
+    }
+
+    /** To be called when holes have changed. A damaged segment is complete. */
+    public void holesChanged() throws IOException {
+        if (!active().holes().isEmpty()) {
+            roll(active().endOffset());
+        }
+        sumClosed();
     }
 
     /** The segment with that base offset, or null. */
@@ -140,9 +212,12 @@ public final class SegmentSet {
 
     private void sumClosed() {
         closedBytes = 0;
+        List<Damage> found = new ArrayList<>();
         for (int i = 0; i < segments.length - 1; i++) {
             closedBytes += segments[i].sizeBytes();
+            segments[i].holes().forEach(hole -> found.add(hole.damage()));
         }
+        damage = List.copyOf(found);
     }
 
     /**

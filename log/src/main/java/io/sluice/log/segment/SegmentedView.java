@@ -2,6 +2,9 @@
 package io.sluice.log.segment;
 
 import io.sluice.log.AbortedTransaction;
+import io.sluice.log.Damage;
+import io.sluice.log.DamagedRangeException;
+import io.sluice.log.LogCorruptException;
 import io.sluice.log.LogSlice;
 import io.sluice.log.LogView;
 import io.sluice.log.LogView.Bound;
@@ -9,17 +12,21 @@ import io.sluice.log.LogView.EpochEnd;
 import io.sluice.log.LogView.TimestampedOffset;
 import io.sluice.log.OffsetOutOfRangeException;
 import io.sluice.log.SegmentSummary;
+import io.sluice.log.VerifiedBatches;
 import io.sluice.log.batch.Decompressor;
 import io.sluice.log.epoch.LeaderEpochHistory;
 import io.sluice.log.transaction.OpenTransactions;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
 
 /** A {@link LogView} over the segments that there were when it was taken. */
 public final class SegmentedView implements LogView {
     private final Segment[] segments;
-    private final int activeBytes;
+    private final Extent active;
+    private final List<Damage> damage;
+    private final List<Damage> undecided;
     private final long sizeBytes;
     private final long logStartOffset;
     private final long highWatermark;
@@ -44,7 +51,9 @@ public final class SegmentedView implements LogView {
             LeaderEpochHistory epochs,
             int maxDecompressedBytes) {
         this.segments = segments.array();
-        this.activeBytes = segments.active().sizeBytes();
+        this.active = segments.active().extent();
+        this.damage = segments.damage();
+        this.undecided = segments.undecided();
         this.sizeBytes = segments.sizeBytes();
         this.logStartOffset = logStartOffset;
         this.highWatermark = highWatermark;
@@ -115,16 +124,60 @@ public final class SegmentedView implements LogView {
     @Override
     public List<AbortedTransaction> abortedTransactions(long from, LogSlice slice) throws IOException {
         return hasAborts && slice instanceof FileSlice read
-                ? abortedTransactions(from, Math.min(lastStableOffset, read.offsetLimit()))
+                ? abortedTransactions(from, decidedEnd(from, Math.min(lastStableOffset, read.offsetLimit())))
                 : List.of();
+    }
+
+    @Override
+    public List<AbortedTransaction> abortedTransactions(long from, long to) throws IOException {
+        requireOutside(undecided, from, to);
+        return knownAborts(from, to);
+    }
+
+    /** How far committed records can be told from aborted ones. */
+    private long decidedEnd(long from, long to) throws DamagedRangeException {
+        requireOutside(undecided, from, from + 1);
+        long end = to;
+        for (Damage range : undecided) {
+            end = range.from() > from ? Math.min(end, range.from()) : end;
+        }
+        return end;
+    }
+
+    private static void requireOutside(List<Damage> ranges, long from, long to) throws DamagedRangeException {
+        for (int i = 0; i < ranges.size(); i++) {
+            if (ranges.get(i).overlaps(from, to)) {
+                throw new DamagedRangeException(ranges.get(i));
+            }
+        }
+    }
+
+    @Override
+    public List<Damage> damage() {
+        return damage.isEmpty()
+                ? damage
+                : damage.stream()
+                        .filter(range -> range.to() > logStartOffset)
+                        .map(range -> new Damage(Math.max(range.from(), logStartOffset), range.to(), range.cause()))
+                        .toList();
+    }
+
+    @Override
+    public boolean mayHaveGaps(long offset) {
+        int i = segmentOf(offset);
+        Segment segment = segments[i].latest();
+        return !segment.isDense() || offset < segment.baseOffset() || offset >= extentOf(i, segment).endOffset();
+    }
+
+    private Extent extentOf(int i, Segment segment) {
+        return i == segments.length - 1 && segment == segments[i] ? active : segment.extent();
     }
 
     /**
      * Always asks the newest form of a segment, because a replaced one may list a transaction whose marker is gone. A slice
      * of the replaced segment is still covered: compaction keeps an entry one round longer than its records.
      */
-    @Override
-    public List<AbortedTransaction> abortedTransactions(long from, long to) throws IOException {
+    public List<AbortedTransaction> knownAborts(long from, long to) throws IOException {
         if (!hasAborts || from >= to) {
             return List.of();
         }
@@ -161,25 +214,61 @@ public final class SegmentedView implements LogView {
             throw new OffsetOutOfRangeException("offset " + offset + " is not between the log start offset "
                     + logStartOffset + " and the " + bound + " " + end);
         }
+        long readable = bound == Bound.LAST_STABLE_OFFSET ? decidedEnd(offset, end) : end;
         if (offset == end) {
             return new EmptySlice(offset);
         }
-        for (int i = segmentOf(offset); i < segments.length && segments[i].baseOffset() < end; i++) {
-            int segment = i;
-            LogSlice slice = in(i, (from, size) -> {
-                int start = from.reader().locate(offset, size);
-                int stop = endPosition(segment, from, size, end);
-                if (start >= stop) {
-                    return null;
-                }
-                FileSlice cut = from.reader().slice(start, stop, maxBytes, atLeastOneBatch);
-                return cut == null ? new EmptySlice(offset) : cut;
-            });
+        for (int i = segmentOf(offset); i < segments.length && segments[i].baseOffset() < readable; i++) {
+            int at = i;
+            LogSlice slice = in(i, (segment, size) -> slice(at, segment, size, offset, readable, maxBytes, atLeastOneBatch));
             if (slice != null) {
                 return slice;
             }
         }
+        if (readable < end) {
+            requireOutside(undecided, offset, end);
+        }
         return new EmptySlice(offset);
+    }
+
+    /** Null if the segment has nothing in the range. Its holes count even if they were found after this view was taken. */
+    private LogSlice slice(int i, Segment segment, int size, long offset, long end, int maxBytes, boolean atLeastOneBatch)
+            throws IOException {
+        int start = segment.reader().locate(offset, size);
+        int stop = endPosition(i, segment, size, end);
+        Hole hole = segment.holeFrom(offset);
+        if (hole != null) {
+            if (hole.from() <= offset || (hole.start() <= start && hole.from() < end)) {
+                throw new DamagedRangeException(hole.damage());
+            }
+            stop = Math.min(stop, hole.start());
+        }
+        if (start >= stop) {
+            return null;
+        }
+        FileSlice cut = segment.reader().slice(start, stop, maxBytes, atLeastOneBatch);
+        return cut == null ? new EmptySlice(offset) : cut;
+    }
+
+    @Override
+    public VerifiedBatches readVerified(long from, long to, int maxBytes) throws IOException {
+        if (from < logStartOffset || from >= logEndOffset) {
+            throw new OffsetOutOfRangeException(
+                    "offset " + from + " is not between " + logStartOffset + " and the log end " + logEndOffset);
+        }
+        int i = segmentOf(from);
+        long segmentEnd = i == segments.length - 1 ? logEndOffset : segments[i + 1].baseOffset();
+        return in(i, (segment, size) -> {
+            Hole hole = segment.holeFrom(from);
+            long end = hole != null && hole.from() > from ? Math.min(segmentEnd, hole.from()) : segmentEnd;
+            LogSlice found = slice(i, segment, size, from, end, maxBytes, true);
+            LogSlice slice = found == null ? new EmptySlice(from) : found;
+            try {
+                return new VerifiedRead(segment, extentOf(i, segment), epochs).of(slice, from, Math.min(to, end));
+            } finally {
+                slice.release();
+            }
+        });
     }
 
     /** What is done with a segment, of which the view knows {@code size} bytes. */
@@ -194,7 +283,12 @@ public final class SegmentedView implements LogView {
         while (true) {
             try {
                 return question.ask(segment, segment == segments[i] ? sizeOf(i) : segment.sizeBytes());
-            } catch (OffsetOutOfRangeException e) {
+            } catch (NoSuchFileException e) {
+                if (segment.latest() == segment) {
+                    throw new LogCorruptException(segment.path() + " is missing", segment.baseOffset());
+                }
+                segment = segment.latest();
+            } catch (OffsetOutOfRangeException | DamagedRangeException e) {
                 Segment latest = segment.latest();
                 if (latest == segment) {
                     throw e;
@@ -217,7 +311,7 @@ public final class SegmentedView implements LogView {
             for (int i = first; i < last; i++) {
                 bytes += sizeOf(i);
             }
-            return Math.max(0, bytes + (end == logEndOffset ? activeBytes : approximatePosition(last, end)));
+            return Math.max(0, bytes + (end == logEndOffset ? active.sizeBytes() : approximatePosition(last, end)));
         } catch (IOException e) {
             // An index that can't be read will be found out by the read that follows.
             return 0;
@@ -240,6 +334,7 @@ public final class SegmentedView implements LogView {
                             ? null
                             : timeSearch(at, segment, size, end)
                                     .firstAtOrAfter(timestampMs, logStartOffset, end, decompressor));
+            requireWhole(i, found == null ? end : found.offset());
             if (found != null) {
                 return found;
             }
@@ -262,6 +357,7 @@ public final class SegmentedView implements LogView {
                         ? segment.maxTimestampMs()
                         : timeSearch(at, segment, size, end).maxTimestampBelow(end);
             });
+            requireWhole(i, end);
             largest = Math.max(largest, here);
         }
         if (largest == Long.MIN_VALUE) {
@@ -269,6 +365,16 @@ public final class SegmentedView implements LogView {
         }
         TimestampedOffset found = offsetForTimestamp(largest, bound);
         return found != null ? found : latestOfAll(end);
+    }
+
+    /** The times of damaged records are unknown, so any of them may be the one that a search wants. */
+    private void requireWhole(int i, long below) throws DamagedRangeException {
+        for (Segment segment : List.of(segments[i], segments[i].latest())) {
+            Hole hole = segment.holeFrom(logStartOffset);
+            if (hole != null && hole.from() < below) {
+                throw new DamagedRangeException(hole.damage());
+            }
+        }
     }
 
     /** What headers promise no visible record has: the log starts behind it, or it is a control record's time. Looks everywhere. */
@@ -316,21 +422,11 @@ public final class SegmentedView implements LogView {
 
     /** The last segment that begins at or before an offset. */
     private int segmentOf(long offset) {
-        int low = 0;
-        int high = segments.length;
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (segments[middle].baseOffset() <= offset) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        return Math.max(0, low - 1);
+        return SegmentSet.indexOf(segments, offset);
     }
 
     private int sizeOf(int segment) {
-        return segment == segments.length - 1 ? activeBytes : segments[segment].sizeBytes();
+        return segment == segments.length - 1 ? active.sizeBytes() : segments[segment].sizeBytes();
     }
 
     /** Looks at nothing behind {@code end}: a follower may cut that off meanwhile, and write other batches there. */

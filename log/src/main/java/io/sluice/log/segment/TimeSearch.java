@@ -34,8 +34,9 @@ final class TimeSearch {
                 index.position(index.floorByTime(timestampMs)), segment.reader().approximatePosition(fromOffset, size));
         SegmentHandle.OpenFile open = handle.acquire(false);
         try {
-            HeaderReader header = new HeaderReader(open.file(), segment.path(), start, size);
+            HeaderReader header = HeaderReader.atEntry(open.file(), segment, index, index.floorByPosition(start), size);
             for (; header.load() && header.baseOffset() < endOffset; header.skip()) {
+                header.verify();
                 boolean mayHold = header.maxTimestamp() >= timestampMs
                         && header.lastOffset() >= fromOffset
                         && !BatchHeader.isControl(header.buffer(), header.at());
@@ -57,7 +58,7 @@ final class TimeSearch {
         TimestampedOffset latest = before;
         SegmentHandle.OpenFile open = handle.acquire(false);
         try {
-            HeaderReader header = new HeaderReader(open.file(), segment.path(), 0, size);
+            HeaderReader header = new HeaderReader(open.file(), segment, 0, size);
             for (; header.load() && header.baseOffset() < endOffset; header.skip()) {
                 long largest = latest == null ? Long.MIN_VALUE : latest.timestampMs();
                 if (header.maxTimestamp() <= largest
@@ -65,6 +66,7 @@ final class TimeSearch {
                         || BatchHeader.isControl(header.buffer(), header.at())) {
                     continue;
                 }
+                header.verify();
                 Batch batch = read(open, header);
                 for (TimestampedOffset found = inBatch(batch, largest + 1, fromOffset, endOffset, decompressor);
                         found != null;
@@ -97,7 +99,7 @@ final class TimeSearch {
             }
             return null;
         } catch (CorruptBatchException e) {
-            throw new LogCorruptException(segment.path() + ": " + e.getMessage());
+            throw new LogCorruptException(segment.path() + ": " + e.getMessage(), segment.baseOffset());
         }
     }
 
@@ -108,7 +110,7 @@ final class TimeSearch {
         long largest = entry < 0 ? Segment.NO_TIMESTAMP : index.maxTimestampBefore(entry);
         SegmentHandle.OpenFile open = handle.acquire(false);
         try {
-            HeaderReader header = new HeaderReader(open.file(), segment.path(), index.position(entry), size);
+            HeaderReader header = new HeaderReader(open.file(), segment, index.position(entry), size);
             for (; header.load() && header.baseOffset() < endOffset; header.skip()) {
                 largest = Math.max(largest, header.maxTimestamp());
             }

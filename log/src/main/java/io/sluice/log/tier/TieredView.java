@@ -2,6 +2,7 @@
 package io.sluice.log.tier;
 
 import io.sluice.log.AbortedTransaction;
+import io.sluice.log.Damage;
 import io.sluice.log.LogSlice;
 import io.sluice.log.LogView;
 import io.sluice.log.LogView.Bound;
@@ -11,6 +12,7 @@ import io.sluice.log.NotCachedException;
 import io.sluice.log.OffsetOutOfRangeException;
 import io.sluice.log.SegmentSummary;
 import io.sluice.log.TierMark;
+import io.sluice.log.VerifiedBatches;
 import io.sluice.log.segment.SegmentedView;
 import java.io.IOException;
 import java.util.List;
@@ -40,6 +42,23 @@ public record TieredView(
     @Override
     public long localStartOffset() {
         return local.logStartOffset();
+    }
+
+    @Override
+    public List<Damage> damage() {
+        return local.damage();
+    }
+
+    @Override
+    public boolean mayHaveGaps(long offset) {
+        return offset < localStartOffset() || local.mayHaveGaps(offset);
+    }
+
+    @Override
+    public VerifiedBatches readVerified(long from, long to, int maxBytes) throws IOException {
+        return from < localStartOffset()
+                ? LogView.super.readVerified(from, Math.min(to, localStartOffset()), maxBytes)
+                : ofLocal(() -> local.readVerified(from, to, maxBytes));
     }
 
     @Override

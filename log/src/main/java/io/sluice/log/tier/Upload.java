@@ -1,14 +1,20 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.log.tier;
 
+import io.sluice.log.DamagedRangeException;
 import io.sluice.log.LogCorruptException;
 import io.sluice.log.LogView;
 import io.sluice.log.epoch.LeaderEpochHistory;
 import io.sluice.log.producer.ProducerSnapshot;
+import io.sluice.log.segment.Findings;
 import io.sluice.log.segment.HeldSegment;
+import io.sluice.log.segment.Hole;
+import io.sluice.log.segment.Inspection;
 import io.sluice.log.segment.Segment;
 import io.sluice.log.segment.SegmentScan;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,15 +34,16 @@ public record Upload(Segment segment, long baseOffset, long endOffset, LogView v
     /** @param manifest ends where this upload begins, and has the epoch of this leader */
     public Result run(PartitionObjects objects, Manifest manifest) throws IOException {
         Tier tier = objects.tier();
-        HeldSegment held = segment.hold(endOffset);
+        HeldSegment held = hold();
         try {
+            requireIntact(held);
             Chunks chunks = new Chunks(baseOffset, producersBefore(objects, manifest), tier);
             SegmentScan.Result scan = new SegmentScan(
                             held.file(), held.summary().sizeBytes())
-                    .scan(segment.baseOffset(), baseOffset, chunks);
+                    .scan(segment.positionOf(baseOffset), segment.baseOffset(), baseOffset, chunks);
             if (scan.damage() != null) {
                 throw new LogCorruptException(segment.path() + ": position " + scan.sizeBytes() + ", offset "
-                        + scan.endOffset() + ": " + scan.damage().cause());
+                        + scan.endOffset() + ": " + scan.damage().cause(), baseOffset);
             }
             Trailer trailer = chunks.trailer(
                     endOffset, view.abortedTransactions(baseOffset, endOffset), epochs.truncateFromEnd(endOffset));
@@ -57,6 +64,26 @@ public record Upload(Segment segment, long baseOffset, long endOffset, LogView v
         } finally {
             held.release();
         }
+    }
+
+    private HeldSegment hold() throws IOException {
+        try {
+            return segment.hold(endOffset);
+        } catch (NoSuchFileException missing) {
+            throw new LogCorruptException(segment.path() + " is missing", baseOffset);
+        }
+    }
+
+    private void requireIntact(HeldSegment held) throws IOException {
+        List<Hole> known = segment.holes();
+        Hole hole = segment.holeFrom(baseOffset);
+        if (hole != null) {
+            throw new DamagedRangeException(hole.damage());
+        }
+        Findings findings = known.isEmpty()
+                ? held.inspectHeaders(epochs::epochAt, bytes -> {})
+                : segment.inspect(new Inspection(segment.extent(), epochs::epochAt));
+        findings.requireOnly(known, segment.baseOffset());
     }
 
     /** Each trailer continues the one before, so it does not matter where this replica has its snapshots. */

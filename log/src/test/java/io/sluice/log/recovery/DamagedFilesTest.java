@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.log.AppendOrigin;
+import io.sluice.log.Damage;
 import io.sluice.log.LogContext;
 import io.sluice.log.LogCorruptException;
 import io.sluice.log.LogLimits;
@@ -15,6 +16,7 @@ import io.sluice.log.TestConfig;
 import io.sluice.log.batch.BatchBuilder;
 import io.sluice.log.compaction.MemoryFiles;
 import io.sluice.log.segment.SegmentFiles;
+import io.sluice.log.segment.SegmentList;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -61,28 +63,26 @@ class DamagedFilesTest {
         written();
         disk.damage(segment(0), BATCH_BYTES + 70);
 
-        assertThatThrownBy(() -> open(disk))
-                .isInstanceOf(LogCorruptException.class)
-                .hasMessageContaining("intact segments follow");
+        assertThat(open(disk).view().damage()).containsExactly(new Damage(1, 2, "a batch has a wrong CRC"));
         assertThat(disk.readWhole(segment(2))).isNotNull();
     }
 
     @Test
-    void segmentsThatOverlapAreRefused() throws IOException {
+    void segmentsThatOverlapAreDamaged() throws IOException {
         written();
         disk.replace(segment(2), segment(1));
 
-        assertThatThrownBy(() -> open(disk))
-                .isInstanceOf(LogCorruptException.class)
-                .hasMessageContaining("overlaps the next segment");
+        assertThat(open(disk).view().damage()).containsExactly(new Damage(0, 1, "a batch has a wrong offset"));
     }
 
     @Test
     void aCleanStopIsNotTrustedIfTheLastSegmentIsMissing() throws IOException {
         written().close();
         disk.delete(segment(4));
+        disk.delete(FOLDER.resolve(SegmentList.FILE));
 
         assertThat(open(disk).view().logEndOffset()).isEqualTo(4);
+        assertThat(open(disk).mayHaveLostEnd()).isTrue();
     }
 
     @Test

@@ -2,12 +2,12 @@
 package io.sluice.log.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.sluice.log.AppendOrigin;
+import io.sluice.log.Damage;
 import io.sluice.log.LogConfig;
 import io.sluice.log.LogContext;
-import io.sluice.log.LogCorruptException;
 import io.sluice.log.LogLimits;
 import io.sluice.log.LogModel;
 import io.sluice.log.LogView.Bound;
@@ -85,16 +85,15 @@ class RecoveryTest {
             all[(int) second + at] ^= 0x55;
             Files.write(segment(folder), all);
             // When, Then
-            assertThatThrownBy(() -> open(folder))
+            assertThat(open(folder).view().damage())
                     .as("byte %s of the second batch", at)
-                    .isInstanceOf(LogCorruptException.class)
-                    .hasMessageContaining("00000000000000000000.log")
-                    .hasMessageContaining("position " + second)
-                    .hasMessageContaining("offset 2");
+                    .extracting(Damage::from, Damage::to)
+                    .containsExactly(tuple(2L, 4L));
             all[(int) second + at] = before;
             Files.write(segment(folder), all);
         }
         assertThat(open(folder).view().logEndOffset()).isEqualTo(6);
+        assertThat(open(folder).view().damage()).isEmpty();
     }
 
     @Test

@@ -31,7 +31,7 @@ import java.util.List;
 import java.util.Set;
 
 /** A log in memory, with the operations of transactional producers, a follower and a read_committed consumer. */
-final class TestReplica {
+public final class TestReplica {
     static final Path FOLDER = Path.of("/data/t/0");
 
     MemoryFiles files = new MemoryFiles();
@@ -127,7 +127,7 @@ final class TestReplica {
     }
 
     /** The offsets that a Kafka consumer sees. Like it, this uses only the first offsets and the markers. */
-    static List<Long> readCommitted(LogView view, int fetchBytes) throws IOException {
+    public static List<Long> readCommitted(LogView view, int fetchBytes) throws IOException {
         List<Long> seen = new ArrayList<>();
         for (long next = view.logStartOffset(); next < view.lastStableOffset(); ) {
             LogSlice slice = view.read(next, fetchBytes, true, LogView.Bound.LAST_STABLE_OFFSET);

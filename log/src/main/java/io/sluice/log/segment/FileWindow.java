@@ -1,0 +1,91 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.log.segment;
+
+import io.sluice.log.batch.Batch;
+import io.sluice.log.batch.BatchHeader;
+import io.sluice.log.file.LogFile;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
+import java.util.function.LongConsumer;
+import java.util.zip.CRC32C;
+
+/** Reads a segment through a buffer of a fixed size, whatever lengths its batches claim. Not thread-safe. */
+final class FileWindow {
+    static final int PAGE_BYTES = 4096;
+    private static final int WINDOW_BYTES = 256 << 10;
+
+    private final LogFile file;
+    private final int size;
+    private final int tolerantBelow;
+    private final LongConsumer throttle;
+    private final ByteBuffer buffer;
+    private final CRC32C crc = new CRC32C();
+    private int bufferAt;
+
+    /** @param tolerantBelow pages below this position that the disk can't read count as zeros, and so as damage */
+    FileWindow(LogFile file, int size, int tolerantBelow, LongConsumer throttle) {
+        this.file = file;
+        this.size = size;
+        this.tolerantBelow = tolerantBelow;
+        this.throttle = throttle;
+        this.buffer = ByteBuffer.allocate(Math.min(WINDOW_BYTES, size)).limit(0);
+    }
+
+    int size() {
+        return size;
+    }
+
+    /** The header at a position, valid until the next call; null if the file ends before. */
+    Batch header(long position, boolean readAhead) throws IOException {
+        return position > size - BatchHeader.SIZE
+                ? null
+                : new Batch(buffer, load((int) position, BatchHeader.SIZE, readAhead));
+    }
+
+    /** The batch must end within the file. */
+    boolean isCrcValid(int position, int batchBytes) throws IOException {
+        int expected = BatchHeader.crc(buffer, load(position, BatchHeader.SIZE, true));
+        crc.reset();
+        for (int done = BatchHeader.ATTRIBUTES_AT; done < batchBytes; ) {
+            int at = load(position + done, 1, true);
+            int bytes = Math.min(batchBytes - done, buffer.limit() - at);
+            crc.update(buffer.slice(at, bytes));
+            done += bytes;
+        }
+        return (int) crc.getValue() == expected;
+    }
+
+    private int load(int position, int bytes, boolean readAhead) throws IOException {
+        if (position < bufferAt || position - bufferAt + bytes > buffer.limit()) {
+            bufferAt = position;
+            buffer.limit(Math.min(size - position, readAhead ? WINDOW_BYTES : PAGE_BYTES));
+            if (!read(buffer.slice(), position)) {
+                readPages();
+            }
+            throttle.accept(buffer.limit());
+        }
+        return position - bufferAt;
+    }
+
+    private void readPages() throws IOException {
+        for (int at = 0; at < buffer.limit(); ) {
+            int bytes = Math.min(buffer.limit() - at, PAGE_BYTES - (bufferAt + at) % PAGE_BYTES);
+            if (!read(buffer.slice(at, bytes), bufferAt + at)) {
+                buffer.put(at, new byte[bytes]);
+            }
+            at += bytes;
+        }
+    }
+
+    private boolean read(ByteBuffer into, int position) throws IOException {
+        try {
+            return file.readFully(into, position);
+        } catch (IOException failure) {
+            if (failure instanceof ClosedChannelException || position >= tolerantBelow) {
+                throw failure;
+            }
+            return false;
+        }
+    }
+}

@@ -1,0 +1,259 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.log.segment;
+
+import io.sluice.log.batch.Batch;
+import io.sluice.log.batch.BatchHeader;
+import io.sluice.log.file.LogFile;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongConsumer;
+import java.util.function.LongToIntFunction;
+
+/**
+ * Reads a segment once and divides it into intact batches and holes. It changes nothing, and runs on any thread.
+ *
+ * <p>No CRC covers the offset and the epoch of a batch. They are compared with the {@link Extent}, the history of epochs
+ * and the neighbours. A batch counts only when the next one has been read, because either may be wrong if they disagree.
+ */
+public final class Inspection {
+    private enum Fault {
+        MISSING("the segment's file is missing or empty"),
+        CUT_SHORT("the file ends before the end of a batch"),
+        HEADER("a batch has an invalid header"),
+        CRC("a batch has a wrong CRC"),
+        OFFSET("a batch has a wrong offset"),
+        EPOCH("a batch has a wrong leader epoch");
+
+        private final String cause;
+
+        Fault(String cause) {
+            this.cause = cause;
+        }
+    }
+
+    private record Seen(long from, long to, int start, int end, int epoch, long maxTimestampMs) {}
+
+    private final Extent expected;
+    private final LongToIntFunction epochAt;
+    private final List<Hole> holes = new ArrayList<>();
+    private final List<Findings.EpochRun> epochs = new ArrayList<>();
+    private final SegmentIndex index = new SegmentIndex();
+    private int size;
+    private long offsetLimit;
+    private long quickBelow;
+    private FileWindow window;
+
+    /** The last batch that counts; at first an empty one. */
+    private Seen accepted;
+    /** The batch after it, or null. */
+    private Seen pending;
+    /** Why bytes were skipped after each of the two, or null. */
+    private Fault afterAccepted;
+
+    private Fault afterPending;
+    private long maxTimestampMs = Segment.NO_TIMESTAMP;
+    private long intactFingerprint;
+    private long fingerprint;
+    private boolean fingerprintDiffers;
+
+    /** @param epochAt the leader epoch of an offset, or -1 */
+    public Inspection(Extent expected, LongToIntFunction epochAt) {
+        this.expected = expected;
+        this.epochAt = epochAt;
+        growingTo(expected.sizeBytes(), expected.endOffset(), -1);
+    }
+
+    /** For recovery: the segment may have grown beyond what is expected. */
+    public Inspection growingTo(int sizeBytes, long endOffset, int lowestEpoch) {
+        long base = expected.baseOffset();
+        size = sizeBytes;
+        offsetLimit = base + Math.min(endOffset - base, Integer.MAX_VALUE);
+        accepted = new Seen(base, base, 0, 0, lowestEpoch, Segment.NO_TIMESTAMP);
+        return this;
+    }
+
+    /** Skips the records of large batches below an offset. The borders of holes are then not reliable. */
+    public Inspection quickBelow(long offset) {
+        quickBelow = offset;
+        return this;
+    }
+
+    /**
+     * @param file null if it is missing
+     * @param throttle is told the size of each read
+     */
+    public Findings run(LogFile file, LongConsumer throttle) throws IOException {
+        window = new FileWindow(file, file == null ? 0 : (int) Math.min(size, file.size()), expected.sizeBytes(), throttle);
+        for (int position = 0; position < size; ) {
+            Fault fault = take(position);
+            if (fault == null) {
+                position = pending.end();
+            } else {
+                skipped(fault);
+                position = resumeAfter(position);
+            }
+        }
+        if (pending != null && pending.end() < size && pending.to() == offsetLimit) {
+            reject(Fault.OFFSET); // A hole needs an offset, or nobody would repair it.
+        }
+        accept();
+        boolean cutShort = afterAccepted == Fault.CUT_SHORT;
+        closeHole(offsetLimit, size);
+        if (fingerprintDiffers) {
+            // A batch has moved within a gap, and nothing tells which.
+            holes.add(0, new Hole(expected.baseOffset(), expected.endOffset(), 0, expected.sizeBytes(), Fault.OFFSET.cause));
+        }
+        return new Findings(
+                List.copyOf(holes), cutShort, accepted.to(), intactFingerprint, fingerprint, epochs, index, maxTimestampMs);
+    }
+
+    /** Makes the batch at a position the pending one, or tells why not. */
+    private Fault take(int position) throws IOException {
+        Seen last = last();
+        Batch header = window.header(position, !isSkimmed(last));
+        if (header == null) {
+            return window.size() == 0 ? Fault.MISSING : Fault.CUT_SHORT;
+        }
+        if (BatchHeader.sizeInBytes(header.buffer(), header.at()) > window.size() - position) {
+            return Fault.CUT_SHORT;
+        }
+        if (!isPlausible(header)) {
+            return Fault.HEADER;
+        }
+        Seen batch = new Seen(
+                header.baseOffset(),
+                header.lastOffset() + 1,
+                position,
+                position + header.sizeInBytes(),
+                header.leaderEpoch(),
+                header.maxTimestampMs());
+        if (batch.from() < accepted.to() || batch.to() <= batch.from() || batch.to() > offsetLimit) {
+            return Fault.OFFSET;
+        }
+        if (!isSkimmed(batch) && !window.isCrcValid(position, batch.end() - position)) {
+            return Fault.CRC;
+        }
+        Fault fault = misfit(batch, last);
+        if (fault == null) {
+            accept();
+            pending = batch;
+        }
+        return fault;
+    }
+
+    private Seen last() {
+        return pending == null ? accepted : pending;
+    }
+
+    private boolean isSkimmed(Seen batch) {
+        return batch.to() <= quickBelow && batch.end() - batch.start() > FileWindow.PAGE_BYTES;
+    }
+
+    private static boolean isPlausible(Batch header) {
+        return header.magic() == BatchHeader.MAGIC_V2 && header.sizeInBytes() >= BatchHeader.SIZE;
+    }
+
+    private Fault misfit(Seen batch, Seen last) {
+        boolean listed = batch.start() < expected.sizeBytes();
+        long gap = batch.from() - last.to();
+        if (batch.start() > last.end() ? gap <= 0 : (gap < 0 || (gap > 0 && listed && expected.isDense()))) {
+            if (pending != null && pending.from() > accepted.to()) {
+                reject(Fault.OFFSET); // After a gap, its offset may be the wrong one.
+            }
+            return Fault.OFFSET;
+        }
+        int epoch = listed && (expected.hasFingerprint() || expected.damaged()) ? epochAt.applyAsInt(batch.to() - 1) : -1;
+        if ((epoch >= 0 && batch.epoch() != epoch) || batch.epoch() < accepted.epoch()) {
+            return Fault.EPOCH;
+        }
+        if (batch.epoch() < last.epoch()) {
+            reject(Fault.EPOCH);
+            return epoch >= 0 ? null : Fault.EPOCH;
+        }
+        return null;
+    }
+
+    /** Takes the next intact batch, and returns its end. */
+    private int resumeAfter(int damaged) throws IOException {
+        // If the length is right, the records are not searched: a value may look like a batch.
+        long first = isFollowed(damaged, true) ? damaged + window.header(damaged, true).sizeInBytes() : damaged + 1L;
+        for (long position = first; position <= window.size() - BatchHeader.SIZE; position++) {
+            Batch header = window.header(position, true);
+            if (isPlausible(header)
+                    && header.baseOffset() >= accepted.to()
+                    && header.baseOffset() < offsetLimit
+                    && (position == first || isFollowed((int) position, false))
+                    && take((int) position) == null) {
+                return pending.end();
+            }
+        }
+        return size;
+    }
+
+    /** Whether the length of a batch leads to the next offset or, if not strictly, to any header or the file's end. */
+    private boolean isFollowed(int position, boolean strictly) throws IOException {
+        Batch header = window.header(position, true);
+        if (header == null || header.sizeInBytes() < BatchHeader.SIZE) {
+            return false;
+        }
+        long nextOffset = header.lastOffset() + 1;
+        long end = (long) position + header.sizeInBytes();
+        Batch next = window.header(end, false);
+        return next == null
+                ? !strictly && end == window.size()
+                : next.baseOffset() == nextOffset || (!strictly && isPlausible(next));
+    }
+
+    private void skipped(Fault fault) {
+        if (pending != null) {
+            afterPending = fault;
+        } else if (afterAccepted == null) {
+            afterAccepted = fault;
+        }
+    }
+
+    private void reject(Fault fault) {
+        pending = null;
+        afterPending = null;
+        skipped(fault);
+    }
+
+    private void accept() {
+        if (pending == null) {
+            return;
+        }
+        Seen batch = pending;
+        closeHole(batch.from(), batch.start());
+        int relative = (int) (batch.from() - expected.baseOffset());
+        index.add(relative, batch.start(), batch.end() - batch.start(), maxTimestampMs, IndexFile.REBUILD_INTERVAL_BYTES);
+        maxTimestampMs = Math.max(maxTimestampMs, batch.maxTimestampMs());
+        long runStart = epochs.isEmpty() || batch.epoch() != accepted.epoch()
+                ? batch.from()
+                : epochs.remove(epochs.size() - 1).firstOffset();
+        epochs.add(new Findings.EpochRun(batch.epoch(), runStart, batch.to() - 1));
+        long part = Extent.fingerprintOf(batch.from(), batch.to());
+        intactFingerprint += part;
+        fingerprint += fingerprint == Extent.UNKNOWN ? 0 : part;
+        reached(batch.end());
+        accepted = batch;
+        afterAccepted = afterPending;
+        pending = null;
+        afterPending = null;
+    }
+
+    private void closeHole(long offset, int position) {
+        if (position > accepted.end()) {
+            holes.add(new Hole(accepted.to(), offset, accepted.end(), position, afterAccepted.cause));
+            fingerprint = Extent.UNKNOWN;
+            reached(position);
+        }
+    }
+
+    private void reached(int position) {
+        if (position == expected.sizeBytes() && expected.hasFingerprint()) {
+            fingerprintDiffers = holes.isEmpty() && fingerprint != expected.fingerprint();
+            fingerprint = expected.fingerprint();
+        }
+    }
+}

@@ -1,0 +1,239 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.log.repair;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.sluice.log.AppendOrigin;
+import io.sluice.log.AppendResult;
+import io.sluice.log.Damage;
+import io.sluice.log.DamagedRangeException;
+import io.sluice.log.LogModel;
+import io.sluice.log.LogView;
+import io.sluice.log.TestConfig;
+import io.sluice.log.VerifiedBatches;
+import io.sluice.log.batch.BatchBuilder;
+import io.sluice.log.batch.BatchHeader;
+import io.sluice.log.compaction.MemoryFiles;
+import io.sluice.log.segment.SegmentFiles;
+import io.sluice.log.segment.SegmentList;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Most logs here have twelve batches of one record, four in a segment. The batches are larger than a page. */
+class LogRepairTest {
+    private static final int BATCH_BYTES = batch(-1).build().remaining();
+
+    @Test
+    void aSegmentThatIsEmptiedRightAfterItsRollIsDamage() throws IOException {
+        Replica replica = written(new TestConfig(), 9);
+        replica.files.open(segment(4)).truncate(0);
+
+        Replica again = replica.copy();
+
+        assertDamage(again, 4, 8);
+        assertThat(again.served()).hasSize(5);
+        assertThat(again.log.mayHaveLostEnd()).isFalse();
+        assertThatThrownBy(() -> again.view().offsetForTimestamp(Long.MAX_VALUE, LogView.Bound.LOG_END))
+                .isInstanceOf(DamagedRangeException.class);
+        assertThat(again.view().offsetForTimestamp(0, LogView.Bound.LOG_END).offset()).isZero();
+    }
+
+    @Test
+    void theEndOfALostLastSegmentIsKnownOnlyAfterACleanStop() throws IOException {
+        Replica replica = written();
+        replica.files.delete(segment(8));
+        assertThat(replica.copy().log.mayHaveLostEnd()).isTrue();
+
+        replica.log.close();
+
+        assertThat(replica.copy().log.mayHaveLostEnd()).isFalse();
+        assertDamage(replica.copy(), 8, 12);
+    }
+
+    @Test
+    void twoReplicasWithDamageInOneSegmentRepairEachOther() throws IOException {
+        Replica first = written();
+        Replica second = written();
+        first.files.damage(segment(4), BATCH_BYTES + 100);
+        second.files.damage(segment(4), 2 * BATCH_BYTES + 7);
+        first.scrub();
+        second.scrub();
+
+        first.repairFrom(second.view(), 1);
+        second.repairFrom(first.view(), 1);
+
+        assertThat(first.served()).isEqualTo(written().served()).isEqualTo(second.served());
+    }
+
+    @Test
+    void theMiddleOfARangeCanBeRepairedFirst() throws IOException {
+        Replica replica = written();
+        replica.files.delete(segment(4));
+        replica.scrub();
+        SegmentRepair repair = replica.log.planRepair(5);
+        VerifiedBatches bad = written().view().readVerified(5, 6, 1);
+        bad.batches().put(100, (byte) 1);
+        assertThatThrownBy(() -> repair.add(bad)).hasMessageContaining("wrong CRC");
+
+        repair.add(written().view().readVerified(5, 6, 1));
+        repair.finish();
+        replica.log.applyRepair(repair);
+
+        assertThat(replica.copy().scrub()).extracting(Damage::from, Damage::to).containsExactly(tuple(4L, 5L), tuple(6L, 8L));
+    }
+
+    @Test
+    void aFolderThatAnOlderBuildHasUsedOpensAsItIsAndIsProtectedAgain() throws IOException {
+        Replica replica = written();
+        replica.log.close();
+        assertThat(SegmentList.FILE).as("older builds delete it").endsWith(".tmp");
+        replica.files.delete(Replica.FOLDER.resolve(SegmentList.FILE));
+        replica.files.open(segment(0)).truncate(BATCH_BYTES);
+
+        Replica again = replica.copy();
+        again.tasks.forEach(Runnable::run);
+
+        assertThat(again.scrub()).isEmpty();
+        again.files.delete(segment(4));
+        assertDamage(again.copy(), 4, 8);
+    }
+
+    @Test
+    void aTruncationMakesACheckStale() throws IOException {
+        Replica replica = written();
+        SegmentCheck check = replica.log.planCheck(8);
+        replica.log.truncateTo(10);
+
+        check.run(bytes -> {});
+
+        assertThat(replica.log.recordCheck(check)).isFalse();
+        assertThat(replica.scrub()).isEmpty();
+    }
+
+    @Test
+    void aViewFromBeforeTheCheckDoesNotServeTheDamage() throws IOException {
+        Replica replica = written();
+        LogView old = replica.view();
+        replica.files.damage(segment(8), 100);
+        SegmentCheck check = replica.log.planCheck(8);
+        check.run(bytes -> {});
+
+        replica.log.recordCheck(check);
+
+        assertThatThrownBy(() -> old.read(8, 1, true, LogView.Bound.LOG_END)).isInstanceOf(DamagedRangeException.class);
+    }
+
+    @Test
+    void compactionRefusesAWrongEpochAndWaitsForTheRepair() throws IOException {
+        Replica replica = written(new TestConfig().compactEagerly(), 12);
+        replica.files.damage(segment(4), 3 * BATCH_BYTES + 14);
+
+        assertThatThrownBy(replica::compact).hasMessageContaining("wrong leader epoch");
+
+        replica.scrub();
+        assertThat(replica.log.planCompaction()).isNull();
+    }
+
+    @Test
+    void aLostAbortMarkerNeverShowsItsRecords() throws IOException {
+        Replica replica = written(new TestConfig(), 0);
+        replica.append(batch(1), 1);
+        replica.end(1, false);
+        replica.append(batch(1), 1);
+        replica.end(1, true);
+        replica.files.damage(segment(0), BATCH_BYTES + 69);
+
+        Replica again = replica.copy();
+
+        assertThatThrownBy(() -> again.view().read(0, 1, true, LogView.Bound.LAST_STABLE_OFFSET))
+                .isInstanceOf(DamagedRangeException.class);
+        again.giveUp();
+        assertThat(again.committed()).containsExactly(2L);
+    }
+
+    @Test
+    void deletingALostMarkerReleasesTheReaders() throws IOException {
+        Replica replica = written(new TestConfig(), 0);
+        replica.append(batch(1), 1);
+        replica.end(1, false);
+        replica.append(batch(-1), 1);
+        replica.files.damage(segment(0), BATCH_BYTES + 69);
+        Replica again = replica.copy();
+
+        again.log.deleteRecordsBefore(again.view().damage().get(0).to());
+
+        assertThat(again.scrub()).isEmpty();
+        assertThat(again.committed()).containsExactly(2L);
+    }
+
+    @Test
+    void aCheckWritesTheOtherFilesOfASegmentAgain() throws IOException {
+        Replica replica = written(new TestConfig(), 0);
+        for (int i = 0; i < 5; i++) {
+            replica.append(batch(1), 1);
+            replica.end(1, false);
+        }
+        for (String name : List.of(SegmentFiles.index(0), SegmentFiles.aborted(0))) {
+            Path file = Replica.FOLDER.resolve(name);
+            ByteBuffer intact = replica.files.readWhole(file);
+            replica.files.damage(file, 25);
+
+            assertThat(replica.scrub()).isEmpty();
+
+            assertThat(replica.files.readWhole(file)).isEqualTo(intact);
+        }
+    }
+
+    @Test
+    void anExpiredTombstoneIsRemembered() throws IOException {
+        Replica replica = written(new TestConfig().compactEagerly(), 1);
+        replica.append(BatchBuilder.create().add(replica.nowMs, new byte[2], null), 1);
+        for (int i = 0; i < 12; i++) {
+            replica.append(batch(-1), 1);
+            replica.nowMs += replica.config.deleteRetentionMs();
+            replica.compact();
+            replica.settle();
+        }
+
+        assertThat(replica.copy().log.purgedBefore()).isEqualTo(2);
+    }
+
+    @Test
+    void aFollowerRefusesAFallingEpoch() throws IOException {
+        ByteBuffer batch = batch(-1).build();
+        BatchHeader.stampPlace(batch, 0, 12, 0);
+
+        assertThat(written().log.prepare(batch, AppendOrigin.REPLICATION, -1)).isInstanceOf(AppendResult.Rejected.class);
+    }
+
+    private static void assertDamage(Replica replica, long from, long to) {
+        assertThat(replica.view().damage()).extracting(Damage::from, Damage::to).containsExactly(tuple(from, to));
+    }
+
+    private static Replica written() throws IOException {
+        return written(new TestConfig(), 12);
+    }
+
+    private static Replica written(TestConfig config, int batches) throws IOException {
+        Replica replica = new Replica(new MemoryFiles(), config.segmentBytes(4 * BATCH_BYTES).build());
+        for (int i = 0; i < batches; i++) {
+            replica.append(batch(-1), 1);
+        }
+        replica.tasks.forEach(Runnable::run);
+        replica.tasks.clear();
+        return replica;
+    }
+
+    private static BatchBuilder batch(long producer) {
+        return Replica.batchOf(producer).add(LogModel.NOW_MS, new byte[1], new byte[100_000]);
+    }
+
+    private static Path segment(long baseOffset) {
+        return Replica.FOLDER.resolve(SegmentFiles.log(baseOffset));
+    }
+}
