@@ -407,6 +407,10 @@ final class LogCoordinator<E, S extends Shard<E>> extends AbstractOnMessageBehav
     private void onLoadEnded(LoadEnded<S> ended) {
         if (loader == null || ended.term() != term) {
             return;
+        } else if (ended.failure() != null && !partition.repairStatus().damage().isEmpty()) {
+            // The repair has logged the damage.
+            loader = null;
+            reloadLater();
         } else if (ended.failure() != null) {
             getContext()
                     .getLog()

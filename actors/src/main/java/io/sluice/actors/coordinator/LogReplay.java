@@ -46,6 +46,11 @@ public final class LogReplay<E> {
         }
     }
 
+    /** The log has no further batch below this offset. */
+    void skipTo(long endOffset) {
+        offset = Math.max(offset, endOffset);
+    }
+
     /** The offset after the last replayed batch. */
     public long offset() {
         return offset;

@@ -2,10 +2,10 @@
 package io.sluice.actors.coordinator;
 
 import io.sluice.actors.partition.PartitionHandle;
-import io.sluice.log.LogSlice;
+import io.sluice.actors.repair.Repairs;
 import io.sluice.log.LogView;
+import io.sluice.log.VerifiedBatches;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -57,16 +57,13 @@ final class ShardLoader<E, S extends Shard<E>> {
             if (offset >= view.highWatermark()) {
                 return false;
             }
-            LogSlice slice = view.read(offset, bufferBytes, true, LogView.Bound.HIGH_WATERMARK);
-            ByteBuffer batches;
             try {
-                batches = slice.copy();
-            } finally {
-                slice.release();
-            }
-            replay.replay(batches);
-            if (offset() <= offset) {
-                throw new IOException("No complete batch at offset " + offset + " of " + partition.partition());
+                VerifiedBatches piece = view.readVerified(offset, view.highWatermark(), bufferBytes);
+                replay.replay(piece.batches());
+                replay.skipTo(piece.endOffset());
+            } catch (IOException unreadable) {
+                partition.suspect(Repairs.placeOf(unreadable, offset));
+                throw unreadable;
             }
         }
         if (replay.skipped() > 0) {

@@ -3,6 +3,7 @@ package io.sluice.actors.partition;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
+import io.sluice.log.LogCorruptException;
 import java.io.IOException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -30,7 +31,13 @@ final class Compactions {
         if (running) {
             return;
         }
-        PartitionStore.CompactionRun run = store.planCompaction(allReplicasInSync);
+        PartitionStore.CompactionRun run;
+        try {
+            run = store.planCompaction(allReplicasInSync);
+        } catch (LogCorruptException corrupt) {
+            failed(corrupt);
+            return;
+        }
         if (run == null) {
             return;
         }
@@ -48,17 +55,24 @@ final class Compactions {
     boolean finish(PartitionEvent.Compacted compacted) throws IOException {
         running = false;
         if (compacted.failure() != null) {
-            actor.getLog()
-                    .warn(
-                            "compaction of {} failed and will be retried later: {}",
-                            actor.getSelf().path().name(),
-                            Phase.describe(compacted.failure()));
+            failed(compacted.failure());
             compacted.run().discard();
             return false;
         }
         compacted.run().apply();
         meters.compactions.increment();
         return true;
+    }
+
+    private void failed(Throwable failure) {
+        actor.getLog()
+                .warn(
+                        "compaction of {} failed and will be retried later: {}",
+                        actor.getSelf().path().name(),
+                        Phase.describe(failure));
+        if (failure instanceof LogCorruptException corrupt && corrupt.offset() >= 0) {
+            actor.getSelf().tell(new PartitionCommand.Suspect(corrupt.offset()));
+        }
     }
 
     private static Throwable runCatching(PartitionStore.CompactionRun run) {

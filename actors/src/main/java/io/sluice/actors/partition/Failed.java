@@ -3,6 +3,7 @@ package io.sluice.actors.partition;
 
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
+import io.sluice.actors.repair.RepairAnswer;
 
 /** Offline: its log could not be read or written. Stays so that nothing starts it again over a log that can't be trusted. */
 final class Failed extends Phase {
@@ -24,6 +25,8 @@ final class Failed extends Phase {
             return new Resigning(actor, node, spec, null, null, handle, delete);
         } else if (message instanceof PartitionEvent.Compacted compacted) {
             discard(compacted.run());
+        } else if (message instanceof PartitionCommand.ServeRepair serve) {
+            serve.reply().accept(RepairAnswer.Unknown.AWAY);
         } else {
             dismiss(message);
             if (handle != null) {

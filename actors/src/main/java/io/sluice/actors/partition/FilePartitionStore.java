@@ -14,6 +14,8 @@ import io.sluice.log.batch.RecordValidator;
 import io.sluice.log.compaction.CompactionJob;
 import io.sluice.log.file.DiskFullException;
 import io.sluice.log.producer.ProducerState;
+import io.sluice.log.repair.SegmentCheck;
+import io.sluice.log.repair.SegmentRepair;
 import io.sluice.log.tier.Tier;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -158,6 +160,36 @@ public final class FilePartitionStore implements PartitionStore {
     @Override
     public TieredLog tiered(Tier tier, TopicPartition partition) throws IOException {
         return log.tiered(tier, partition.topicId(), partition.partition());
+    }
+
+    @Override
+    public boolean mayHaveLostEnd() {
+        return log.mayHaveLostEnd();
+    }
+
+    @Override
+    public SegmentCheck planCheck(long offset) throws IOException {
+        return log.planCheck(offset);
+    }
+
+    @Override
+    public boolean recordCheck(SegmentCheck check) throws IOException {
+        return log.recordCheck(check);
+    }
+
+    @Override
+    public SegmentRepair planRepair(long from) throws IOException {
+        return log.planRepair(from);
+    }
+
+    @Override
+    public boolean applyRepair(SegmentRepair repair) throws IOException {
+        return log.applyRepair(repair);
+    }
+
+    @Override
+    public void discardRepair(SegmentRepair repair) throws IOException {
+        log.discardRepair(repair);
     }
 
     @Override

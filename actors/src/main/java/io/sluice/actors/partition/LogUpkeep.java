@@ -3,6 +3,7 @@ package io.sluice.actors.partition;
 
 import akka.actor.typed.javadsl.ActorContext;
 import io.sluice.log.LogConfig;
+import io.sluice.log.LogCorruptException;
 import io.sluice.log.file.DiskFullException;
 import java.io.IOException;
 import java.time.Duration;
@@ -79,6 +80,11 @@ final class LogUpkeep {
     private void maintain() throws IOException {
         try {
             store.maintain();
+        } catch (LogCorruptException corrupt) {
+            if (corrupt.offset() < 0) {
+                throw corrupt;
+            }
+            actor.getSelf().tell(new PartitionCommand.Suspect(corrupt.offset()));
         } catch (DiskFullException full) {
             actor.getLog()
                     .warn(

@@ -18,8 +18,8 @@ import akka.actor.typed.javadsl.Behaviors;
  *   within Replicating, as {@link io.sluice.actors.replication.ReplicaCore} says:   idle <-> Following,   idle <-> Leading
  * </pre>
  *
- * <p>A failed partition is not started again by itself: a half-written log must go through recovery, and a damaged one needs a
- * person. A full disk is not a failure, see {@link Appends}.
+ * <p>A failed partition is not started again by itself: a half-written log must go through recovery. A full disk is not a
+ * failure, see {@link Appends}. Nor are damaged records, see {@link io.sluice.actors.repair.Repairs}.
  */
 public final class Partition {
     private Partition() {}

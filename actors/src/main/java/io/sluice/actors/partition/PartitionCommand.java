@@ -2,6 +2,9 @@
 package io.sluice.actors.partition;
 
 import io.sluice.actors.dispatch.Weighed;
+import io.sluice.actors.repair.GiveUpResult;
+import io.sluice.actors.repair.RepairAnswer;
+import io.sluice.actors.repair.RepairRequest;
 import io.sluice.actors.replication.FetchReply;
 import io.sluice.actors.replication.ReplicaCore;
 import io.sluice.actors.replication.ReplicaMessage;
@@ -9,6 +12,7 @@ import io.sluice.actors.replication.ReplicaSet;
 import io.sluice.log.AppendOrigin;
 import io.sluice.log.LogConfig;
 import io.sluice.log.LogView;
+import io.sluice.log.repair.SegmentCheck;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
@@ -42,6 +46,7 @@ public sealed interface PartitionCommand
                 PartitionCommand.DescribeReplicas,
                 PartitionCommand.DescribeStanding,
                 PartitionCommand.ConfirmLeads,
+                PartitionCommand.Repair,
                 PartitionEvent {
     /** Sharding has chosen this replica: try to lead, and again whenever another has taken over, until {@link Withdraw}. */
     enum Campaign implements PartitionCommand {
@@ -244,4 +249,60 @@ public sealed interface PartitionCommand
 
     /** See {@link PartitionHandle#confirmLeads}. */
     record ConfirmLeads(Once<Consumer<Boolean>> reply) implements PartitionCommand {}
+
+    /** A command about damage. A replica takes it in every role. */
+    sealed interface Repair extends PartitionCommand {
+        /** Answers it while the log is not open. */
+        default void dismiss() {}
+    }
+
+    /** See {@link PartitionHandle#suspect}. */
+    record Suspect(long offset) implements Repair {}
+
+    /**
+     * Plans the check of the segment at an offset. The sender runs it, and returns it with {@link RecordCheck}.
+     *
+     * @param reply gets null at the end of the log
+     * @param notOpen runs instead of the reply if the log is not open
+     */
+    record PlanCheck(long offset, Consumer<SegmentCheck> reply, Runnable notOpen) implements Repair {
+        @Override
+        public void dismiss() {
+            notOpen.run();
+        }
+    }
+
+    /** @param recorded gets true when the findings are published, or false if the segment must be checked again */
+    record RecordCheck(SegmentCheck check, Consumer<Boolean> recorded) implements Repair, Weighed {
+        @Override
+        public void dismiss() {
+            recorded.accept(false);
+        }
+
+        @Override
+        public boolean isLarge() {
+            return true;
+        }
+    }
+
+    /** Ask for copies again, without waiting for the end of the pause. */
+    enum RepairNow implements Repair {
+        INSTANCE
+    }
+
+    /** Give up the damaged offsets in [from, to) of which no copy can be found. */
+    record GiveUp(long from, long to, Consumer<GiveUpResult> reply) implements Repair {
+        @Override
+        public void dismiss() {
+            reply.accept(GiveUpResult.refused("the replica's log is not open"));
+        }
+    }
+
+    /** The request of another replica. */
+    record ServeRepair(RepairRequest request, Consumer<RepairAnswer> reply) implements Repair {
+        @Override
+        public void dismiss() {
+            reply.accept(RepairAnswer.Unknown.BUSY);
+        }
+    }
 }

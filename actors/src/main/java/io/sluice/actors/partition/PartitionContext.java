@@ -2,6 +2,7 @@
 package io.sluice.actors.partition;
 
 import io.sluice.actors.Limits;
+import io.sluice.actors.repair.RepairCapacity;
 import io.sluice.actors.replication.ReplicaLink;
 import io.sluice.actors.replication.ReplicaStateStore;
 import io.sluice.log.tier.Tier;
@@ -32,6 +33,7 @@ public record PartitionContext(
         Limits limits,
         PartitionMeters meters,
         MailboxBudget.Shared mailboxes,
+        RepairCapacity repairs,
         Executor background,
         Executor compactions,
         InstantSource clock) {
@@ -60,6 +62,7 @@ public record PartitionContext(
                 limits,
                 meters,
                 new MailboxBudget.Shared(limits.mailboxMaxBytes(), meters.mailboxRefusals),
+                RepairCapacity.of(background),
                 background,
                 compactions,
                 clock);
@@ -80,6 +83,7 @@ public record PartitionContext(
                 limits,
                 meters,
                 mailboxes,
+                repairs,
                 background,
                 compactions,
                 clock);

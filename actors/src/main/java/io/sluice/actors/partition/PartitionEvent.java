@@ -76,7 +76,7 @@ sealed interface PartitionEvent extends PartitionCommand {
     /** A compaction has run. */
     record Compacted(PartitionStore.CompactionRun run, Throwable failure) implements PartitionEvent {}
 
-    /** The object store has answered, or a pause is over. The completion may delete files. */
+    /** A step of tiering or of a repair has ended, or a pause is over. The completion may delete files. */
     record TierStepDone(TierStep.Completion completion) implements PartitionEvent, Weighed {
         @Override
         public boolean isLarge() {

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.partition;
 
+import io.sluice.actors.repair.RepairStatus;
 import io.sluice.log.AppendOrigin;
 import io.sluice.log.LogView;
 import io.sluice.log.producer.BatchMetadata;
@@ -37,6 +38,14 @@ public interface PartitionHandle {
         int epoch = leaderEpoch();
         boolean begun = view.endOfEpoch(epoch).leaderEpoch() == epoch;
         return !begun || view.highWatermark() >= view.endOfEpoch(epoch - 1).endOffset();
+    }
+
+    /** A read at this offset has met a bad batch or file. The replica checks that segment. Repeated calls are cheap. */
+    default void suspect(long offset) {}
+
+    /** The known damage of this replica: volatile, no message. */
+    default RepairStatus repairStatus() {
+        return RepairStatus.HEALTHY;
     }
 
     /** Counts records that go to a Kafka client. */

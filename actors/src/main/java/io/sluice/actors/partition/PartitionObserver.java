@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.partition;
 
+import io.sluice.actors.repair.RepairEvent;
+import io.sluice.actors.repair.RepairStatus;
+import java.util.List;
+
 /** Is told where a partition of this node stands. Called on the partition's thread: be quick. */
 public interface PartitionObserver {
     /** It leads and serves. */
@@ -33,6 +37,9 @@ public interface PartitionObserver {
      * @param reason for people
      */
     void failed(TopicPartition partition, String reason);
+
+    /** Its damage, or the state of the repair, has changed. */
+    default void repairs(TopicPartition partition, RepairStatus status, List<RepairEvent> events) {}
 
     /** Its actor is gone. */
     void stopped(TopicPartition partition);

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.partition;
 
+import io.sluice.actors.repair.RepairableLog;
 import io.sluice.log.AppendOrigin;
 import io.sluice.log.AppendResult;
 import io.sluice.log.LogConfig;
-import io.sluice.log.LogView;
 import io.sluice.log.TieredLog;
 import io.sluice.log.batch.EndMarker;
 import io.sluice.log.batch.RecordValidator;
@@ -19,7 +19,7 @@ import java.util.List;
  * The log as its partition uses it: the port between the actor and the storage engine. Semantics are those of
  * {@link io.sluice.log.PartitionLog}; its one user is the partition's actor.
  */
-public interface PartitionStore {
+public interface PartitionStore extends RepairableLog {
     /** Opens logs. */
     @FunctionalInterface
     interface Opener {
@@ -57,8 +57,6 @@ public interface PartitionStore {
     void beginEpoch(int leaderEpoch) throws IOException;
 
     void advanceHighWatermark(long offset);
-
-    LogView view();
 
     /** Cuts the end off. */
     void truncateTo(long offset) throws IOException;

@@ -4,6 +4,8 @@ package io.sluice.actors.partition;
 import akka.actor.typed.ActorRef;
 import io.sluice.actors.dispatch.PartitionCaller;
 import io.sluice.actors.partition.PartitionHandle.ProducerInfo;
+import io.sluice.actors.repair.RepairStatus;
+import io.sluice.actors.repair.Repairs;
 import io.sluice.actors.tier.Tiering;
 import io.sluice.log.AppendOrigin;
 import io.sluice.log.AppendResult;
@@ -37,6 +39,7 @@ final class ReadablePartition implements PartitionHandle, Tiering.Leader {
     private final TopicTraffic traffic;
     private final FetchedOffsets fetched = new FetchedOffsets();
     private volatile LogView view;
+    private volatile Repairs repairs;
     private volatile InSync inSync = InSync.UNKNOWN;
     private volatile boolean caughtUp;
     private volatile boolean closed;
@@ -78,6 +81,22 @@ final class ReadablePartition implements PartitionHandle, Tiering.Leader {
     @Override
     public LogView view() {
         return view;
+    }
+
+    @Override
+    public void suspect(long offset) {
+        repairs.suspect(offset);
+    }
+
+    @Override
+    public RepairStatus repairStatus() {
+        return repairs.status();
+    }
+
+    /** Called before the handle is published. */
+    ReadablePartition repairedBy(Repairs ofReplica) {
+        repairs = ofReplica;
+        return this;
     }
 
     @Override

@@ -6,6 +6,8 @@ import akka.actor.typed.PostStop;
 import akka.actor.typed.Signal;
 import akka.actor.typed.Terminated;
 import akka.actor.typed.javadsl.ActorContext;
+import io.sluice.actors.repair.GiveUpResult;
+import io.sluice.actors.repair.Repairs;
 import io.sluice.actors.replication.ReplicaCore;
 import io.sluice.actors.tier.TierStep;
 import io.sluice.actors.tier.Tiering;
@@ -28,6 +30,7 @@ final class Replicating extends Phase {
     private final Replication replication;
     private final LogUpkeep upkeep;
     private final Tiering tiering;
+    private final Repairs repairs;
     private Term term = new Idle(null);
     private ReadablePartition handle;
     private boolean caughtUp;
@@ -41,9 +44,12 @@ final class Replicating extends Phase {
         super(actor, node, spec);
         this.store = store;
         this.upkeep = new LogUpkeep(actor, node, spec, store);
-        this.tiering =
-                new Tiering(new TierHost(actor, node, spec.partition(), store), spec.partition(), store.isTiered());
+        TierHost host = new TierHost(actor, node, spec.partition(), store);
+        this.tiering = new Tiering(host, spec.partition(), store.isTiered());
         this.replication = new Replication(actor, node, spec, store, tiering, this);
+        this.repairs = new Repairs(
+                new PartitionRepairHost(host, node, spec.partition(), tiering, replication), spec.partition(), store);
+        repairs.logChanged();
         replication.start();
     }
 
@@ -53,6 +59,7 @@ final class Replicating extends Phase {
             return dispatch(message);
         } catch (IOException | RuntimeException failure) {
             endTerm(failure);
+            repairs.end();
             return failed(store, handle, "accessing its log", failure);
         }
     }
@@ -88,6 +95,7 @@ final class Replicating extends Phase {
             term.settle();
             upkeep.onMessage(message);
             term.logChanged();
+            repairs.logChanged();
             tiering.maintain();
         } else if (message instanceof PartitionEvent.TierStepDone done) {
             onTier(done.completion());
@@ -97,8 +105,10 @@ final class Replicating extends Phase {
         } else if (message instanceof PartitionCommand.FreeDisk request) {
             onTier(() -> tiering.freeDisk(request.beforeOffset(), request.roll()));
         } else if (message == PartitionCommand.Compact.INSTANCE) {
-            upkeep.compact(replication.hasAllReplicas());
+            upkeep.compact(replication.hasAllReplicas() && !repairs.isAnotherDamaged());
             term.logChanged();
+        } else if (message instanceof PartitionCommand.Repair repair) {
+            onRepair(repair);
         } else if (message == PartitionCommand.Stop.INSTANCE) {
             return close(null);
         } else if (message instanceof PartitionCommand.Delete delete) {
@@ -111,6 +121,33 @@ final class Replicating extends Phase {
         return this;
     }
 
+    private void onRepair(PartitionCommand.Repair message) throws IOException {
+        term.settle();
+        if (message instanceof PartitionCommand.Suspect suspect) {
+            repairs.suspect(suspect.offset());
+        } else if (message instanceof PartitionCommand.PlanCheck plan) {
+            plan.reply().accept(store.planCheck(plan.offset()));
+        } else if (message instanceof PartitionCommand.RecordCheck done) {
+            boolean recorded = repairs.record(done.check());
+            term.logChanged();
+            done.recorded().accept(recorded);
+        } else if (message instanceof PartitionCommand.ServeRepair serve) {
+            repairs.serve(serve.request(), serve.reply());
+        } else if (message instanceof PartitionCommand.GiveUp order) {
+            onGiveUp(order);
+        } else {
+            repairs.retryNow();
+        }
+    }
+
+    private void onGiveUp(PartitionCommand.GiveUp order) {
+        if (spec.snapshots() == null) {
+            repairs.giveUp(order.from(), order.to(), order.reply());
+        } else {
+            order.reply().accept(GiveUpResult.refused("the cluster's metadata can't have gaps: restore a backup"));
+        }
+    }
+
     /** A replica without a vote can't lead, chosen or not: as long as nobody does, it has one lead that has a vote. */
     private void campaign() throws IOException {
         if (!chosen || replication.role() == ReplicaCore.Role.LEADER) {
@@ -120,8 +157,8 @@ final class Replicating extends Phase {
                 replication.passOn();
                 campaignAgain();
             }
-        } else if (replication.role() == ReplicaCore.Role.FOLLOWER && !replication.isCaughtUp()) {
-            // A leader that first has to catch up costs everybody more than one that is not the preferred one.
+        } else if (replication.role() == ReplicaCore.Role.FOLLOWER && (!replication.isCaughtUp() || repairs.isDamaged())) {
+            // A leader that first needs records costs everybody more than one that is not the preferred one.
             campaignAgain();
         } else {
             replication.campaign();
@@ -188,6 +225,7 @@ final class Replicating extends Phase {
         } else if (signal == PostStop.instance() && !ended) {
             // The whole system stops without having stopped this actor first: the log is closed, nobody is left to be
             // answered.
+            repairs.end();
             endTerm(null);
             closeAbruptly();
         }
@@ -209,6 +247,7 @@ final class Replicating extends Phase {
         handle = handle(epoch, false);
         handle.caughtUp(caughtUp);
         term = new Following(node, store, handle);
+        repairs.retryNow();
         campaignAgain();
     }
 
@@ -259,6 +298,7 @@ final class Replicating extends Phase {
     void inSync(InSync known) {
         handle.publish(known);
         node.observer().inSync(handle);
+        repairs.retryNow();
     }
 
     /** Another replica has everything up to the offset, if it follows. */
@@ -281,7 +321,7 @@ final class Replicating extends Phase {
                 new MailboxBudget(node.mailboxes(), node.limits().partitionMailboxMaxBytes()),
                 leads,
                 node.meters().traffic(spec.partition().topic()),
-                store.view());
+                store.view()).repairedBy(repairs);
     }
 
     private void endTerm(Throwable failure) {
@@ -297,6 +337,7 @@ final class Replicating extends Phase {
         endTerm(null);
         ended = true;
         replication.end();
+        repairs.end();
         return new Resigning(actor, node, spec, store, replication, handle, delete);
     }
 

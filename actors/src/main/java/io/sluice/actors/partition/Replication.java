@@ -88,7 +88,7 @@ final class Replication {
                         node.clock().millis() << SESSION_BITS,
                         spec.set(),
                         minInsyncReplicas,
-                        spec.origin()),
+                        store.mayHaveLostEnd() ? spec.origin().withLostLog() : spec.origin()),
                 node.states().get(key),
                 replicaLog);
     }
@@ -117,6 +117,10 @@ final class Replication {
 
     boolean isCaughtUp() {
         return core.isCaughtUp() && !waitsForRoom;
+    }
+
+    List<Integer> voters() {
+        return core.set().voters();
     }
 
     boolean hasVote() {
@@ -273,6 +277,7 @@ final class Replication {
             return;
         }
         answered = fetched;
+        waitsForRoom &= fetched.answer() instanceof ReplicaMessage.Records;
         long startBefore = store.view().logStartOffset();
         try {
             perform(core.receive(fetched.from(), fetched.answer()));
@@ -465,8 +470,7 @@ final class Replication {
     /**
      * Writes the records of the answer that is being worked on.
      *
-     * @return false if they must be fetched again: the disk is full, or they are damaged, because the leader's log was
-     *     cut while they were on their way
+     * @return false if they must be fetched again: the disk is full, or they are damaged
      */
     private boolean writeFetched() throws IOException {
         waitsForRoom = answered.records() != null
@@ -488,6 +492,7 @@ final class Replication {
                             answered.from(),
                             rejected.error(),
                             rejected.message());
+            node.link().reportBadBatch(answered.from(), key, store.view().logEndOffset());
             retryLater();
             return false;
         }

@@ -7,6 +7,8 @@ import io.sluice.log.LogConfig;
 import io.sluice.log.LogView;
 import io.sluice.log.batch.EndMarker;
 import io.sluice.log.batch.RecordValidator;
+import io.sluice.log.repair.SegmentCheck;
+import io.sluice.log.repair.SegmentRepair;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -71,8 +73,16 @@ final class SnapshottedStore implements PartitionStore {
     @Override
     public void maintain() throws IOException {
         LogView view = log.view();
-        log.deleteRecordsBefore(Math.min(view.highWatermark(), snapshots.deletableBefore()));
+        log.deleteRecordsBefore(Math.min(view.highWatermark(), deletableBefore(view)));
         log.maintain();
+    }
+
+    /** Other replicas may have deleted what is damaged here. A snapshot that has those records replaces them. */
+    private long deletableBefore(LogView view) {
+        LogSnapshots.Point newest = snapshots.newest();
+        boolean replacesDamage =
+                newest != null && view.damage().stream().anyMatch(range -> range.from() < newest.endOffset());
+        return replacesDamage ? newest.endOffset() : snapshots.deletableBefore();
     }
 
     // as they are
@@ -155,6 +165,36 @@ final class SnapshottedStore implements PartitionStore {
     @Override
     public CompactionRun planCompaction(boolean allReplicasInSync) throws IOException {
         return log.planCompaction(allReplicasInSync);
+    }
+
+    @Override
+    public boolean mayHaveLostEnd() {
+        return log.mayHaveLostEnd();
+    }
+
+    @Override
+    public SegmentCheck planCheck(long offset) throws IOException {
+        return log.planCheck(offset);
+    }
+
+    @Override
+    public boolean recordCheck(SegmentCheck check) throws IOException {
+        return log.recordCheck(check);
+    }
+
+    @Override
+    public SegmentRepair planRepair(long from) throws IOException {
+        return log.planRepair(from);
+    }
+
+    @Override
+    public boolean applyRepair(SegmentRepair repair) throws IOException {
+        return log.applyRepair(repair);
+    }
+
+    @Override
+    public void discardRepair(SegmentRepair repair) throws IOException {
+        log.discardRepair(repair);
     }
 
     @Override

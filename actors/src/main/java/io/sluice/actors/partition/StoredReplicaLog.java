@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.partition;
 
+import io.sluice.actors.repair.FetchCheck;
 import io.sluice.actors.replication.ReplicaLog;
 import io.sluice.actors.tier.Tiering;
 import io.sluice.log.AppendOrigin;
@@ -105,6 +106,7 @@ public record StoredReplicaLog(PartitionStore store, Tiering tiering) implements
             // The leader's log starts inside this batch. Its answer moves the start there again after the write.
             store.restartAt(baseOffset, -1);
         }
+        FetchCheck.cutAtGap(records, view.logEndOffset());
         return store.prepare(records, AppendOrigin.REPLICATION, -1);
     }
 

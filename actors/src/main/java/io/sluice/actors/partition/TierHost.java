@@ -54,6 +54,11 @@ final class TierHost implements Tiering.Host {
     }
 
     @Override
+    public void suspect(long offset) {
+        self.tell(new PartitionCommand.Suspect(offset));
+    }
+
+    @Override
     public long nowMs() {
         return node.clock().millis();
     }

@@ -66,7 +66,7 @@ final class Replica {
 
     /** Remembers {@code next}; {@code then} runs once it is on disk. */
     void persist(ReplicaState next, Runnable then) {
-        ReplicaState marked = suspect ? next : next.withMarks(origin.directory(), origin.boot());
+        ReplicaState marked = marked(next);
         if (!marked.equals(state)) {
             state = marked;
             heard = Math.max(heard, state.promised());
@@ -74,6 +74,14 @@ final class Replica {
             emit(new ReplicaEffect.Persist(marked));
         }
         whenDurable(then);
+    }
+
+    private ReplicaState marked(ReplicaState next) {
+        if (!suspect) {
+            return next.withMarks(origin.directory(), origin.boot());
+        }
+        // At the next start, the log no longer tells that it has lost its end.
+        return origin.logLost() ? next.withMarks(ReplicaState.NONE, ReplicaState.NONE) : next;
     }
 
     /** Runs {@code then} once everything that is remembered by now is on disk. */

@@ -76,6 +76,9 @@ public interface ReplicaFetches extends AutoCloseable {
          */
         void interrupted(ReplicaKey key, int broker);
 
+        /** What the broker has sent for this offset begins with no valid batch. */
+        default void damaged(ReplicaKey key, int broker, long offset) {}
+
         /** The broker can't be reached: told once, until it could be again. */
         void unreachable(int broker);
     }

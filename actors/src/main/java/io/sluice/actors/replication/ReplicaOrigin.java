@@ -17,6 +17,10 @@ public record ReplicaOrigin(UUID directory, UUID boot, boolean blankExpected, bo
     public static final ReplicaOrigin UNQUESTIONED =
             new ReplicaOrigin(ReplicaState.NONE, ReplicaState.NONE, true, false);
 
+    public ReplicaOrigin withLostLog() {
+        return new ReplicaOrigin(directory, boot, blankExpected, true);
+    }
+
     boolean vouchesFor(ReplicaState remembered, boolean logIsEmpty) {
         if (logLost) {
             return false;

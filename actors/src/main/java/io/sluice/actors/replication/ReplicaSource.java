@@ -16,4 +16,7 @@ public interface ReplicaSource {
      * @return false if there is no replica of the partition here: there will be no answer
      */
     boolean fetch(int from, ReplicaKey key, ReplicaMessage.Fetch fetch, FetchReply reply);
+
+    /** The records for a fetch could not be read at this offset. */
+    default void suspect(ReplicaKey key, long offset) {}
 }

@@ -39,6 +39,9 @@ public final class Tiering {
         /** The same after a pause of at most this length. */
         void tellLater(long pauseMs, TierStep.Completion completion);
 
+        /** An upload could not read the local log at this offset. */
+        default void suspect(long offset) {}
+
         long nowMs();
 
         Logger logger();
@@ -192,6 +195,9 @@ public final class Tiering {
     private void failed(TierCore planner, Throwable failure) {
         if (!planner.equals(core)) {
             return;
+        }
+        if (failure instanceof LogCorruptException corrupt && corrupt.offset() >= 0) {
+            host.suspect(corrupt.offset());
         }
         boolean isOutage = failure instanceof IOException
                 && !(failure instanceof LogCorruptException || failure instanceof ObjectStore.NoSuchObjectException);

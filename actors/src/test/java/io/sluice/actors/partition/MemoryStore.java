@@ -12,6 +12,8 @@ import io.sluice.log.OffsetOutOfRangeException;
 import io.sluice.log.batch.EndMarker;
 import io.sluice.log.batch.RecordValidator;
 import io.sluice.log.file.DiskFullException;
+import io.sluice.log.repair.SegmentCheck;
+import io.sluice.log.repair.SegmentRepair;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -171,6 +173,34 @@ final class MemoryStore implements PartitionStore {
         plannedWithAllReplicas.add(allReplicasInSync);
         return compaction;
     }
+
+    @Override
+    public boolean mayHaveLostEnd() {
+        return false;
+    }
+
+    @Override
+    public SegmentCheck planCheck(long offset) {
+        return null;
+    }
+
+    @Override
+    public boolean recordCheck(SegmentCheck check) {
+        return false;
+    }
+
+    @Override
+    public SegmentRepair planRepair(long from) {
+        return null;
+    }
+
+    @Override
+    public boolean applyRepair(SegmentRepair repair) {
+        return false;
+    }
+
+    @Override
+    public void discardRepair(SegmentRepair repair) {}
 
     @Override
     public void close() throws IOException {

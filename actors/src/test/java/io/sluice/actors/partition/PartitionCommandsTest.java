@@ -4,6 +4,7 @@ package io.sluice.actors.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.typed.ActorRef;
+import io.sluice.actors.repair.RepairRequest;
 import io.sluice.actors.replication.ReplicaMessage;
 import io.sluice.actors.replication.ReplicaSet;
 import io.sluice.actors.replication.ReplicaState;
@@ -177,7 +178,25 @@ class PartitionCommandsTest {
         all.put(PartitionCommand.FreeDisk.class, () -> new PartitionCommand.FreeDisk(Long.MAX_VALUE, true));
         all.put(PartitionEvent.TierStepDone.class, () -> new PartitionEvent.TierStepDone(() -> {}));
         all.put(PartitionEvent.Drained.class, () -> PartitionEvent.Drained.INSTANCE);
+        all.putAll(repairSamples());
         return all;
+    }
+
+    private static Map<Class<?>, Supplier<PartitionCommand>> repairSamples() {
+        return Map.of(
+                PartitionCommand.Suspect.class,
+                () -> new PartitionCommand.Suspect(0),
+                PartitionCommand.PlanCheck.class,
+                () -> new PartitionCommand.PlanCheck(0, check -> ANSWERS.incrementAndGet(), ANSWERS::incrementAndGet),
+                PartitionCommand.RecordCheck.class,
+                () -> new PartitionCommand.RecordCheck(null, recorded -> ANSWERS.incrementAndGet()),
+                PartitionCommand.RepairNow.class,
+                () -> PartitionCommand.RepairNow.INSTANCE,
+                PartitionCommand.GiveUp.class,
+                () -> new PartitionCommand.GiveUp(0, 1, result -> ANSWERS.incrementAndGet()),
+                PartitionCommand.ServeRepair.class,
+                () -> new PartitionCommand.ServeRepair(
+                        new RepairRequest.Read(0, 1, List.of()), answer -> ANSWERS.incrementAndGet()));
     }
 
     /** A compaction that has run: it must be applied or thrown away, once. */
@@ -197,6 +216,10 @@ class PartitionCommandsTest {
     }
 
     private static final Set<Class<?>> ANSWERED = Set.of(
+            PartitionCommand.PlanCheck.class,
+            PartitionCommand.RecordCheck.class,
+            PartitionCommand.GiveUp.class,
+            PartitionCommand.ServeRepair.class,
             PartitionCommand.Delete.class,
             PartitionCommand.Append.class,
             PartitionCommand.Await.class,

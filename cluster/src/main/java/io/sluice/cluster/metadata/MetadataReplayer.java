@@ -9,8 +9,10 @@ import akka.actor.typed.javadsl.Behaviors;
 import io.sluice.actors.partition.DataWaiter;
 import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.actors.partition.TopicPartition;
-import io.sluice.log.LogSlice;
+import io.sluice.actors.repair.RepairStatus;
+import io.sluice.actors.repair.Repairs;
 import io.sluice.log.LogView;
+import io.sluice.log.VerifiedBatches;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -37,6 +39,11 @@ public final class MetadataReplayer extends AbstractOnMessageBehavior<MetadataRe
         INSTANCE
     }
 
+    private enum RepairWait implements Command {
+        PAUSE,
+        OVER
+    }
+
     /** Another broker's snapshot was asked for; {@code failure} says why it did not come, or is null. */
     private record SnapshotAsked(String failure) implements Command {}
 
@@ -50,6 +57,10 @@ public final class MetadataReplayer extends AbstractOnMessageBehavior<MetadataRe
     public record Snapshots(MetadataSnapshots store, long bytesBetween, Runnable written, Executor background) {}
 
     private static final Duration ASK_AGAIN = Duration.ofSeconds(1);
+    private static final Duration READ_AGAIN = Duration.ofMillis(250);
+
+    /** The node stops after so many failed reads while no repair is under way. */
+    private static final int HOPELESS_READS_MAX = 40;
 
     private final MetadataPublisher publisher;
     private final MetadataBatches batches;
@@ -62,6 +73,8 @@ public final class MetadataReplayer extends AbstractOnMessageBehavior<MetadataRe
     private boolean stopped;
     private boolean asks;
     private boolean saidMissing;
+    private boolean waitsForRepair;
+    private int hopelessReads;
     private long bytesSince;
     private final AtomicBoolean writes = new AtomicBoolean();
 
@@ -106,6 +119,11 @@ public final class MetadataReplayer extends AbstractOnMessageBehavior<MetadataRe
             handle = follow.handle();
         } else if (message instanceof SnapshotAsked asked) {
             onSnapshotAsked(asked);
+        } else if (message == RepairWait.PAUSE) {
+            getContext().scheduleOnce(READ_AGAIN, getContext().getSelf(), RepairWait.OVER);
+            return this;
+        } else if (message == RepairWait.OVER) {
+            waitsForRepair = false;
         }
         if (handle != null && !stopped && !waitsForSnapshot(message)) {
             try {
@@ -127,18 +145,21 @@ public final class MetadataReplayer extends AbstractOnMessageBehavior<MetadataRe
             return;
         }
         while (next.offset() < view.highWatermark()) {
-            LogSlice slice = view.read(next.offset(), READ_BYTES, true, LogView.Bound.HIGH_WATERMARK);
+            VerifiedBatches piece;
             try {
-                bytesSince += slice.length();
-                MetadataBatches.Decoded decoded = batches.decode(slice.copy(), next.offset());
-                if (decoded.nextOffset() <= next.offset()) {
-                    throw new IOException("no complete batch at offset " + next.offset());
-                }
-                next = next.with(decoded.records(), decoded.nextOffset());
-            } finally {
-                slice.release();
+                piece = view.readVerified(next.offset(), view.highWatermark(), READ_BYTES);
+            } catch (IOException unreadable) {
+                awaitRepair(next.offset(), unreadable);
+                return;
             }
+            bytesSince += piece.batches().remaining();
+            MetadataBatches.Decoded decoded = batches.decode(piece.batches(), next.offset());
+            if (decoded.nextOffset() <= next.offset()) {
+                throw new IOException("no complete batch at offset " + next.offset());
+            }
+            next = next.with(decoded.records(), decoded.nextOffset());
         }
+        hopelessReads = 0;
         if (next != image) {
             requireKnown(MetadataLevels.of(next));
             image = next;
@@ -149,6 +170,29 @@ public final class MetadataReplayer extends AbstractOnMessageBehavior<MetadataRe
             getContext().getSelf().tell(More.INSTANCE);
         } else if (!leader.isClosed()) {
             leader.await(waiter, image.offset(), LogView.Bound.HIGH_WATERMARK);
+        }
+    }
+
+    /** The others may have deleted the damaged records already. One of their snapshots then replaces them. */
+    private void awaitRepair(long offset, IOException unreadable) throws IOException {
+        handle.suspect(Repairs.placeOf(unreadable, offset));
+        if (waitsForRepair) {
+            return;
+        }
+        RepairStatus.State state = handle.repairStatus().state();
+        boolean hopeless = state == RepairStatus.State.NO_GOOD_COPY || state == RepairStatus.State.HEALTHY;
+        if (hopeless && ++hopelessReads > HOPELESS_READS_MAX) {
+            throw unreadable;
+        }
+        waitsForRepair = true;
+        ActorRef<Command> self = getContext().getSelf();
+        if (state == RepairStatus.State.NO_GOOD_COPY || state == RepairStatus.State.WAITING) {
+            snapshots.store().fetch(-1, offset + 1, failure -> {
+                snapshots.written().run();
+                self.tell(RepairWait.PAUSE);
+            });
+        } else {
+            self.tell(RepairWait.PAUSE);
         }
     }
 

@@ -170,7 +170,7 @@ final class NodeParts {
         this.peers = new Peers(settings.nodeId(), ports.profile());
         ControllerAccess access = controllerAccess();
         this.controllerClient = new ControllerClient(access, images, leaderships);
-        this.replicas = new ReplicaTransport(partitions, peers, ports, leaderships, this::seekLeader);
+        this.replicas = new ReplicaTransport(partitions, peers, ports, leaderships, this::seekLeader, images::image);
         this.context = new ServiceContext(
                 options,
                 system,

@@ -37,6 +37,7 @@ import io.sluice.cluster.produce.ProducerLookups;
 import io.sluice.cluster.produce.RecordProducer;
 import io.sluice.cluster.quota.Quotas;
 import io.sluice.cluster.relay.RemoteCalls;
+import io.sluice.cluster.replication.RepairCalls;
 import io.sluice.cluster.security.Security;
 import io.sluice.cluster.security.port.Exposure;
 import io.sluice.cluster.sharding.EntityIds;
@@ -288,7 +289,11 @@ final class RunningNode implements SluiceNode {
 
     @Override
     public void serveCall(int from, String relay, byte[] request, Consumer<RemoteCalls.Result> reply) {
-        parts.transactions.linkRelays.serve(from, relay, request, reply);
+        if (relay.equals(RepairCalls.NAME)) {
+            RepairCalls.serve(parts.partitions, request, reply);
+        } else {
+            parts.transactions.linkRelays.serve(from, relay, request, reply);
+        }
     }
 
     @Override

@@ -5,6 +5,8 @@ import akka.actor.typed.ActorRef;
 import io.sluice.actors.dispatch.PartitionCaller;
 import io.sluice.actors.partition.PartitionCommand;
 import io.sluice.actors.partition.TopicPartition;
+import io.sluice.actors.repair.RepairAnswer;
+import io.sluice.actors.repair.RepairRequest;
 import io.sluice.actors.replication.FetchReply;
 import io.sluice.actors.replication.LinkKeys;
 import io.sluice.actors.replication.RemoteLogs;
@@ -16,15 +18,19 @@ import io.sluice.actors.replication.ReplicaSource;
 import io.sluice.cluster.membership.Leaderships;
 import io.sluice.cluster.membership.Peers;
 import io.sluice.cluster.membership.ReplicaRouter;
+import io.sluice.cluster.metadata.ClusterImage;
 import io.sluice.cluster.produce.RemoteAppends;
 import io.sluice.cluster.relay.RemoteCalls;
 import io.sluice.cluster.security.port.NodePorts;
+import io.sluice.cluster.sharding.EntityIds;
 import io.sluice.cluster.sharding.LocalPartitions;
 import io.sluice.cluster.tls.TlsSource;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -47,16 +53,18 @@ public final class ReplicaTransport implements ReplicaLink, ReplicaSource {
     private final NodePorts ports;
     private final Leaderships leaderships;
     private final Seeker seeker;
+    private final Supplier<ClusterImage> image;
     private ActorRef<ReplicaRouter.Command> router;
     private ReplicaFetches fetches;
 
     public ReplicaTransport(
-            LocalPartitions partitions, Peers peers, NodePorts ports, Leaderships leaderships, Seeker seeker) {
+            LocalPartitions partitions, Peers peers, NodePorts ports, Leaderships leaderships, Seeker seeker, Supplier<ClusterImage> image) {
         this.partitions = partitions;
         this.peers = peers;
         this.ports = ports;
         this.leaderships = leaderships;
         this.seeker = seeker;
+        this.image = image;
     }
 
     /**
@@ -114,6 +122,30 @@ public final class ReplicaTransport implements ReplicaLink, ReplicaSource {
         fetches.cancel(key);
     }
 
+    @Override
+    public List<Integer> holders(ReplicaKey key) {
+        if (key.topicId().equals(EntityIds.METADATA_TOPIC_ID)) {
+            return List.copyOf(peers.brokers());
+        }
+        return image.get()
+                .topic(key.topicId())
+                .filter(topic -> key.partition() < topic.partitions().size())
+                .map(topic -> topic.partitions().get(key.partition()).everywhere())
+                .orElse(List.of());
+    }
+
+    @Override
+    public void ask(int broker, ReplicaKey key, RepairRequest request, Consumer<RepairAnswer> reply) {
+        Optional<RemoteCalls> link = calls(broker);
+        if (!peers.isPresent(broker)) {
+            reply.accept(RepairAnswer.Unknown.AWAY);
+        } else if (link.isEmpty()) {
+            reply.accept(RepairAnswer.Unknown.BUSY);
+        } else {
+            RepairCalls.ask(link.get(), broker, key, request, reply);
+        }
+    }
+
     // In
 
     /** A control message of another broker's replica. */
@@ -129,6 +161,11 @@ public final class ReplicaTransport implements ReplicaLink, ReplicaSource {
         }
         PartitionCaller.send(true, () -> replica.tell(new PartitionCommand.FetchFromReplica(from, fetch, reply)));
         return true;
+    }
+
+    @Override
+    public void suspect(ReplicaKey key, long offset) {
+        partitions.tell(key.topicId(), key.partition(), new PartitionCommand.Suspect(offset));
     }
 
     private final class Answers implements ReplicaFetches.Sink {
@@ -148,6 +185,11 @@ public final class ReplicaTransport implements ReplicaLink, ReplicaSource {
         @Override
         public void interrupted(ReplicaKey key, int broker) {
             partitions.tell(key.topicId(), key.partition(), new PartitionCommand.FetchInterrupted(broker));
+        }
+
+        @Override
+        public void damaged(ReplicaKey key, int broker, long offset) {
+            reportBadBatch(broker, key, offset);
         }
 
         /** Whether it is dead the cluster's membership says. */

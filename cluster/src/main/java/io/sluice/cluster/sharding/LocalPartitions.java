@@ -6,8 +6,11 @@ import io.sluice.actors.partition.PartitionCommand;
 import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.actors.partition.PartitionObserver;
 import io.sluice.actors.partition.TopicPartition;
+import io.sluice.actors.repair.RepairEvent;
+import io.sluice.actors.repair.RepairStatus;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -31,6 +34,8 @@ public final class LocalPartitions implements PartitionObserver {
     private final List<Consumer<TopicPartition>> seekListeners = new CopyOnWriteArrayList<>();
     private final List<ConfirmListener> confirmListeners = new CopyOnWriteArrayList<>();
     private final List<Consumer<PartitionHandle>> inSyncListeners = new CopyOnWriteArrayList<>();
+    private final List<BiConsumer<TopicPartition, RepairEvent>> repairListeners = new CopyOnWriteArrayList<>();
+    private final Map<TopicPartition, RepairStatus> damaged = new ConcurrentHashMap<>();
     private final Object idle = new Object();
     private final List<CompletableFuture<Void>> emptied = new ArrayList<>();
     private volatile boolean stopping;
@@ -86,6 +91,16 @@ public final class LocalPartitions implements PartitionObserver {
     /** Told of every leader that knows something new of its replicas, on its partition's thread. */
     public void onInSync(Consumer<PartitionHandle> listener) {
         inSyncListeners.add(listener);
+    }
+
+    /** Told of every range that is found damaged or is so no longer, on its partition's thread. */
+    public void onRepair(BiConsumer<TopicPartition, RepairEvent> listener) {
+        repairListeners.add(listener);
+    }
+
+    /** The replicas of this node that know of damage. */
+    public Map<TopicPartition, RepairStatus> damaged() {
+        return Collections.unmodifiableMap(damaged);
     }
 
     /** The replica on this node, in whatever phase, or null. */
@@ -197,13 +212,25 @@ public final class LocalPartitions implements PartitionObserver {
     }
 
     @Override
+    public void repairs(TopicPartition partition, RepairStatus status, List<RepairEvent> events) {
+        events.forEach(event -> repairListeners.forEach(listener -> listener.accept(partition, event)));
+        if (status.damage().isEmpty()) {
+            damaged.remove(partition);
+        } else {
+            damaged.put(partition, status);
+        }
+    }
+
+    @Override
     public void failed(TopicPartition partition, String reason) {
+        damaged.remove(partition);
         topics.computeIfAbsent(partition.topicId(), id -> new LocalTopic()).failed(partition.partition());
         failureListeners.forEach(listener -> listener.accept(partition, reason));
     }
 
     @Override
     public void stopped(TopicPartition partition) {
+        damaged.remove(partition);
         forget(partition.topicId(), partition.partition());
     }
 

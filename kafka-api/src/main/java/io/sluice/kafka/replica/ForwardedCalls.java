@@ -66,7 +66,7 @@ final class ForwardedCalls extends ForwardedRequests<CallRequest.Entry, CallAnsw
     @Override
     public boolean interrupted(String reason, boolean outageBegins) {
         if (outageBegins) {
-            LOG.warn("sending requests of transactions to broker {} was interrupted: {}", link.broker(), reason);
+            LOG.warn("sending requests of transactions and repairs to broker {} was interrupted: {}", link.broker(), reason);
         }
         failAll();
         return false;
@@ -74,7 +74,7 @@ final class ForwardedCalls extends ForwardedRequests<CallRequest.Entry, CallAnsw
 
     @Override
     public void goesOn() {
-        LOG.info("sending requests of transactions to broker {} has resumed", link.broker());
+        LOG.info("sending requests of transactions and repairs to broker {} has resumed", link.broker());
     }
 
     @Override

@@ -167,6 +167,7 @@ final class LeaderFetches implements LinkTraffic<FetchedPart> {
         ByteBuffer records = frame.nioBuffer(part.recordsAt(), part.recordsBytes());
         int whole = WholeBatches.bytes(records, part.answer().epoch());
         if (whole == 0) {
+            sink.damaged(part.key(), link.broker(), fetch.offset());
             onDamaged(part);
         } else {
             records.limit(records.position() + whole);

@@ -3,6 +3,8 @@ package io.sluice.kafka.replica;
 
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.ScheduledFuture;
+import io.sluice.actors.repair.FetchCheck;
+import io.sluice.actors.repair.Repairs;
 import io.sluice.actors.replication.ReplicaKey;
 import io.sluice.actors.replication.ReplicaMessage;
 import io.sluice.cluster.Node;
@@ -11,6 +13,8 @@ import io.sluice.kafka.api.Reply;
 import io.sluice.kafka.link.LinkAnswer;
 import io.sluice.kafka.link.ReplicaFetchLimits;
 import io.sluice.kafka.link.ServedLink;
+import io.sluice.log.DamagedRangeException;
+import io.sluice.log.LogSlice;
 import io.sluice.log.LogView;
 import io.sluice.log.NotCachedException;
 import io.sluice.log.OffsetOutOfRangeException;
@@ -154,24 +158,38 @@ final class ServedFetches implements ConnectionStates.State, ServedLink.Answers 
     private ServedPart read(ServedFetch fetch) {
         long offset = ((ReplicaMessage.Records) fetch.answer()).offset();
         try {
-            return new ServedPart(
-                    fetch.key(),
-                    fetch.answer(),
-                    LinkAnswer.slice(fetch.view(), offset, partitionMaxBytes, LogView.Bound.LOG_END));
+            return new ServedPart(fetch.key(), fetch.answer(), checkedSlice(fetch, offset));
         } catch (OffsetOutOfRangeException | NotCachedException e) {
             // Deleted, evicted or cut off since the partition answered. It will say so to the next fetch.
             return new ServedPart(fetch.key(), fetch.answer(), null);
         } catch (IOException e) {
-            LOG.error(
-                    "could not read records for a replica: broker={} topicId={} partition={} offset={}",
-                    broker,
-                    fetch.key().topicId(),
-                    fetch.key().partition(),
-                    offset,
-                    e);
+            if (!(e instanceof DamagedRangeException)) {
+                LOG.error(
+                        "could not read records for a replica: broker={} topicId={} partition={} offset={}: {}",
+                        broker,
+                        fetch.key().topicId(),
+                        fetch.key().partition(),
+                        offset,
+                        e.toString());
+                node.replicas().suspect(fetch.key(), Repairs.placeOf(e, offset));
+            }
             ScheduledFuture<?> unused =
                     loop.schedule(() -> emptyHanded(fetch), UNREADABLE_PAUSE_MS, TimeUnit.MILLISECONDS);
             return null;
+        }
+    }
+
+    private LogSlice checkedSlice(ServedFetch fetch, long offset) throws IOException {
+        LogSlice slice = LinkAnswer.slice(fetch.view(), offset, partitionMaxBytes, LogView.Bound.LOG_END);
+        if (slice == null) {
+            return null;
+        }
+        try {
+            int bytes = FetchCheck.bytesToSend(fetch.view(), offset, fetch.answer().epoch(), slice);
+            return bytes < slice.length() ? slice.prefix(bytes) : slice;
+        } catch (IOException | RuntimeException failure) {
+            slice.release();
+            throw failure;
         }
     }
 

@@ -1,0 +1,58 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.actors.repair;
+
+import io.sluice.log.Damage;
+import io.sluice.log.LogView;
+import io.sluice.log.VerifiedBatches;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+
+/** Answers the reads of damaged replicas from this replica's log. */
+record ReplicaCopies(RepairHost host, RepairableLog log, RepairRules rules, LongConsumer suspect) {
+    private static final int PIECE_BYTES = 1 << 20;
+
+    void read(RepairRequest.Read read, Consumer<RepairAnswer> reply) {
+        LogView view = log.view();
+        long end = matchingEnd(read);
+        long firstGood = firstGood(view, read.from());
+        if (firstGood >= end) {
+            reply.accept(new RepairAnswer.Lacks(read.to()));
+        } else if (firstGood > read.from()) {
+            reply.accept(new RepairAnswer.Lacks(firstGood));
+        } else {
+            Background.run(
+                    host,
+                    host.capacity().pieces(),
+                    () -> {
+                        VerifiedBatches piece = rules.read(view, read.from(), end, PIECE_BYTES);
+                        return () -> reply.accept(answer(read, piece));
+                    },
+                    failure -> {
+                        // The check tells how much is lacking, so the next answer is exact.
+                        suspect.accept(read.from());
+                        reply.accept(RepairAnswer.Unknown.BUSY);
+                    });
+        }
+    }
+
+    /** The log may have been truncated and written again during the read. */
+    private RepairAnswer answer(RepairRequest.Read read, VerifiedBatches piece) {
+        return matchingEnd(read) < Math.min(piece.endOffset(), read.to())
+                ? RepairAnswer.Unknown.BUSY
+                : new RepairAnswer.Copy(piece, log.view().damage().isEmpty());
+    }
+
+    private long matchingEnd(RepairRequest.Read read) {
+        return Math.min(read.to(), rules.matchingEnd(read.epochs(), Epochs.of(log.view(), read.from())));
+    }
+
+    private static long firstGood(LogView view, long from) {
+        long offset = Math.max(from, view.localStartOffset());
+        for (Damage range : view.damage()) {
+            if (range.from() <= offset && offset < range.to()) {
+                offset = range.to();
+            }
+        }
+        return offset;
+    }
+}
