@@ -15,7 +15,7 @@ class ActorsArchitectureTest {
     @ArchTest
     static final ArchRule REPLICATION_IS_PURE = noClasses()
             .that()
-            .resideInAPackage("io.sluice.actors.replication..")
+            .resideInAnyPackage("io.sluice.actors.replication..", "io.sluice.actors.repair..")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("akka..", "io.sluice.actors.partition..", "io.sluice.actors.group..");
