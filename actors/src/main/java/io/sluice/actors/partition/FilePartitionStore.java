@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.partition;
 
+import io.sluice.actors.repair.CompactionMarks;
 import io.sluice.log.AppendOrigin;
 import io.sluice.log.AppendResult;
 import io.sluice.log.LogConfig;
@@ -165,6 +166,11 @@ public final class FilePartitionStore implements PartitionStore {
     @Override
     public boolean mayHaveLostEnd() {
         return log.mayHaveLostEnd();
+    }
+
+    @Override
+    public CompactionMarks compactionMarks() throws IOException {
+        return new CompactionMarks(log.cleanedBefore(), log.purgedBefore());
     }
 
     @Override

@@ -5,9 +5,11 @@ import io.sluice.log.LogCorruptException;
 import io.sluice.log.LogSlice;
 import io.sluice.log.LogView;
 import io.sluice.log.VerifiedBatches;
+import io.sluice.log.batch.Batch;
 import io.sluice.log.batch.BatchHeader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.List;
 
 /**
  * Keeps replication from copying a changed offset or epoch, which the CRC of a batch leaves out. A follower can judge
@@ -21,25 +23,39 @@ public final class FetchCheck {
      *
      * @param offset at which the slice was read
      * @param epoch of the fetch
-     * @throws IOException if the first batch is damaged
+     * @throws IOException if nothing may be sent
      */
     public static int bytesToSend(LogView view, long offset, int epoch, LogSlice slice) throws IOException {
         if (slice.length() == 0 || (slice.baseOffset() == offset && view.epochAt(offset - 1) == epoch)) {
             return slice.length();
         }
-        long from = offset;
-        while (from < view.logEndOffset()) {
-            VerifiedBatches piece = view.readVerified(from, view.logEndOffset(), slice.length());
-            ByteBuffer batches = piece.batches();
-            if (batches.hasRemaining()) {
-                if (BatchHeader.baseOffset(batches, batches.position()) != slice.baseOffset()) {
-                    break;
-                }
-                return Math.min(slice.length(), batches.remaining());
-            }
-            from = piece.endOffset();
+        if (view.mayHaveGaps(offset)) {
+            requireOrder(view, offset, Batch.in(slice.copy()));
+            return slice.length();
         }
-        throw new LogCorruptException("the batch for offset " + offset + " is not where the index says");
+        VerifiedBatches piece = view.readVerified(offset, view.logEndOffset(), slice.length());
+        return Math.min(slice.length(), piece.batches().remaining());
+    }
+
+    /** Only a whole segment can prove its gaps, which takes too long here. Each batch must fit between its neighbours. */
+    private static void requireOrder(LogView view, long offset, List<Batch> batches) throws IOException {
+        long next = 0;
+        for (Batch batch : batches) {
+            require(batch.baseOffset() >= next && batch.lastOffset() < view.logEndOffset(), offset);
+            next = batch.lastOffset() + 1;
+        }
+        if (next > offset) {
+            LogSlice indexed = view.read(next - 1, 1, true, LogView.Bound.LOG_END);
+            long baseOffset = indexed.baseOffset();
+            indexed.release();
+            require(baseOffset == batches.get(batches.size() - 1).baseOffset(), offset);
+        }
+    }
+
+    private static void require(boolean isInOrder, long offset) throws LogCorruptException {
+        if (!isInOrder) {
+            throw new LogCorruptException("the batches from offset " + offset + " on are out of order", offset);
+        }
     }
 
     /**

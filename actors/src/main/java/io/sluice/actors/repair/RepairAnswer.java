@@ -15,11 +15,13 @@ public sealed interface RepairAnswer {
     /** The source has no good copy from the requested offset up to this one. */
     record Lacks(long endOffset) implements RepairAnswer {}
 
-    /** It is unknown what the source has. */
+    /** The source may have a copy, but it can't be had now. */
     enum Unknown implements RepairAnswer {
         /** Its broker is not in the cluster, or its log is offline. */
         AWAY,
         /** It is there, but can't answer now. */
-        BUSY
+        BUSY,
+        /** Its compaction is so far ahead or behind that its copy could bring deleted records back. */
+        UNFIT
     }
 }

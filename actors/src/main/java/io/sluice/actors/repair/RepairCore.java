@@ -91,6 +91,10 @@ public final class RepairCore {
         return List.copyOf(unknown.keySet());
     }
 
+    boolean hasUnfitSource() {
+        return unknown.containsValue(RepairAnswer.Unknown.UNFIT);
+    }
+
     /** The sources that must answer before anything is given up. */
     List<Integer> preventingGivingUp() {
         return awaited().stream()

@@ -11,7 +11,7 @@ public sealed interface RepairRequest {
      *
      * @param epochs those of the sender's log from {@code from} on
      */
-    record Read(long from, long to, List<LogView.EpochEnd> epochs) implements RepairRequest {}
+    record Read(long from, long to, List<LogView.EpochEnd> epochs, CompactionMarks marks) implements RepairRequest {}
 
     /** A fetch at this offset has brought a bad batch. The answer means nothing. */
     record Check(long offset) implements RepairRequest {}

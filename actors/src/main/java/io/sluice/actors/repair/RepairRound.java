@@ -10,6 +10,7 @@ import io.sluice.log.file.DiskFullException;
 import io.sluice.log.repair.SegmentRepair;
 import io.sluice.log.tier.PartitionObjects;
 import java.io.IOException;
+import java.nio.channels.ClosedChannelException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -52,7 +53,14 @@ final class RepairRound {
     }
 
     void proceed() throws IOException {
-        RepairCore.Step step = core.next(log.view().damage());
+        try {
+            perform(core.next(log.view().damage()));
+        } catch (DiskFullException full) {
+            failed(full);
+        }
+    }
+
+    private void perform(RepairCore.Step step) throws IOException {
         if (step instanceof RepairCore.Ask ask) {
             ask(ask);
         } else if (step instanceof RepairCore.Install) {
@@ -71,7 +79,7 @@ final class RepairRound {
             plan(ask.from());
         }
         LogView view = log.view();
-        RepairRequest.Read read = new RepairRequest.Read(ask.from(), ask.to(), Epochs.of(view, ask.from()));
+        RepairRequest.Read read = new RepairRequest.Read(ask.from(), ask.to(), Epochs.of(view, ask.from()), log.compactionMarks());
         if (ask.source() != RepairCore.STORE) {
             host.ask(ask.source(), read, answer -> host.tell(() -> answered(ask, answer)));
             return;
@@ -145,12 +153,7 @@ final class RepairRound {
 
     private void apply(RepairEvent.Kind kind) throws IOException {
         owner.logChanged();
-        try {
-            log.applyRepair(repair);
-        } catch (DiskFullException | LogCorruptException failure) {
-            failed(failure);
-            return;
-        }
+        log.applyRepair(repair);
         repair = null;
         owner.changed(kind);
         proceed();
@@ -175,10 +178,11 @@ final class RepairRound {
 
     private void failed(Throwable failure) throws IOException {
         discard();
-        if (!(failure instanceof DiskFullException)) {
-            // The segment may have more damage than is known.
+        if (failure instanceof LogCorruptException) {
+            // The segment has more damage than is known.
             owner.check(Repairs.placeOf(failure, repairFrom));
         }
-        owner.roundEnded(failure);
+        // The log closes the file of a repair that it has cancelled.
+        owner.roundEnded(failure instanceof ClosedChannelException ? null : failure);
     }
 }

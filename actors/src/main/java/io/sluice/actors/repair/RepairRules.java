@@ -20,6 +20,15 @@ class RepairRules {
                 .orElse(0);
     }
 
+    /** Where one log has dropped a tombstone or a marker, the other must not contribute the records that it ended. */
+    boolean compactionsFit(RepairRequest.Read read, CompactionMarks source) {
+        CompactionMarks asker = read.marks();
+        boolean revivesOwn = source.purgedBefore() > read.from()
+                && asker.cleanedBefore() < Math.min(source.purgedBefore(), read.to());
+        boolean revivesCopied = asker.purgedBefore() > read.to() && source.cleanedBefore() < asker.purgedBefore();
+        return !revivesOwn && !revivesCopied;
+    }
+
     /** A source may be damaged without knowing it. */
     VerifiedBatches read(LogView source, long from, long to, int maxBytes) throws IOException {
         return source.readVerified(from, to, maxBytes);
@@ -32,6 +41,6 @@ class RepairRules {
 
     /** An operator may know that a broker is gone for good. A source that is there must answer first. */
     boolean preventsGivingUp(RepairAnswer.Unknown source) {
-        return source == RepairAnswer.Unknown.BUSY;
+        return source != RepairAnswer.Unknown.AWAY;
     }
 }

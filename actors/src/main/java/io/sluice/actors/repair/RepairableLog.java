@@ -12,6 +12,10 @@ public interface RepairableLog {
 
     boolean mayHaveLostEnd();
 
+    default CompactionMarks compactionMarks() throws IOException {
+        return CompactionMarks.NONE;
+    }
+
     SegmentCheck planCheck(long offset) throws IOException;
 
     boolean recordCheck(SegmentCheck check) throws IOException;

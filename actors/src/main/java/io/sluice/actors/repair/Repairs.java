@@ -3,7 +3,6 @@ package io.sluice.actors.repair;
 
 import io.sluice.log.Damage;
 import io.sluice.log.LogCorruptException;
-import io.sluice.log.file.DiskFullException;
 import io.sluice.log.repair.SegmentCheck;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -23,6 +22,9 @@ public final class Repairs {
 
     /** A damaged replica asks again within this time. */
     private static final long ASKS_AGAIN_MS = 10 * RETRY_MAX_MS;
+
+    private static final String UNFIT = "another replica has a copy, but is compacted too differently; if this lasts,"
+            + " reassign the partition away from this broker and back";
 
     private final RepairHost host;
     private final Object name;
@@ -87,13 +89,9 @@ public final class Repairs {
     /** Returns false if the segment must be checked again. */
     public boolean record(SegmentCheck check) throws IOException {
         logChanged();
-        try {
-            return log.recordCheck(check);
-        } catch (DiskFullException full) {
-            return false;
-        } finally {
-            changed(RepairEvent.Kind.REPAIRED);
-        }
+        boolean recorded = log.recordCheck(check);
+        changed(RepairEvent.Kind.REPAIRED);
+        return recorded;
     }
 
     public void serve(RepairRequest request, Consumer<RepairAnswer> reply) {
@@ -160,7 +158,7 @@ public final class Repairs {
         List<RepairEvent> events = new ArrayList<>();
         found.forEach(range -> events.add(new RepairEvent(RepairEvent.Kind.FOUND, range)));
         gone.forEach(range -> events.add(new RepairEvent(kind, range)));
-        if (kind == RepairEvent.Kind.GIVEN_UP) {
+        if (kind == RepairEvent.Kind.GIVEN_UP && !gone.isEmpty()) {
             round.order().givenUp().addAll(gone);
             host.logger().warn("{}: gave up {}; their records are lost", name, Ranges.describe(gone));
         } else if (kind == RepairEvent.Kind.REPAIRED && !gone.isEmpty()) {
@@ -226,7 +224,10 @@ public final class Repairs {
     private void conclude(RepairRound ended, Throwable failure) {
         String ranges = Ranges.describe(status.damage());
         List<Integer> awaited = ended.core().awaited();
-        if (failure != null) {
+        if (failure instanceof LogCorruptException) {
+            copying();
+            report("the repair of " + ranges + " has met more damage: " + failure.getMessage());
+        } else if (failure != null) {
             enter(RepairStatus.State.WAITING, List.of(host.self()));
             report("could not write the repair of " + ranges + ", retrying: " + failure);
         } else if (ended.hasSkipped()) {
@@ -236,7 +237,8 @@ public final class Repairs {
             report("no good copy of " + ranges + " exists; readers get an error there: see sluice cluster scrub");
         } else {
             enter(RepairStatus.State.WAITING, awaited);
-            report("the repair of " + ranges + " waits for " + describe(awaited));
+            report("the repair of " + ranges + " waits for " + describe(awaited)
+                    + (ended.core().hasUnfitSource() ? ": " + UNFIT : ""));
         }
     }
 
@@ -247,7 +249,9 @@ public final class Repairs {
         if (left.isEmpty()) {
             return null;
         } else if (failure != null) {
-            return "the segment could not be written: see the log of broker " + host.self();
+            return failure.getMessage() == null ? failure.toString() : failure.getMessage();
+        } else if (ended.core().hasUnfitSource()) {
+            return UNFIT;
         } else if (!preventing.isEmpty()) {
             return describe(preventing) + " may have a copy, but did not answer: try again";
         }

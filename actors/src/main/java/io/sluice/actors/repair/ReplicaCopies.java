@@ -4,6 +4,7 @@ package io.sluice.actors.repair;
 import io.sluice.log.Damage;
 import io.sluice.log.LogView;
 import io.sluice.log.VerifiedBatches;
+import java.io.IOException;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
@@ -35,8 +36,11 @@ record ReplicaCopies(RepairHost host, RepairableLog log, RepairRules rules, Long
         }
     }
 
-    /** The log may have been truncated and written again during the read. */
-    private RepairAnswer answer(RepairRequest.Read read, VerifiedBatches piece) {
+    /** The log may have been compacted, or truncated and written again during the read. */
+    private RepairAnswer answer(RepairRequest.Read read, VerifiedBatches piece) throws IOException {
+        if (!rules.compactionsFit(read, log.compactionMarks())) {
+            return RepairAnswer.Unknown.UNFIT;
+        }
         return matchingEnd(read) < Math.min(piece.endOffset(), read.to())
                 ? RepairAnswer.Unknown.BUSY
                 : new RepairAnswer.Copy(piece, log.view().damage().isEmpty());

@@ -4,6 +4,7 @@ package io.sluice.actors.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.typed.ActorRef;
+import io.sluice.actors.repair.CompactionMarks;
 import io.sluice.actors.repair.RepairRequest;
 import io.sluice.actors.replication.ReplicaMessage;
 import io.sluice.actors.replication.ReplicaSet;
@@ -196,7 +197,7 @@ class PartitionCommandsTest {
                 () -> new PartitionCommand.GiveUp(0, 1, result -> ANSWERS.incrementAndGet()),
                 PartitionCommand.ServeRepair.class,
                 () -> new PartitionCommand.ServeRepair(
-                        new RepairRequest.Read(0, 1, List.of()), answer -> ANSWERS.incrementAndGet()));
+                        new RepairRequest.Read(0, 1, List.of(), CompactionMarks.NONE), answer -> ANSWERS.incrementAndGet()));
     }
 
     /** A compaction that has run: it must be applied or thrown away, once. */

@@ -61,6 +61,23 @@ class RepairCoreTest {
     }
 
     @Test
+    void aCopyMustNotBringDeletedRecordsBack() {
+        CompactionMarks behind = new CompactionMarks(15, 0);
+        CompactionMarks ahead = new CompactionMarks(90, 70);
+        CompactionMarks cleaned = new CompactionMarks(80, 0);
+
+        assertThat(fit(behind, ahead)).isFalse();
+        assertThat(fit(ahead, behind)).isFalse();
+        assertThat(fit(cleaned, ahead)).isTrue();
+        assertThat(fit(ahead, cleaned)).isTrue();
+        assertThat(fit(behind, cleaned)).isTrue();
+    }
+
+    private static boolean fit(CompactionMarks asker, CompactionMarks source) {
+        return new RepairRules().compactionsFit(new RepairRequest.Read(10, 50, List.of(), asker), source);
+    }
+
+    @Test
     void aPartialRepairIsReportedExactly() {
         assertThat(Ranges.without(List.of(range(10, 50), range(60, 70)), List.of(range(20, 30), range(45, 65))))
                 .containsExactly(range(10, 20), range(30, 45), range(65, 70));

@@ -11,6 +11,7 @@ import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.actors.partition.TopicPartition;
 import io.sluice.actors.repair.RepairStatus;
 import io.sluice.actors.repair.Repairs;
+import io.sluice.log.LogSlice;
 import io.sluice.log.LogView;
 import io.sluice.log.VerifiedBatches;
 import java.io.IOException;
@@ -147,7 +148,7 @@ public final class MetadataReplayer extends AbstractOnMessageBehavior<MetadataRe
         while (next.offset() < view.highWatermark()) {
             VerifiedBatches piece;
             try {
-                piece = view.readVerified(next.offset(), view.highWatermark(), READ_BYTES);
+                piece = read(view, next.offset());
             } catch (IOException unreadable) {
                 awaitRepair(next.offset(), unreadable);
                 return;
@@ -171,6 +172,19 @@ public final class MetadataReplayer extends AbstractOnMessageBehavior<MetadataRe
         } else if (!leader.isClosed()) {
             leader.await(waiter, image.offset(), LogView.Bound.HIGH_WATERMARK);
         }
+    }
+
+    private VerifiedBatches read(LogView view, long offset) throws IOException {
+        if (view.mayHaveGaps(offset) && image.offset() > 0) {
+            // To verify a segment of an older build means to read all of it. Once, at the start, is enough.
+            LogSlice slice = view.read(offset, READ_BYTES, true, LogView.Bound.HIGH_WATERMARK);
+            try {
+                return VerifiedBatches.of(slice.copy(), offset, view.highWatermark());
+            } finally {
+                slice.release();
+            }
+        }
+        return view.readVerified(offset, view.highWatermark(), READ_BYTES);
     }
 
     /** The others may have deleted the damaged records already. One of their snapshots then replaces them. */

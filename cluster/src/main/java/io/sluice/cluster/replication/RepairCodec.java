@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.replication;
 
+import io.sluice.actors.repair.CompactionMarks;
 import io.sluice.actors.repair.RepairAnswer;
 import io.sluice.actors.repair.RepairRequest;
 import io.sluice.actors.replication.ReplicaKey;
@@ -15,12 +16,12 @@ import java.nio.ByteBuffer;
  *
  * <pre>
  *   request   uuid topic | i32 partition | i8 type
- *     0 Read    i64 from | i64 to | list of (i32 epoch, i64 end)
+ *     0 Read    i64 from | i64 to | list of (i32 epoch, i64 end) | i64 cleanedBefore | i64 purgedBefore
  *     1 Check   i64 offset
  *   answer    i8 type
  *     0 Copy    bytes batches | i64 end | i8 mayLead
  *     1 Lacks   i64 end
- *     2 away, 3 busy
+ *     2 away, 3 busy, 4 unfit
  * </pre>
  */
 final class RepairCodec {
@@ -31,6 +32,7 @@ final class RepairCodec {
     private static final byte LACKS = 1;
     private static final byte AWAY = 2;
     private static final byte BUSY = 3;
+    private static final byte UNFIT = 4;
 
     /** A request, and the partition that it is about. */
     record Addressed(ReplicaKey key, RepairRequest request) {}
@@ -44,6 +46,8 @@ final class RepairCodec {
                     .i64(read.from())
                     .i64(read.to())
                     .list(read.epochs(), (each, epoch) -> each.i32(epoch.leaderEpoch()).i64(epoch.endOffset()))
+                    .i64(read.marks().cleanedBefore())
+                    .i64(read.marks().purgedBefore())
                     .toBytes();
         }
         return out.i8(CHECK).i64(((RepairRequest.Check) request).offset()).toBytes();
@@ -57,7 +61,8 @@ final class RepairCodec {
         return switch (in.i8()) {
             case READ ->
                 new RepairRequest.Read(
-                        in.i64(), in.i64(), in.list(each -> new LogView.EpochEnd(each.i32(), each.i64())));
+                        in.i64(), in.i64(), in.list(each -> new LogView.EpochEnd(each.i32(), each.i64())),
+                        new CompactionMarks(in.i64(), in.i64()));
             case CHECK -> new RepairRequest.Check(in.i64());
             default -> throw new IllegalArgumentException("unknown type of repair request");
         };
@@ -76,7 +81,12 @@ final class RepairCodec {
         } else if (answer instanceof RepairAnswer.Lacks lacks) {
             return out.i8(LACKS).i64(lacks.endOffset()).toBytes();
         }
-        return out.i8(answer == RepairAnswer.Unknown.AWAY ? AWAY : BUSY).toBytes();
+        byte type = switch ((RepairAnswer.Unknown) answer) {
+            case AWAY -> AWAY;
+            case BUSY -> BUSY;
+            case UNFIT -> UNFIT;
+        };
+        return out.i8(type).toBytes();
     }
 
     static RepairAnswer decodeAnswer(byte[] bytes) {
@@ -86,6 +96,7 @@ final class RepairCodec {
             case LACKS -> new RepairAnswer.Lacks(in.i64());
             case AWAY -> RepairAnswer.Unknown.AWAY;
             case BUSY -> RepairAnswer.Unknown.BUSY;
+            case UNFIT -> RepairAnswer.Unknown.UNFIT;
             default -> throw new IllegalArgumentException("unknown type of repair answer");
         });
     }
