@@ -21,19 +21,22 @@ import io.sluice.log.tier.Tier;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.util.List;
 
 /** The storage engine behind the port. */
 public final class FilePartitionStore implements PartitionStore {
+    private final boolean isNew;
     private final PartitionLog log;
 
-    private FilePartitionStore(PartitionLog log) {
+    private FilePartitionStore(boolean isNew, PartitionLog log) {
+        this.isNew = isNew;
         this.log = log;
     }
 
     /** Opens logs that share a context. */
     public static Opener opener(LogContext context) {
-        return (folder, config) -> new FilePartitionStore(PartitionLog.open(context, folder, config));
+        return (folder, config) -> new FilePartitionStore(Files.notExists(folder), PartitionLog.open(context, folder, config));
     }
 
     @Override
@@ -161,6 +164,11 @@ public final class FilePartitionStore implements PartitionStore {
     @Override
     public TieredLog tiered(Tier tier, TopicPartition partition) throws IOException {
         return log.tiered(tier, partition.topicId(), partition.partition());
+    }
+
+    @Override
+    public boolean isNew() {
+        return isNew;
     }
 
     @Override

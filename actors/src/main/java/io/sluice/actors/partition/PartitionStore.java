@@ -85,6 +85,11 @@ public interface PartitionStore extends RepairableLog {
      */
     CompactionRun planCompaction(boolean allReplicasInSync) throws IOException;
 
+    /** Whether opening had to create its folder. */
+    default boolean isNew() {
+        return false;
+    }
+
     /** Whether its settings or its files say so. */
     default boolean isTiered() {
         return false;

@@ -82,14 +82,16 @@ final class Replication {
         this.owner = owner;
         this.key = new ReplicaKey(spec.partition().topicId(), spec.partition().partition());
         this.minInsyncReplicas = spec.config().minInsyncReplicas();
+        ReplicaState remembered = node.states().get(key);
+        boolean logLost = store.mayHaveLostEnd() || (store.isNew() && remembered.synced() >= 0);
         this.core = new ReplicaCore(
                 new ReplicaCore.Identity(
                         node.brokerId(),
                         node.clock().millis() << SESSION_BITS,
                         spec.set(),
                         minInsyncReplicas,
-                        store.mayHaveLostEnd() ? spec.origin().withLostLog() : spec.origin()),
-                node.states().get(key),
+                        logLost ? spec.origin().withLostLog() : spec.origin()),
+                remembered,
                 replicaLog);
     }
 

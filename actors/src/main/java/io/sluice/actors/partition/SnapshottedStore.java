@@ -168,6 +168,11 @@ final class SnapshottedStore implements PartitionStore {
     }
 
     @Override
+    public boolean isNew() {
+        return log.isNew();
+    }
+
+    @Override
     public boolean mayHaveLostEnd() {
         return log.mayHaveLostEnd();
     }
