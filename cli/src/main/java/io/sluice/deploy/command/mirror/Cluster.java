@@ -50,7 +50,9 @@ import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.ClusterAuthorizationException;
+import org.apache.kafka.common.errors.InvalidPartitionsException;
 import org.apache.kafka.common.errors.SecurityDisabledException;
+import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.quota.ClientQuotaFilter;
@@ -128,12 +130,17 @@ final class Cluster implements AutoCloseable {
                 .toList();
     }
 
-    /** By name. */
+    /** By name. A running MirrorMaker may be faster, and its topics are returned as they are. */
     Map<String, Topic> create(Collection<NewTopic> topics) {
         CreateTopicsResult result = admin.createTopics(topics);
         Map<String, Topic> created = new HashMap<>();
+        List<String> existing = new ArrayList<>();
         for (NewTopic topic : topics) {
             String name = topic.name();
+            if (failsWith(TopicExistsException.class, result.topicId(name))) {
+                existing.add(name);
+                continue;
+            }
             created.put(
                     name,
                     Topic.of(
@@ -143,14 +150,18 @@ final class Cluster implements AutoCloseable {
                             get(name, result.replicationFactor(name)),
                             get(name, result.config(name))));
         }
+        created.putAll(topics(existing));
         return created;
     }
 
+    /** A running MirrorMaker may be faster here too. */
     void grow(String topic, int partitions) {
-        get(
-                topic,
-                admin.createPartitions(Map.of(topic, NewPartitions.increaseTo(partitions)))
-                        .all());
+        KafkaFuture<Void> grown = admin.createPartitions(Map.of(topic, NewPartitions.increaseTo(partitions)))
+                .all();
+        if (!failsWith(InvalidPartitionsException.class, grown)
+                || topics(List.of(topic)).get(topic).partitions() != partitions) {
+            get(topic, grown);
+        }
     }
 
     void deleteIfPresent(List<String> topics) {
@@ -422,6 +433,15 @@ final class Cluster implements AutoCloseable {
     private static CommandFailure withoutRight(String operation, String what) {
         return CommandFailure.failed("not authorized: the user needs " + operation + " on the cluster to read its "
                 + what + "; or create the mirror with --no-acls");
+    }
+
+    private boolean failsWith(Class<? extends Exception> kind, KafkaFuture<?> future) {
+        try {
+            get(future);
+            return false;
+        } catch (CommandFailure e) {
+            return kind.isInstance(e.getCause());
+        }
     }
 
     private <T> T get(KafkaFuture<T> future) {
