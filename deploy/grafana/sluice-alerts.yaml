@@ -37,10 +37,10 @@ groups:
           summary: "{{ $value }} partitions are offline on {{ $labels.instance }}"
           description: A disk has failed, or a log is damaged; the log of the node says which and why.
       - alert: SluiceDiskFull
-        expr: increase(sluice_partition_disk_full_total[5m]) > 0
+        expr: sluice_disk_full > 0 or increase(sluice_partition_disk_full_total[5m]) > 0
         labels: {severity: critical}
         annotations:
-          summary: The disk of {{ $labels.instance }} is full
+          summary: The disk of {{ $labels.instance }}, or of a replica that it needs, is full
       - alert: SluiceReplicationInterrupted
         expr: rate(sluice_replica_fetch_failures_total[5m]) > 0.1
         for: 5m

@@ -49,6 +49,11 @@ public interface Node extends ClusterView {
     /** The disk of the data folder a moment ago, within {@code sluice.disk.max.bytes}. Empty if its size is unknown. */
     Optional<DiskSpace> disk();
 
+    /** Whether a broker, which may be this one, refuses and stops copying records for lack of space. */
+    default boolean hasFullDisk(int broker) {
+        return false;
+    }
+
     /** What the tiered logs of this node share. Empty until tiered storage is used here. */
     default Optional<Tier> tier() {
         return Optional.empty();

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -36,6 +37,8 @@ public final class DiskGuard implements DiskRoom {
     private final AtomicLong untilCheck = new AtomicLong(Long.MAX_VALUE);
     private final AtomicLong room = new AtomicLong(Long.MAX_VALUE);
     private volatile Optional<DiskSpace> space = Optional.empty();
+    private final AtomicLong forNeededCopies = new AtomicLong();
+    private Consumer<Boolean> listener = full -> {};
     private boolean wasFull;
 
     /**
@@ -62,12 +65,32 @@ public final class DiskGuard implements DiskRoom {
         if (room.get() <= 0) {
             return isInternal.test(partition);
         }
-        room.addAndGet(-bytes);
+        long left = room.getAndAdd(-bytes);
         long before = untilCheck.getAndAdd(-bytes);
-        if (before > 0 && before <= bytes) {
+        if ((before > 0 && before <= bytes) || (left > 0 && left <= bytes)) {
             background.execute(this::check);
         }
         return true;
+    }
+
+    /**
+     * Leaders that need this replica refuse producers once they know that its disk is full. What they have accepted until
+     * then may use half of the rest, because markers and elections wait behind it.
+     */
+    @Override
+    public boolean admitsCopy(TopicPartition partition, int bytes, boolean needed) {
+        return admits(partition, bytes) || (needed && forNeededCopies.getAndAdd(-bytes) > 0);
+    }
+
+    /** Whether the partition's records are written even when the disk counts as full. */
+    public boolean exempts(TopicPartition partition) {
+        return isInternal.test(partition);
+    }
+
+    /** Tells the one listener whether the disk is full, now and whenever that changes. */
+    public synchronized void onChange(Consumer<Boolean> isFull) {
+        listener = isFull;
+        listener.accept(wasFull);
     }
 
     /** Measures the disk, and may block. A disk of unknown size refuses nothing. */
@@ -76,18 +99,28 @@ public final class DiskGuard implements DiskRoom {
         untilCheck.set(
                 found.map(disk -> Math.max(1, disk.total() / CHECK_PARTS)).orElse(Long.MAX_VALUE));
         space = found.filter(relief).isPresent() ? measure.get() : found;
-        long left = space.map(disk -> disk.free() - Math.min(freeMinBytes, disk.total() / PARTS))
+        long left = space.map(disk -> disk.free() - keptFree(disk))
                 .orElse(Long.MAX_VALUE);
+        if (left > 0 || !wasFull) {
+            space.ifPresent(disk -> forNeededCopies.set(Math.min(disk.free(), keptFree(disk)) / 2));
+        }
         room.set(left);
         if (left <= 0 && !wasFull) {
             LOG.error(
-                    "the disk is full, with {} of {} bytes free; producers get a retriable error until you delete data or add space",
+                    "the disk is full, with {} of {} bytes free; producers get a retriable error and replicas stop copying until you delete data or add space",
                     space.orElseThrow().free(),
                     space.orElseThrow().total());
         } else if (left > 0 && wasFull) {
             LOG.info("the disk has free space again; accepting records");
         }
-        wasFull = left <= 0;
+        if (wasFull != (left <= 0)) {
+            wasFull = !wasFull;
+            listener.accept(wasFull);
+        }
+    }
+
+    private long keptFree(DiskSpace disk) {
+        return Math.min(freeMinBytes, disk.total() / PARTS);
     }
 
     /** As of the last check. */

@@ -39,6 +39,7 @@ public final class Peers {
     private final Map<Integer, InetSocketAddress> served = new ConcurrentHashMap<>();
     private final Set<Integer> withoutAppends = ConcurrentHashMap.newKeySet();
     private final Set<Integer> withCalls = ConcurrentHashMap.newKeySet();
+    private final Set<Integer> fullDisks = ConcurrentHashMap.newKeySet();
     private final List<IntConsumer> joinListeners = new CopyOnWriteArrayList<>();
     private final List<IntConsumer> goneListeners = new CopyOnWriteArrayList<>();
 
@@ -108,6 +109,23 @@ public final class Peers {
         return withCalls.contains(broker) && listening.containsKey(broker);
     }
 
+    /** Whether a broker, which may be this one, has no room for records. */
+    public boolean hasFullDisk(int broker) {
+        return fullDisks.contains(broker);
+    }
+
+    public boolean anyFullDisk() {
+        return !fullDisks.isEmpty();
+    }
+
+    public void setFullDisk(int broker, boolean full) {
+        if (full && (broker == self || present.containsKey(broker))) {
+            fullDisks.add(broker);
+        } else {
+            fullDisks.remove(broker);
+        }
+    }
+
     public Set<Integer> brokers() {
         return Set.copyOf(present.keySet());
     }
@@ -147,6 +165,7 @@ public final class Peers {
             if (present.remove(id, address)) {
                 listening.remove(id);
                 serving.remove(id);
+                fullDisks.remove(id);
                 trust.gone(id);
                 goneListeners.forEach(listener -> listener.accept(id));
             }

@@ -53,7 +53,7 @@ public final class ReplicaRouter extends AbstractOnMessageBehavior<ReplicaRouter
     private static final int LEADS_MAX = 4_000;
 
     /** What the router is told. */
-    public sealed interface Command permits RouterMessage, Send, Announce, Listen, Serve, MemberChanged, Own {}
+    public sealed interface Command permits RouterMessage, Send, Announce, Listen, Serve, DiskChanged, MemberChanged, Own {}
 
     /** A message of this node's replica to that of another broker; dropped if that one is not there. */
     public record Send(int broker, ReplicaKey key, ReplicaMessage message) implements Command {}
@@ -66,6 +66,9 @@ public final class ReplicaRouter extends AbstractOnMessageBehavior<ReplicaRouter
 
     /** Where this node serves HTTP. */
     public record Serve(String host, int port) implements Command {}
+
+    /** This node's disk has become full, or has room again. */
+    public record DiskChanged(boolean full) implements Command {}
 
     private record MemberChanged(MemberEvent event) implements Command {}
 
@@ -142,6 +145,7 @@ public final class ReplicaRouter extends AbstractOnMessageBehavior<ReplicaRouter
         } else if (message instanceof LeadershipTable table) {
             receive(table);
         } else if (message instanceof LeadershipDigest digest) {
+            peers.setFullDisk(digest.from(), digest.diskFull());
             compare(digest);
         } else if (message instanceof LeadershipPull pull) {
             tellAll(pull.from());
@@ -157,6 +161,9 @@ public final class ReplicaRouter extends AbstractOnMessageBehavior<ReplicaRouter
         } else if (message instanceof Serve serve) {
             serves = new Serves(peers.self(), serve.host(), serve.port());
             routers.forEach(this::tellAddresses);
+        } else if (message instanceof DiskChanged disk) {
+            peers.setFullDisk(peers.self(), disk.full());
+            tellDigest();
         } else if (message instanceof MemberChanged member) {
             peers.changed(member.event());
         } else if (message == Own.FLUSH) {
@@ -277,7 +284,7 @@ public final class ReplicaRouter extends AbstractOnMessageBehavior<ReplicaRouter
     private void tellDigest() {
         if (!routers.isEmpty()) {
             Leaderships.Digest own = leaderships.digest(peers.self());
-            LeadershipDigest digest = new LeadershipDigest(peers.self(), own.count(), own.hash());
+            LeadershipDigest digest = new LeadershipDigest(peers.self(), own.count(), own.hash(), peers.hasFullDisk(peers.self()));
             routers.forEach((broker, router) -> {
                 router.tell(digest);
                 tellAddresses(broker, router);

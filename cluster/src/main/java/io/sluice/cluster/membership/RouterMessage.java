@@ -38,8 +38,8 @@ public sealed interface RouterMessage extends ReplicaRouter.Command, SluiceSeria
      */
     record Lead(ReplicaKey key, int epoch, boolean leads) {}
 
-    /** What the receiver's table should have of the sender. */
-    record LeadershipDigest(int from, int count, long hash) implements RouterMessage {}
+    /** What the receiver's table should have of the sender, and whether the sender's disk is full. */
+    record LeadershipDigest(int from, int count, long hash, boolean diskFull) implements RouterMessage {}
 
     /** Where the sender takes its replicas' fetches: its Kafka listener, as other nodes reach it. */
     record Listens(int from, String host, int port) implements RouterMessage {}

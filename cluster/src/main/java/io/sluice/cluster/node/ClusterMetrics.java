@@ -35,6 +35,10 @@ final class ClusterMetrics {
         metrics.gauge("disk.free", "bytes that are free for the data folder", m -> m.node.disk()
                 .map(disk -> (double) disk.free())
                 .orElse(Double.NaN));
+        metrics.gauge(
+                "disk.full",
+                "1 while this node refuses and stops copying records for lack of space",
+                m -> m.node.hasFullDisk(m.node.id()) ? 1 : 0);
         metrics.gauge("disk.size", "bytes of the disk of the data folder", m -> m.node.disk()
                 .map(disk -> (double) disk.total())
                 .orElse(Double.NaN));

@@ -60,7 +60,7 @@ final class NodeHealth {
         if (behind.isEmpty()) {
             caughtUp = true;
         }
-        return behind.isEmpty() || parts.reserve.isDiskFull()
+        return behind.isEmpty() || parts.reserve.isDiskFull() || parts.peers.hasFullDisk(parts.peers.self())
                 ? Optional.empty()
                 : Optional.of(Health.notYet(
                         behind.size() + " replicas on this node are catching up, for example " + behind.get(0)));

@@ -247,7 +247,7 @@ final class NodeParts {
                         background,
                         new BoundedExecutor(background, limits.cleanerThreads()),
                         options.clock())
-                .with(transactions.enroller, disk, tier::get);
+                .with(transactions.enroller, new ClusterDisks(disk, peers), tier::get);
     }
 
     private DiskGuard diskGuard() {
@@ -290,6 +290,7 @@ final class NodeParts {
     }
 
     private void listen() {
+        disk.onChange(full -> router.tell(new ReplicaRouter.DiskChanged(full)));
         partitions.onInSync(reporter::learned);
         peers.onGone(missingReplicas::gone);
         peers.onJoin(missingReplicas::joined);

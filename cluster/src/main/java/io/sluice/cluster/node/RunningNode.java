@@ -148,6 +148,11 @@ final class RunningNode implements SluiceNode {
     }
 
     @Override
+    public boolean hasFullDisk(int broker) {
+        return parts.peers.hasFullDisk(broker);
+    }
+
+    @Override
     public Optional<Tier> tier() {
         return parts.tier.ifUsed();
     }

@@ -147,7 +147,7 @@ public final class MissingReplicas {
                 partition.partition(),
                 standing.version(),
                 standing.inForce(),
-                standing.voters(),
+                reliable(topic, partition, standing.voters()),
                 partition.replicas().stream()
                         .filter(broker ->
                                 missing.contains(broker) && !standing.voters().contains(broker))
@@ -155,6 +155,16 @@ public final class MissingReplicas {
         synchronized (this) {
             gathered.add(report);
         }
+    }
+
+    /**
+     * A set that needs a follower with a full disk would not come into force, so the missing replica could not get its vote
+     * back either. The last of two replicas has nothing to copy.
+     */
+    private List<Integer> reliable(TopicInfo topic, PartitionInfo partition, List<Integer> voters) {
+        return topic.internal() || partition.replicas().size() <= 2
+                ? voters
+                : voters.stream().filter(voter -> !peers.hasFullDisk(voter)).toList();
     }
 
     private void tell() {

@@ -90,4 +90,18 @@ class DiskGuardTest {
         assertThat(new DiskSpace(1_000, 10).limitedTo(500, 100)).isEqualTo(new DiskSpace(500, 10));
         assertThat(new DiskSpace(1_000, 900).limitedTo(500, 600)).isEqualTo(new DiskSpace(500, 0));
     }
+
+    @ParameterizedTest
+    @CsvSource({"100, 5", "40, 2", "0, 0"})
+    void onlyNeededCopiesGetHalfOfWhatWasLeft(long free, int copies) {
+        measure(10_000, free);
+
+        assertThat(guard.admitsCopy(ORDERS, 10, false)).isFalse();
+        for (int copy = 1; copy <= copies; copy++) {
+            assertThat(guard.admitsCopy(ORDERS, 10, true)).isTrue();
+            measure(10_000, free - 10L * copy);
+        }
+        assertThat(guard.admitsCopy(ORDERS, 10, true)).isFalse();
+        assertThat(guard.admitsCopy(OFFSETS, 10, false)).isTrue();
+    }
 }

@@ -29,6 +29,8 @@ import org.junit.jupiter.api.Test;
 class MissingReplicasTest {
     private final List<List<StandingReport>> requests = new ArrayList<>();
 
+    private final Peers peers = new Peers(1);
+    private List<Integer> replicas = List.of(1, 2);
     private final ControllerAccess controller = new ControllerAccess() {
         @Override
         public <R> CompletionStage<Answer<R>> ask(ControllerRequest<R> request, int timeoutMs) {
@@ -49,7 +51,7 @@ class MissingReplicasTest {
                         topic(2, "users", partitions)),
                 5);
         return new MissingReplicas(
-                new Peers(1),
+                peers,
                 (topicId, partition, command) -> ((PartitionCommand.DescribeStanding) command)
                         .reply()
                         .accept(new ReplicaCore.Standing(0, true, List.of(1))),
@@ -59,13 +61,13 @@ class MissingReplicasTest {
                 0);
     }
 
-    private static MetadataRecord topic(int id, String name, int partitions) {
+    private MetadataRecord topic(int id, String name, int partitions) {
         return new MetadataRecord.TopicCreated(
                 new UUID(7, id),
                 name,
                 false,
                 IntStream.range(0, partitions)
-                        .mapToObj(partition -> new PartitionInfo(partition, 0, List.of(1, 2)))
+                        .mapToObj(partition -> new PartitionInfo(partition, 0, replicas))
                         .toList(),
                 Map.of());
     }
@@ -102,5 +104,17 @@ class MissingReplicasTest {
         // Then
         assertThat(requests).extracting(List::size).containsExactly(1_000, 1_000, 1_000);
         assertThat(requests.stream().flatMap(List::stream).distinct().count()).isEqualTo(2_500);
+    }
+
+    @Test
+    void aReplicaWithAFullDiskIsReliedOnOnlyAsTheLastOne() {
+        peers.setFullDisk(1, true);
+
+        report(twoTopics(1), 1);
+        replicas = List.of(1, 2, 3);
+        report(twoTopics(1), 1);
+
+        assertThat(requests.get(0).get(0).standing()).containsExactly(1);
+        assertThat(requests.get(1).get(0).standing()).isEmpty();
     }
 }

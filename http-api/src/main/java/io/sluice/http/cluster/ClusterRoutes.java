@@ -191,6 +191,7 @@ public final class ClusterRoutes implements Routes {
             if (figures) {
                 entry.put("leads", load.leads);
                 entry.put("replicas", load.replicas);
+                entry.put("diskFull", node.hasFullDisk(broker.id()));
             }
             entry.put("answers", broker.id() == node.id());
             if (detailed && broker.id() == node.id()) {

@@ -59,7 +59,8 @@ function disks({ details, history, totals }) {
     ? `Uploaded records leave the disk by themselves, and ${bytes(totals.tier.pendingBytes)} wait for their upload. If that is much, the node's log says why. Otherwise tier more topics, shorten the retention of the others, or add space. A full disk refuses new records.`
     : 'Shorten the retention of large topics, delete records, or add space. A full disk refuses new records.';
   const largest = [link('largest topics', '#/topics?sort=bytes&order=desc')];
-  return (details ?? []).filter((/** @type {any} */ node) => node.disk?.total).map((/** @type {any} */ { node, disk: { free, total, uploaded = 0 } }) => {
+  return (details ?? []).filter((/** @type {any} */ node) => node.disk?.total).map((/** @type {any} */ { node, diskFull, disk: { free, total, uploaded = 0 } }) => {
+    if (diskFull) return finding('bad', `The disk of node ${node} is full, and its replicas have stopped copying`, advice, largest);
     const left = secondsLeft(history?.times ?? [], history?.diskFree[node] ?? [], uploaded);
     if (free >= total * DISK.low && left > DISK.hours * 3_600) return null;
     const when = left <= DISK.hours * 3_600 ? `will be full in about ${seconds(left)}` : 'is nearly full';
