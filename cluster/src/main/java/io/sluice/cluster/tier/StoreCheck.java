@@ -96,7 +96,10 @@ final class StoreCheck {
     private void probe() throws IOException {
         store.delete(probeKey);
         String first = store.replace(probeKey, text(UUID.randomUUID()), null);
-        store.replace(probeKey, text(UUID.randomUUID()), first);
+        if (!writes(probeKey, UUID.randomUUID(), first)) {
+            throw new IOException("it refuses a conditional write (If-Match) with the ETag that it has just returned."
+                    + " If this lasts, use a store that supports them");
+        }
         boolean ignores = writes(probeKey, UUID.randomUUID(), null) || writes(probeKey, UUID.randomUUID(), first);
         store.delete(probeKey);
         if (ignores) {

@@ -24,6 +24,9 @@ public final class S3Store implements ObjectStore {
     private final String prefix;
     private final S3Client client;
 
+    /** Whether the server wants quotes in If-Match. It is null until a replacement has succeeded. */
+    private volatile Boolean wantsQuotes;
+
     /** Sends no request yet. */
     public S3Store(S3Settings settings) {
         this.settings = settings;
@@ -39,11 +42,11 @@ public final class S3Store implements ObjectStore {
 
     @Override
     public String replace(String key, ByteBuffer bytes, String version) throws IOException {
-        PutObjectRequest.Builder request = PutObjectRequest.builder();
         return call("write", key, () -> {
             try {
-                return upload(
-                        key, Content.of(bytes), version == null ? request.ifNoneMatch("*") : request.ifMatch(version));
+                return version == null
+                        ? upload(key, Content.of(bytes), PutObjectRequest.builder().ifNoneMatch("*"))
+                        : overwrite(key, Content.of(bytes), version);
             } catch (S3Exception e) {
                 // Amazon answers 409 during another write, and NoSuchKey if the object to match is gone.
                 if (e.statusCode() == 412
@@ -54,6 +57,39 @@ public final class S3Store implements ObjectStore {
                 throw e;
             }
         });
+    }
+
+    /** Ceph sends an ETag in quotes, but some of its versions match it only without them. */
+    private String overwrite(String key, Content content, String version) throws IOException {
+        Boolean known = wantsQuotes;
+        boolean quoted = known == null ? version.endsWith("\"") : known;
+        try {
+            return uploadIfMatch(key, content, version, quoted);
+        } catch (S3Exception e) {
+            // A real conflict gets no second try, because a server may ignore a condition that it can't parse.
+            if (known != null || e.statusCode() != 412 || !isCurrent(key, version)) {
+                throw e;
+            }
+            return uploadIfMatch(key, content, version, !quoted);
+        }
+    }
+
+    private String uploadIfMatch(String key, Content content, String version, boolean quoted) throws IOException {
+        String tag = quoted ? '"' + unquoted(version) + '"' : unquoted(version);
+        String next = upload(key, content, PutObjectRequest.builder().ifMatch(tag));
+        wantsQuotes = quoted;
+        return next;
+    }
+
+    private boolean isCurrent(String key, String version) throws IOException {
+        try (var in = client.getObject(request -> request.bucket(bucket).key(prefix + key))) {
+            String tag = in.response().eTag();
+            return tag != null && unquoted(tag).equals(unquoted(version));
+        }
+    }
+
+    private static String unquoted(String tag) {
+        return tag.replace("\"", "");
     }
 
     private String upload(String key, Content content, PutObjectRequest.Builder request) throws IOException {

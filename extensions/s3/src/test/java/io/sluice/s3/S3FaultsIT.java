@@ -79,6 +79,41 @@ class S3FaultsIT {
                 .isExactlyInstanceOf(conflict ? ObjectStore.ConflictException.class : IOException.class);
     }
 
+    @ParameterizedTest
+    @CsvSource({"\"1\", \"1\", 2", "\"1\", 1, 3", "1, \"1\", 3", "1, 1, 2"})
+    void theFormOfETagThatWorksIsKept(String sent, String wanted, int writes) throws IOException {
+        List<String> conditions = serveETag(sent, wanted);
+
+        store.replace("key", ByteBuffer.allocate(1), store.replace("key", ByteBuffer.allocate(1), sent));
+
+        assertThat(conditions).hasSize(writes).endsWith(wanted, wanted);
+    }
+
+    @Test
+    void anOldETagIsNotTriedInTheOtherForm() throws IOException {
+        serveETag("\"2\"", "1");
+
+        assertThatThrownBy(() -> store.replace("key", ByteBuffer.allocate(1), "\"1\""))
+                .isInstanceOf(ObjectStore.ConflictException.class);
+    }
+
+    private List<String> serveETag(String sent, String wanted) throws IOException {
+        List<String> conditions = new CopyOnWriteArrayList<>();
+        serve(exchange -> {
+            String condition = exchange.getRequestHeaders().getFirst("If-Match");
+            if (condition != null) {
+                conditions.add(condition);
+            }
+            if (condition == null || condition.equals(wanted)) {
+                exchange.getResponseHeaders().add("ETag", sent);
+                answer(exchange, 200, "");
+            } else {
+                refuse(exchange, 412, "PreconditionFailed", "no");
+            }
+        });
+        return conditions;
+    }
+
     @Test
     void aPageNotFoundIsNoMissingObject() throws IOException {
         serve(exchange -> answer(exchange, 404, "<html>Not here</html>"));
