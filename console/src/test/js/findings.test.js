@@ -22,6 +22,11 @@ test('a cluster without a controller', () => {
   assert.deepEqual(found({ cluster: { controller: null } }), ['bad The cluster has no controller']);
 });
 
+test('a disk that is full', () => {
+  const details = [{ node: 1, diskFull: true, disk: { free: 50, total: 1024 } }];
+  assert.deepEqual(found({ details }), ['bad The disk of node 1 is full, and its replicas have stopped copying']);
+});
+
 test('a disk that is nearly full', () => {
   const details = [{ node: 1, disk: { free: 50, total: 1_024 } }];
   assert.deepEqual(found({ details }), ['warn The disk of node 1 is nearly full: 50 B of 1.0 KiB are free']);

@@ -32,13 +32,6 @@ final class Appends {
 
     private record Uncommitted(PartitionCommand.Append append, AppendResult result, long lastOffset, long dueMs) {}
 
-    private static final AppendResult DISK_FULL = new AppendResult.Rejected(
-            ErrorCode.KAFKA_STORAGE_ERROR, "the broker's disk is full: retry when it has free space");
-
-    private static final AppendResult REPLICA_DISK_FULL = new AppendResult.Rejected(
-            ErrorCode.KAFKA_STORAGE_ERROR,
-            "the partition needs a replica whose disk is full: retry when it has free space");
-
     private static final AppendResult TOO_FEW_REPLICAS = new AppendResult.Rejected(
             ErrorCode.NOT_ENOUGH_REPLICAS, "not written: fewer replicas are in sync than min.insync.replicas");
 
@@ -113,9 +106,9 @@ final class Appends {
     /** Returns the refusal, or null if there is room. */
     private AppendResult takeRoom(int bytes) {
         if (replication.needsFullDisk()) {
-            return disk.admits(handle.partition(), 0) ? REPLICA_DISK_FULL : DISK_FULL;
+            return disk.admits(handle.partition(), 0) ? AppendRefusals.REPLICA_DISK_FULL : AppendRefusals.DISK_FULL;
         }
-        return disk.admits(handle.partition(), bytes) ? null : DISK_FULL;
+        return disk.admits(handle.partition(), bytes) ? null : AppendRefusals.DISK_FULL;
     }
 
     private AppendResult prepare(PartitionCommand.Append append, boolean enrolled) throws IOException {
@@ -148,7 +141,7 @@ final class Appends {
         } catch (DiskFullException full) {
             for (Gathered one : gathered) {
                 meters.diskFullRefusals.increment();
-                handle.answer(one.append(), DISK_FULL);
+                handle.answer(one.append(), AppendRefusals.DISK_FULL);
             }
             gathered.clear();
             throw full;
@@ -245,7 +238,7 @@ final class Appends {
         }
         spare.clear();
         for (Uncommitted one : uncommitted) {
-            refuse(one.append(), null);
+            handle.answer(one.append(), AppendRefusals.LEAD_ENDED);
         }
         uncommitted.clear();
     }

@@ -9,9 +9,13 @@ import io.sluice.actors.replication.ReplicaKey;
 import io.sluice.actors.replication.ReplicaLink;
 import io.sluice.actors.replication.ReplicaMessage;
 import io.sluice.actors.replication.ReplicaMessage.Fetch;
+import io.sluice.log.AppendOrigin;
+import io.sluice.log.AppendResult;
+import io.sluice.log.ErrorCode;
 import io.sluice.log.TierMark;
 import java.nio.ByteBuffer;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -24,6 +28,7 @@ class CatchingUpTest {
 
     private final PartitionRig rig = new PartitionRig();
     private final BlockingQueue<Fetch> fetches = new LinkedBlockingQueue<>();
+    private final BlockingQueue<ReplicaMessage> messages = new LinkedBlockingQueue<>();
     private ActorRef<PartitionCommand> replica;
     private PartitionHandle following;
     private Fetch fetch;
@@ -32,7 +37,9 @@ class CatchingUpTest {
     void aFollower() throws Exception {
         rig.link = new ReplicaLink() {
             @Override
-            public void send(int broker, ReplicaKey key, ReplicaMessage message) {}
+            public void send(int broker, ReplicaKey key, ReplicaMessage message) {
+                messages.add(message);
+            }
 
             @Override
             public void fetch(int broker, ReplicaKey key, Fetch sent) {
@@ -96,6 +103,51 @@ class CatchingUpTest {
         answerWithOneRecord(3, 1);
 
         assertThat(following.view().logStartOffset()).isEqualTo(1);
+    }
+
+    @Test
+    void withoutRoomForTheBestLogItAsksItsOwnerToLead() throws Exception {
+        rig.store(0).diskFull = true;
+        int epoch = winElection(5);
+
+        await().until(() -> {
+            for (Fetch asked = fetches.poll(); asked != null; asked = fetches.poll()) {
+                var records = new ReplicaMessage.Records(epoch, asked.number(), 0, 0, 0, false, TierMark.NONE);
+                replica.tell(new PartitionCommand.FetchAnswered(LEADER, records, ByteBuffer.allocate(12), () -> {}));
+            }
+            return messages.contains(new ReplicaMessage.TakeOver(epoch));
+        });
+    }
+
+    @Test
+    void anAppendThatAwaitsItsCommitIsNotToldAsUnwritten() throws Exception {
+        int epoch = winElection(0);
+        sent(ReplicaMessage.Leading.class);
+        replica.tell(new PartitionCommand.FetchFromReplica(
+                LEADER, new Fetch(epoch, 1, 1, Fetch.LEADER, 0, -1, true, false, 0), (answer, view) -> {}));
+        PartitionHandle leader = rig.awaitLead();
+        CompletableFuture<AppendResult> append = new CompletableFuture<>();
+        leader.append(ByteBuffer.allocate(12), AppendOrigin.CLIENT, Appends.ALL, Integer.MAX_VALUE, append::complete);
+        await().until(() -> leader.view().logEndOffset() > 0);
+
+        replica.tell(new PartitionCommand.FromReplica(LEADER, new ReplicaMessage.Leading(epoch + 1, 0, 0)));
+
+        assertThat(append.get()).hasFieldOrPropertyWithValue("error", ErrorCode.NOT_LEADER_OR_FOLLOWER);
+        assertThat(AppendRefusals.unambiguous(append.get())).hasFieldOrPropertyWithValue("error", ErrorCode.REQUEST_TIMED_OUT);
+    }
+
+    private int winElection(long otherLogEnd) throws InterruptedException {
+        replica.tell(new PartitionCommand.FromReplica(LEADER, new ReplicaMessage.TakeOver(EPOCH)));
+        ReplicaMessage.Prepare prepare = sent(ReplicaMessage.Prepare.class);
+        int synced = otherLogEnd > 0 ? EPOCH : -1;
+        replica.tell(new PartitionCommand.FromReplica(
+                LEADER, new ReplicaMessage.Promise(prepare.epoch(), prepare.number(), 1, synced, otherLogEnd, false)));
+        return prepare.epoch();
+    }
+
+    private <M> M sent(Class<M> type) throws InterruptedException {
+        ReplicaMessage message = PartitionRig.next(messages);
+        return type.isInstance(message) ? type.cast(message) : sent(type);
     }
 
     /** Answers until that has an effect, because a retry may have replaced the fetch. */

@@ -93,10 +93,16 @@ public final class IdempotentBatches {
         return log.apply(batch.duplicate()).thenCompose(result -> {
             AppendOutcome one = AppendOutcome.of(result);
             if (one.failure() != null) {
-                return CompletableFuture.completedFuture(one);
+                boolean inPart = one.failure().isRetriable() && !written.stream().allMatch(AppendOutcome.Batch::duplicate);
+                return CompletableFuture.completedFuture(inPart ? writtenInPart(one.failure()) : one);
             }
             written.add(new AppendOutcome.Batch(records, one.baseOffset(), one.duplicate()));
             return next(index + 1);
         });
+    }
+
+    private static AppendOutcome writtenInPart(ProduceException failure) {
+        return AppendOutcome.refused(new ProduceException(
+                ErrorCode.REQUEST_TIMED_OUT, "The first records are written. The rest failed: " + failure.getMessage()));
     }
 }

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.produce;
 
+import io.sluice.actors.partition.AppendRefusals;
+import io.sluice.actors.partition.AppendReply;
 import io.sluice.actors.partition.Enrolment;
 import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.actors.replication.ReplicaKey;
@@ -55,10 +57,11 @@ public interface RemoteAppends {
         /** Hands them to a leader on this node. */
         public CompletionStage<AppendResult> to(PartitionHandle leader) {
             CompletableFuture<AppendResult> result = new CompletableFuture<>();
+            AppendReply reply = answer -> result.complete(AppendRefusals.unambiguous(answer));
             if (enrolment == null) {
-                leader.append(batches, AppendOrigin.CLIENT, acks, timeoutMs, result::complete);
+                leader.append(batches, AppendOrigin.CLIENT, acks, timeoutMs, reply);
             } else {
-                leader.append(batches, enrolment, acks, timeoutMs, result::complete);
+                leader.append(batches, enrolment, acks, timeoutMs, reply);
             }
             return result;
         }

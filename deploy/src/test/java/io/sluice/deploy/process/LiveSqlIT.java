@@ -56,7 +56,7 @@ class LiveSqlIT {
                 INSERT INTO orders VALUES ('pen', 2.10);
                 """;
         HttpResponse<String> answer = await().until(
-                        () -> send(post("/v1/sql", Map.of("sql", script))), response -> response.statusCode() != 503);
+                        () -> send(post("/v1/sql", Map.of("sql", script))), response -> response.statusCode() < 503);
         assertThat(answer.statusCode()).as("%s", answer.body()).isEqualTo(200);
     }
 

@@ -14,6 +14,7 @@ import io.sluice.log.ErrorCode;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
 
 /** Asks the coordinators of groups. */
 final class GroupCoordination {
@@ -41,11 +42,20 @@ final class GroupCoordination {
 
     /** Asks the coordinator, wherever it is; an error becomes a problem. */
     <R extends GroupResponse> CompletionStage<R> ask(GroupRequest<R> request) {
+        return send(request, GroupCoordination::check);
+    }
+
+    /** Likewise for a request that writes. */
+    <R extends GroupResponse> CompletionStage<R> change(GroupRequest<R> request) {
+        return send(request, GroupCoordination::checkChange);
+    }
+
+    private <R extends GroupResponse> CompletionStage<R> send(GroupRequest<R> request, BiConsumer<String, ErrorCode> check) {
         if (node.metadata().topic(GroupCoordinators.TOPIC).isEmpty()) {
             throw unknown(request.groupId());
         }
         return node.groupAccess().ask(request, TIMEOUT_MS).thenApply(response -> {
-            check(request.groupId(), response.error());
+            check.accept(request.groupId(), response.error());
             return response;
         });
     }
@@ -56,6 +66,13 @@ final class GroupCoordination {
         } else if (error != ErrorCode.NONE) {
             throw ErrorProblems.of(error, sentence(group, error)).asException();
         }
+    }
+
+    static void checkChange(String group, ErrorCode error) {
+        if (ErrorProblems.kind(error).isPassing()) {
+            throw ErrorProblems.ofChange(error, sentence(group, error)).asException();
+        }
+        check(group, error);
     }
 
     private static String sentence(String group, ErrorCode error) {

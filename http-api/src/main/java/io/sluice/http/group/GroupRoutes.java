@@ -86,7 +86,7 @@ public final class GroupRoutes implements Routes {
     }
 
     private CompletionStage<HttpResponse> delete(Exchange exchange) {
-        return groups.ask(new DeleteGroup(exchange.path("group"))).thenApply(deleted -> Answers.nothing(NO_CONTENT));
+        return groups.change(new DeleteGroup(exchange.path("group"))).thenApply(deleted -> Answers.nothing(NO_CONTENT));
     }
 
     private CompletionStage<HttpResponse> reset(Exchange exchange) {

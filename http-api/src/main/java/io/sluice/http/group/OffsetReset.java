@@ -107,9 +107,9 @@ final class OffsetReset {
     }
 
     private CompletionStage<List<NewOffset>> commit(String group, List<NewOffset> offsets) {
-        return groups.ask(new Commit(group, NO_GENERATION, "", null, DEFAULT_RETENTION, false, offsets))
+        return groups.change(new Commit(group, NO_GENERATION, "", null, DEFAULT_RETENTION, false, offsets))
                 .thenApply(committed -> {
-                    committed.partitions().values().forEach(error -> GroupCoordination.check(group, error));
+                    committed.partitions().values().forEach(error -> GroupCoordination.checkChange(group, error));
                     return offsets;
                 });
     }

@@ -65,7 +65,7 @@ final class AckRequests {
                         answer -> {
                             if (answer.error() != ErrorCode.NONE) {
                                 throw Problem.of(
-                                                answer.isRetriable() ? ProblemKind.NO_LEADER : ProblemKind.ACK_REFUSED,
+                                                answer.isRetriable() ? ProblemKind.TIMED_OUT : ProblemKind.ACK_REFUSED,
                                                 ErrorProblems.sentence(Queues.explain(answer)))
                                         .asException();
                             }

@@ -19,6 +19,7 @@ import io.sluice.http.record.SchemaRecords;
 import io.sluice.http.route.Exchange;
 import io.sluice.http.route.JsonBody;
 import io.sluice.http.route.MemoryBudget;
+import io.sluice.http.route.ProblemException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,7 +92,13 @@ final class Leases {
     }
 
     private HttpResponse response(Exchange exchange, ByteString json) {
-        MemoryBudget.Hold hold = memory.hold(json.size(), exchange.peer());
+        MemoryBudget.Hold hold;
+        try {
+            hold = memory.hold(json.size(), exchange.peer());
+        } catch (ProblemException busy) {
+            // The records were locked, which counts as a delivery.
+            throw busy.problem().afterWrite().asException();
+        }
         exchange.caller().charge(QuotaType.FETCH, json.size());
         Source<ByteString, ?> bytes = Source.single(json)
                 .watchTermination((none, taken) -> taken.whenComplete((done, failure) -> hold.close()));

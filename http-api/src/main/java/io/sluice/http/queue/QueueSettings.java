@@ -60,7 +60,7 @@ final class QueueSettings {
                 .thenCompose(stored -> {
                     caller.changed("altered group " + group + ": settings " + changes.keySet());
                     return caller.may(Operation.DESCRIBE, Resource.group(group))
-                            ? describe(caller, group)
+                            ? ErrorProblems.afterWrite(describe(caller, group))
                             : completedFuture(Answers.nothing(NO_CONTENT));
                 });
     }

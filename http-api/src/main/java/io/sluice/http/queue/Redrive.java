@@ -18,6 +18,7 @@ import io.sluice.cluster.share.queue.Queues;
 import io.sluice.http.record.PartitionFinder;
 import io.sluice.http.route.Answers;
 import io.sluice.http.route.Caller;
+import io.sluice.http.route.ErrorProblems;
 import io.sluice.http.route.Exchange;
 import io.sluice.http.route.Json;
 import io.sluice.http.route.JsonBody;
@@ -95,7 +96,7 @@ final class Redrive {
                 new ProducerRecord(partition, ProducerRecord.NOW, bytes(record.key()), bytes(record.value()), headers);
         caller.charge(QuotaType.PRODUCE, copy.sizeMax());
         ProduceRequest production = producer.prepare(topic, List.of(copy), null);
-        return production.send(Acks.ALL, Queues.TIMEOUT_MS).thenApply(nothing -> {
+        return ErrorProblems.afterWrite(production.send(Acks.ALL, Queues.TIMEOUT_MS)).thenApply(nothing -> {
             RecordResult placed = production.results().get(0);
             if (placed.failure() != null) {
                 throw placed.failure();

@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
@@ -65,6 +66,9 @@ final class LineProduction {
     private final Writer writer;
     private final Executor blocking;
     private final AtomicReference<Problem> problem = new AtomicReference<>();
+    /** The pieces that were sent, without those that were refused as a whole. */
+    private final AtomicLong unrefused = new AtomicLong();
+
     private final int lineBytesMax;
     private long linesParsed;
     private volatile boolean lineTooLong;
@@ -78,12 +82,19 @@ final class LineProduction {
 
     /** The first that went wrong; null if nothing has. Ask when the results have ended. */
     Problem problem() {
+        if (problem.get() != null) {
+            return mayHaveWritten() ? problem.get().afterWrite() : problem.get();
+        }
         // Nothing follows a line that is too long, so its number is known once those before it are parsed.
-        return problem.get() == null && lineTooLong
+        return lineTooLong
                 ? JsonBody.bad("Line " + (linesParsed + 1) + " is longer than " + lineBytesMax
                                 + " bytes, which no record can be.")
                         .problem()
-                : problem.get();
+                : null;
+    }
+
+    boolean mayHaveWritten() {
+        return unrefused.get() > 0;
     }
 
     /** What became of the records, in their order, as it is known. Does not fail for a {@link #problem}. */
@@ -142,14 +153,17 @@ final class LineProduction {
         if (piece.production() == null || problem.get() != null) {
             return CompletableFuture.completedFuture(List.of());
         }
+        unrefused.incrementAndGet();
         return writer.send(piece.production()).handle((sent, failure) -> {
             if (failure != null) {
                 throw new CompletionException(failure);
             }
-            piece.production()
-                    .failure()
-                    .ifPresent(first ->
-                            problem.compareAndSet(null, ProduceProblems.ofPartition(piece.production(), first)));
+            piece.production().failure().ifPresent(first -> {
+                problem.compareAndSet(null, ProduceProblems.ofPartition(piece.production(), first));
+                if (!ProduceProblems.mayHaveWritten(piece.production())) {
+                    unrefused.decrementAndGet();
+                }
+            });
             return ProduceResults.of(piece.production());
         });
     }

@@ -3,6 +3,7 @@ package io.sluice.http.record;
 
 import io.sluice.cluster.produce.ProduceException;
 import io.sluice.cluster.produce.ProduceRequest;
+import io.sluice.cluster.produce.RecordResult;
 import io.sluice.cluster.produce.UnknownPartitionException;
 import io.sluice.http.route.ErrorProblems;
 import io.sluice.http.route.Problem;
@@ -19,7 +20,7 @@ public final class ProduceProblems {
 
     /** For a failure of one of the request's partitions, which counts only its own records when it names one. */
     public static Problem ofPartition(ProduceRequest request, ProduceException failure) {
-        Problem problem = of(failure);
+        Problem problem = mayHaveWritten(request) ? of(failure).afterWrite() : of(failure);
         if (problem.kind() != ProblemKind.REFUSED_RECORD || request.partitions().size() == 1) {
             return problem;
         }
@@ -30,6 +31,15 @@ public final class ProduceProblems {
                         problem.kind(),
                         "Among the records for partition " + result.partition() + ": " + problem.detail()))
                 .orElse(problem);
+    }
+
+    /** Call it after all partitions have answered. */
+    static boolean mayHaveWritten(ProduceRequest request) {
+        return request.results().stream()
+                .map(RecordResult::failure)
+                .anyMatch(failure -> failure == null
+                        || kind(failure) == ProblemKind.TIMED_OUT
+                        || kind(failure) == ProblemKind.INTERNAL);
     }
 
     public static ProblemKind kind(ProduceException failure) {

@@ -22,6 +22,7 @@ import io.sluice.cluster.security.acl.Resource;
 import io.sluice.http.route.Answers;
 import io.sluice.http.route.Bodies;
 import io.sluice.http.route.Endpoint;
+import io.sluice.http.route.ErrorProblems;
 import io.sluice.http.route.Exchange;
 import io.sluice.http.route.Json;
 import io.sluice.http.route.JsonBody;
@@ -164,8 +165,7 @@ public final class ProduceRoutes implements Routes {
                 .via(StreamGuard.throttled(exchange.caller(), QuotaType.PRODUCE))
                 .via(StreamGuard.requiring(exchange.caller(), Operation.WRITE, List.of(Resource.topic(topic.name()))));
         if (query.results() == Results.SUMMARY) {
-            return production
-                    .summary(bytes, bodies.materializer())
+            return ErrorProblems.afterWrite(production.summary(bytes, bodies.materializer()), production::mayHaveWritten)
                     .whenComplete((summary, failure) -> release.run())
                     .thenApply(Answers::json);
         }
@@ -250,12 +250,19 @@ public final class ProduceRoutes implements Routes {
                     CompletionStage<Void> sent = production.send(query.acks(), query.timeoutMs());
                     return query.acks() == Acks.NONE
                             ? CompletableFuture.completedFuture(Answers.nothing(ACCEPTED))
-                            : sent.thenApplyAsync(all -> Answers.json(ProduceResults.answer(production)), blocking);
+                            : answer(production, sent);
                 })
                 .whenComplete((response, failure) -> {
                     hold.close();
                     encoders.close();
                 });
+    }
+
+    private CompletionStage<HttpResponse> answer(ProduceRequest production, CompletionStage<Void> sent) {
+        return ErrorProblems.afterWrite(sent)
+                .thenCompose(all -> ErrorProblems.afterWrite(
+                        sent.thenApplyAsync(same -> Answers.json(ProduceResults.answer(production)), blocking),
+                        () -> ProduceProblems.mayHaveWritten(production)));
     }
 
     /** @return null if the records have no numbers */

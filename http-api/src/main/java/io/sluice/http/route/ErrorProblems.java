@@ -1,8 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.route;
 
+import io.sluice.cluster.produce.ProduceException;
 import io.sluice.log.ErrorCode;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BooleanSupplier;
 
 /** Tells as a problem what the layers below tell as an {@link ErrorCode}. */
 public final class ErrorProblems {
@@ -30,7 +36,7 @@ public final class ErrorProblems {
             Map.entry(ErrorCode.NOT_LEADER_OR_FOLLOWER, ProblemKind.NO_LEADER),
             Map.entry(ErrorCode.LEADER_NOT_AVAILABLE, ProblemKind.NO_LEADER),
             Map.entry(ErrorCode.NOT_ENOUGH_REPLICAS, ProblemKind.NOT_ENOUGH_REPLICAS),
-            Map.entry(ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND, ProblemKind.NOT_ENOUGH_REPLICAS),
+            Map.entry(ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND, ProblemKind.TIMED_OUT),
             Map.entry(ErrorCode.THROTTLING_QUOTA_EXCEEDED, ProblemKind.BUSY),
             Map.entry(ErrorCode.OFFSET_OUT_OF_RANGE, ProblemKind.OFFSET_OUT_OF_RANGE),
             Map.entry(ErrorCode.GROUP_ID_NOT_FOUND, ProblemKind.UNKNOWN_GROUP),
@@ -57,6 +63,36 @@ public final class ErrorProblems {
     public static Problem of(ErrorCode error, String message) {
         String detail = message == null || message.isBlank() ? "The broker answered " + error : message;
         return Problem.of(kind(error), sentence(detail));
+    }
+
+    /** For a change that was handed to a coordinator or leader, which gives the same errors before and after its write. */
+    public static Problem ofChange(ErrorCode error, String message) {
+        Problem problem = of(error, message);
+        return error == ErrorCode.COORDINATOR_LOAD_IN_PROGRESS ? problem : problem.afterWrite();
+    }
+
+    /** Applies {@link Problem#afterWrite} to the failure of a step. */
+    public static <T> CompletionStage<T> afterWrite(CompletionStage<T> step) {
+        return afterWrite(step, () -> true);
+    }
+
+    /** @param mayHaveWritten asked when the step has failed */
+    public static <T> CompletionStage<T> afterWrite(CompletionStage<T> step, BooleanSupplier mayHaveWritten) {
+        return step.exceptionallyCompose(failure ->
+                CompletableFuture.failedFuture(mayHaveWritten.getAsBoolean() ? uncertain(failure) : failure));
+    }
+
+    private static Throwable uncertain(Throwable failure) {
+        if (failure instanceof CompletionException && failure.getCause() != null) {
+            return uncertain(failure.getCause());
+        } else if (failure instanceof ProblemException told) {
+            return told.problem().afterWrite().asException();
+        } else if (failure instanceof ProduceException refused && refused.isRetriable()) {
+            return of(refused.error(), refused.getMessage()).afterWrite().asException();
+        } else if (failure instanceof RejectedExecutionException) {
+            return Problem.of(ProblemKind.BUSY, "The node is too busy to finish it.").afterWrite().asException();
+        }
+        return failure;
     }
 
     public static ProblemKind kind(ErrorCode error) {

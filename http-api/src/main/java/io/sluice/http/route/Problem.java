@@ -54,6 +54,13 @@ public record Problem(ProblemKind kind, String detail, Map<String, Object> more)
         return Optional.empty();
     }
 
+    /** The problem of a request that may have changed something. Status 503 promises that nothing was written. */
+    public Problem afterWrite() {
+        return kind.status() == 503
+                ? new Problem(ProblemKind.TIMED_OUT, "The request may have taken effect, or a part of it. " + detail, more)
+                : this;
+    }
+
     public ProblemException asException() {
         return new ProblemException(this);
     }

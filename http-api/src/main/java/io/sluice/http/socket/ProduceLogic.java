@@ -16,6 +16,7 @@ import io.sluice.cluster.quota.QuotaType;
 import io.sluice.http.record.ProduceProblems;
 import io.sluice.http.record.SchemaRecords;
 import io.sluice.http.route.Caller;
+import io.sluice.http.route.ErrorProblems;
 import io.sluice.http.route.MemoryBudget;
 import io.sluice.http.route.Peer;
 import io.sluice.http.route.Problem;
@@ -173,7 +174,7 @@ final class ProduceLogic extends GuardedLogic {
     private CompletionStage<ProduceOutcome> write(
             TopicInfo topic, List<ProducerRecord> records, IdempotentProducer named, Acks acks) {
         ProduceRequest production = producer.prepare(topic, records, named);
-        return production.send(acks, TIMEOUT_MS).thenApply(done -> outcome(production));
+        return ErrorProblems.afterWrite(production.send(acks, TIMEOUT_MS)).thenApply(done -> outcome(production));
     }
 
     /** Encoding is too much work for the socket's thread. Later frames wait for it, so that they keep their order. */

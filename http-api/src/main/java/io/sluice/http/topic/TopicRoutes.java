@@ -223,7 +223,7 @@ public final class TopicRoutes implements Routes {
         CompletionStage<Void> changed = grow(topic, partitions, true, timeoutMs)
                 .thenCompose(fits -> configure(topic, ops, validate))
                 .thenCompose(set ->
-                        validate ? CompletableFuture.completedFuture(null) : grow(topic, partitions, false, timeoutMs));
+                        validate ? CompletableFuture.completedFuture(null) : ErrorProblems.afterWrite(grow(topic, partitions, false, timeoutMs), () -> !ops.isEmpty()));
         return changed.thenApply(all -> {
             if (!validate) {
                 caller.charge(

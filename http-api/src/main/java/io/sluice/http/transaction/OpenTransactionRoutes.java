@@ -223,7 +223,9 @@ public final class OpenTransactionRoutes implements Routes {
     }
 
     private static HttpResponse done(ErrorCode error) {
-        check(error);
+        if (error != ErrorCode.NONE) {
+            throw ErrorProblems.ofChange(error, null).asException();
+        }
         return Answers.nothing(NO_CONTENT);
     }
 

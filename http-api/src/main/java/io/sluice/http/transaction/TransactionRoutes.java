@@ -18,6 +18,7 @@ import io.sluice.http.route.Answers;
 import io.sluice.http.route.Bodies;
 import io.sluice.http.route.Caller;
 import io.sluice.http.route.Endpoint;
+import io.sluice.http.route.ErrorProblems;
 import io.sluice.http.route.Exchange;
 import io.sluice.http.route.JsonBody;
 import io.sluice.http.route.MemoryBudget;
@@ -98,7 +99,7 @@ public final class TransactionRoutes implements Routes {
         if (name.startsWith(RESERVED_PREFIX)) {
             throw JsonBody.bad("Names that start with " + RESERVED_PREFIX + " are reserved for the nodes.");
         }
-        return slots.run(slot -> transactions.open(caller.access(), caller.action(), name, group, timeoutMs))
+        return slots.run(slot -> ErrorProblems.afterWrite(transactions.open(caller.access(), caller.action(), name, group, timeoutMs)).toCompletableFuture())
                 .thenApply(TransactionRoutes::opened);
     }
 

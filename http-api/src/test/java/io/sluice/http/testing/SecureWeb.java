@@ -127,7 +127,7 @@ public final class SecureWeb implements AutoCloseable {
 
     /** Repeats a request while the node says that it should be retried. */
     public HttpResponse<String> retry(HttpRequest.Builder request) {
-        return await().until(() -> send(request), response -> response.statusCode() != 503);
+        return await().until(() -> send(request), response -> response.statusCode() < 503);
     }
 
     /** Creates a topic with one partition and one record. */

@@ -120,7 +120,7 @@ class SecureForwardingIT {
                 .method(parts[0], BodyPublishers.ofString(parts.length < 3 ? "" : parts[2].replace('\'', '"')))
                 .build();
         return await().until(
-                        () -> CLIENT.send(request, BodyHandlers.ofString()), response -> response.statusCode() != 503);
+                        () -> CLIENT.send(request, BodyHandlers.ofString()), response -> response.statusCode() < 503);
     }
 
     private static String token(String user) {

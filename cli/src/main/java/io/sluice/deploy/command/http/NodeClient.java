@@ -118,7 +118,8 @@ public class NodeClient {
 
     /** Whether to repeat the call, for as long as the timeout allows. */
     protected boolean isRetriable(HttpResponse<String> response) {
-        return response.statusCode() == 503
+        boolean isIdempotent = response.request().method().equals("PUT");
+        return (response.statusCode() == 503 || (response.statusCode() == 504 && isIdempotent))
                 && response.headers().firstValue("Retry-After").isPresent();
     }
 

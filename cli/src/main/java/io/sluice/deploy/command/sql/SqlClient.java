@@ -96,7 +96,7 @@ final class SqlClient extends NodeClient {
                 : BodySubscribers.ofString(UTF_8);
     }
 
-    /** Even after a 503 a statement may have had its effect, so it is never sent twice. */
+    /** After an older node's 503 a statement may have had its effect, so it is never sent twice. */
     @Override
     protected boolean isRetriable(HttpResponse<String> response) {
         return false;

@@ -51,7 +51,7 @@ export class Worker {
           return await connect(method, path, body);
         } catch (error) {
           // 409: the workers are rebalancing
-          if (![409, 503].includes(error.status) || this.#closed) throw error;
+          if (![409, 503, method === 'PUT' && 504].includes(error.status) || this.#closed) throw error;
           clearTimeout(slow);
           say(this.element, `${error.message} This page continues by itself.`).hidden = false;
           await pause(RETRY_MS);

@@ -7,6 +7,7 @@ import akka.actor.typed.ActorSystem;
 import akka.http.javadsl.ConnectionContext;
 import akka.http.javadsl.Http;
 import akka.http.javadsl.HttpsConnectionContext;
+import akka.http.javadsl.model.AttributeKey;
 import akka.http.javadsl.model.HttpEntity;
 import akka.http.javadsl.model.HttpHeader;
 import akka.http.javadsl.model.HttpRequest;
@@ -26,6 +27,7 @@ import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemException;
 import io.sluice.http.route.ProblemKind;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.URLEncoder;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,9 +40,12 @@ import java.util.concurrent.CompletionStage;
 /**
  * Sends HTTP requests to a node's engine. The caller checks the client's rights first. Every failure is a {@link
  * ProblemException}: {@code engine-down} (503, with the reason and the time to wait), {@code no-engine} (501) or {@code
- * busy}. Any thread; nothing blocks.
+ * busy}, and {@code timed-out} (504) if a change was sent but not answered. Any thread; nothing blocks.
  */
 public final class EngineProxy {
+    /** Marks a request that changes nothing, whatever its method is. */
+    public static final AttributeKey<Boolean> READS_ONLY = AttributeKey.create("reads-only", Boolean.class);
+
     private static final int CONNECTIONS_MAX = 64;
 
     /** A power of two, as Akka HTTP wants it. */
@@ -119,7 +124,7 @@ public final class EngineProxy {
                         .withEntity(response.entity())
                         .addHeaders(passed(response.getHeaders())))
                 .exceptionally(failure -> {
-                    throw problem(failure).asException();
+                    throw problem(request, failure).asException();
                 });
     }
 
@@ -131,7 +136,7 @@ public final class EngineProxy {
                         .thenApply(body ->
                                 new Answer(response.status().intValue(), passed(response.getHeaders()), json(body))))
                 .exceptionally(failure -> {
-                    throw problem(failure).asException();
+                    throw problem(request, failure).asException();
                 });
     }
 
@@ -190,7 +195,7 @@ public final class EngineProxy {
         return settings;
     }
 
-    private Problem problem(Throwable failure) {
+    private Problem problem(HttpRequest request, Throwable failure) {
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
         if (cause instanceof ProblemException known) {
             return known.problem();
@@ -210,8 +215,13 @@ public final class EngineProxy {
                     ProblemKind.TOO_LARGE,
                     "The request or the answer of the " + engine.title() + " is too large: ask for less at once.");
         }
+        if (request.method().isSafe()
+                || request.getAttribute(READS_ONLY).orElse(false)
+                || cause.getCause() instanceof ConnectException) {
+            return Problem.of(ProblemKind.ENGINE_DOWN, "The " + engine.title() + " has not answered.");
+        }
         return Problem.of(
-                ProblemKind.ENGINE_DOWN,
+                ProblemKind.TIMED_OUT,
                 "The " + engine.title() + " has not answered; it may have carried out the request.");
     }
 }

@@ -206,6 +206,13 @@ class EngineIT {
     }
 
     @Test
+    void aChangeThatEndsInACrashMayHaveBeenCarriedOut() {
+        open(LONG, LONG);
+
+        assertThat(problemOf(proxy.call(HttpRequest.POST("/fail"), ALICE, START)).kind()).isEqualTo(ProblemKind.TIMED_OUT);
+    }
+
+    @Test
     void aWrongOptionOfTheJvmIsNamed() {
         options.add("-Xmx12q");
         open(LONG, LONG);

@@ -165,7 +165,7 @@ public final class ConnectNode implements AutoCloseable {
     public JsonNode create(String name, Map<String, String> config) {
         return await().until(
                         () -> send("PUT", "/connect/connectors/" + name + "/config", config),
-                        response -> response.status() != 503 && response.status() != 409)
+                        response -> response.status() < 503 && response.status() != 409)
                 .ok();
     }
 

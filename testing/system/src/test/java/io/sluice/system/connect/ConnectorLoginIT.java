@@ -178,7 +178,7 @@ class ConnectorLoginIT {
     private static void create(String name, Map<String, String> config) {
         await().until(
                         () -> ann("/connect/connectors/" + name + "/config", config),
-                        response -> response.status() != 503 && response.status() != 409)
+                        response -> response.status() < 503 && response.status() != 409)
                 .ok();
     }
 

@@ -97,7 +97,7 @@ class MovingConnectorsIT {
                 """.formatted(in, postgres.port(), OwnConnectors.PASSWORD);
 
         var answer = await().until(
-                        () -> target.node.send("POST", "/v1/sql", Map.of("sql", script)), one -> one.status() != 503);
+                        () -> target.node.send("POST", "/v1/sql", Map.of("sql", script)), one -> one.status() < 503);
 
         assertThat(answer.ok().toString()).contains("writes decimals as numbers");
         target.awaiting().until(() -> postgres.sql("postgres", "SELECT line FROM lines"), List.of("one")::equals);

@@ -41,6 +41,7 @@ final class Call {
 
     private final ByteString body;
     private final Registry registry;
+    private volatile boolean mayHaveWritten;
     private Map<String, String> query;
 
     Call(Exchange exchange, ByteString body, Registry registry, boolean isCurrent) {
@@ -198,9 +199,14 @@ final class Call {
 
     /** Carries out a change, and writes it to the audit log. */
     CompletableFuture<List<Integer>> change(Change change, String what) {
+        mayHaveWritten = true;
         return registry.changes().submit(change).thenApply(result -> {
             exchange.caller().changed((subject().isEmpty() ? "schema registry" : "subject " + subject()) + ": " + what);
             return result;
         });
+    }
+
+    boolean mayHaveWritten() {
+        return mayHaveWritten;
     }
 }

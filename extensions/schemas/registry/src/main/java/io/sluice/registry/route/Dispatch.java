@@ -12,6 +12,7 @@ import akka.util.ByteString;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.sluice.http.route.Answers;
 import io.sluice.http.route.Endpoint;
+import io.sluice.http.route.ErrorProblems;
 import io.sluice.http.route.Exchange;
 import io.sluice.http.route.Json;
 import io.sluice.http.route.Problem;
@@ -120,7 +121,7 @@ record Dispatch(HttpServices http, Registry registry) {
     private CompletionStage<HttpResponse> run(Call call, Handler handler, Executor executor) {
         return CompletableFuture.completedFuture(call)
                 .thenComposeAsync(
-                        same -> handler.handle(call).thenApply(result -> response(call.exchange, result)),
+                        same -> ErrorProblems.afterWrite(handler.handle(call).thenApply(result -> response(call.exchange, result)), call::mayHaveWritten),
                         call.exchange.caller().timed(executor))
                 .exceptionally(failure -> {
                     RegistryException refusal = refusal(failure);

@@ -11,6 +11,7 @@ import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.cluster.security.acl.Operation;
 import io.sluice.http.route.Endpoint;
 import io.sluice.http.route.Problem;
+import io.sluice.http.route.ProblemKind;
 import io.sluice.http.route.Right;
 import io.sluice.http.route.Routes;
 import io.sluice.log.ErrorCode;
@@ -67,7 +68,15 @@ record TakeOver(Dispatch dispatch, Registry registry, Node node) implements Rout
                 ? CompletableFuture.completedFuture(report)
                 : changeOwner()
                         .thenCompose(owned -> call.change(new Change.TakeOver(), "taken over"))
-                        .thenApply(done -> report.put("owner", "sluice"));
+                        .thenApply(done -> report.put("owner", "sluice"))
+                        .exceptionallyCompose(failure -> CompletableFuture.failedFuture(unconfirmed(failure)));
+    }
+
+    /** The owner may have changed, whichever step has failed. */
+    private static Throwable unconfirmed(Throwable failure) {
+        return RegistryException.unwrap(failure) instanceof RegistryException refusal && refusal.error().code() / 100 == 500
+                ? Problem.of(ProblemKind.NO_LEADER, refusal.getMessage()).afterWrite().asException()
+                : failure;
     }
 
     private CompletionStage<Void> changeOwner() {

@@ -50,6 +50,7 @@ public final class ScriptRun implements AutoCloseable {
     private final KsqlDetails details;
     private long resultBytes;
     private long reservedBytes;
+    private boolean mayHaveWritten;
 
     /** Close it when the answer has been sent. */
     public ScriptRun(Session session) {
@@ -76,6 +77,7 @@ public final class ScriptRun implements AutoCloseable {
                 if (isLive(statement)) {
                     answer.set("error", live(piece, pieces.subList(i + 1, pieces.size())));
                 } else {
+                    mayHaveWritten |= writes(statement);
                     results.add(run(statement, piece.text())
                             .put(
                                     "statement",
@@ -85,11 +87,19 @@ public final class ScriptRun implements AutoCloseable {
                             .<ObjectNode>set("warnings", session.takeWarnings()));
                 }
             } catch (RuntimeException | StackOverflowError | LinkageError failure) {
-                answer.set("error", Failures.json(failure, piece));
+                ObjectNode error = Failures.json(failure, piece);
+                answer.set("error", mayHaveWritten ? error.put("mayHaveWritten", true) : error);
             }
         }
         session.addState(answer);
         return answer;
+    }
+
+    private static boolean writes(Statement statement) {
+        return statement instanceof Statement.Definition
+                || statement instanceof Statement.InsertValues
+                || statement instanceof Statement.CreateConnector
+                || statement instanceof Statement.DropConnector;
     }
 
     /** ksqlDB's route for statements takes no lookups either. */

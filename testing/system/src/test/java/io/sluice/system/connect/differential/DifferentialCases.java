@@ -98,7 +98,7 @@ abstract class DifferentialCases {
     void setCompatibility(String level) {
         await().until(
                         () -> node.send("PUT", "/config", Map.of("compatibility", level)),
-                        response -> response.status() != 503)
+                        response -> response.status() < 503)
                 .ok();
     }
 }

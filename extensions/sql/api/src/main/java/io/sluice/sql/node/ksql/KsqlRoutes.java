@@ -14,6 +14,7 @@ import io.sluice.cluster.security.Principal;
 import io.sluice.http.route.Answers;
 import io.sluice.http.route.Caller;
 import io.sluice.http.route.Endpoint;
+import io.sluice.http.route.ErrorProblems;
 import io.sluice.http.route.Exchange;
 import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemKind;
@@ -93,7 +94,7 @@ public final class KsqlRoutes implements Routes {
         return calls.run(exchange, Wire.request(body, "ksql")).thenCompose(answer -> {
             JsonNode results = answer.path("results");
             CompletionStage<JsonNode> queries = Entities.needsQueries(results)
-                    ? calls.list("queries", caller, Wire.request(""))
+                    ? ErrorProblems.afterWrite(calls.list("queries", caller, Wire.request("")))
                     : completedFuture(MissingNode.getInstance());
             return queries.thenApply(known -> respond(caller, new Entities(known).of(results), answer.path("error")));
         });

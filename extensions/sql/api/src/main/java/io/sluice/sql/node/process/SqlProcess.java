@@ -61,6 +61,7 @@ public interface SqlProcess {
                 more.put(name, value.isNumber() ? value.numberValue() : value.asText());
             }
         }
-        return new Problem(kind, error.path("detail").asText(), more);
+        Problem problem = new Problem(kind, error.path("detail").asText(), more);
+        return error.path("mayHaveWritten").asBoolean() ? problem.afterWrite() : problem;
     }
 }
