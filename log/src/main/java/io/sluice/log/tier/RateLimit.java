@@ -25,7 +25,7 @@ public final class RateLimit {
     }
 
     /** Waits until the transfers before this one fit the rate. */
-    void pass(long bytes) throws IOException {
+    public void pass(long bytes) throws IOException {
         for (long waitNs = take(bytes); waitNs > 0; waitNs = take(bytes)) {
             if (closed) {
                 throw new IOException("the node is stopping");
