@@ -170,7 +170,7 @@ class SluiceNodeTest {
     }
 
     @Test
-    void aDamagedPartitionIsOfflineAndTheOthersServe() throws Exception {
+    void aPartitionThatCannotOpenIsOfflineAndTheOthersServe() throws Exception {
         // Given
         SluiceNode node = start(data);
         TopicResult topic = create(node, "orders", 2);
@@ -178,7 +178,7 @@ class SluiceNodeTest {
         append(node.leader(topic.id(), 0), "c");
         append(node.leader(topic.id(), 1), "d");
         await(node.stop());
-        damage(new PartitionFolders(data).folder("orders", topic.id(), 0));
+        Files.writeString(new PartitionFolders(data).folder("orders", topic.id(), 0).resolve("tier"), "damaged");
 
         // When
         SluiceNode again = start(data);
@@ -493,21 +493,6 @@ class SluiceNodeTest {
         Path folder = data.resolve("topics").resolve(topic);
         try (Stream<Path> all = Files.list(folder)) {
             return all.map(path -> path.getFileName().toString()).toList();
-        }
-    }
-
-    /** Turns a bit in the middle of the first batch and takes the clean-stop marker's word away. */
-    private static void damage(Path folder) throws IOException {
-        Path log = folder.resolve("00000000000000000000.log");
-        byte[] content = Files.readAllBytes(log);
-        content[70] ^= 1;
-        Files.write(log, content);
-        try (Stream<Path> files = Files.list(folder)) {
-            for (Path file : (Iterable<Path>) files::iterator) {
-                if (!file.equals(log)) {
-                    Files.delete(file);
-                }
-            }
         }
     }
 

@@ -255,16 +255,19 @@ public final class PartitionLog implements AutoCloseable {
         requireIdle();
         if (offset >= writer.logEndOffset()) {
             checkpoints.change(checkpoints.epochs().truncateFromEnd(writer.logEndOffset()));
-            return;
-        }
-        if (offset < localStartOffset()) {
+            writer.discard();
+        } else if (offset < localStartOffset()) {
             throw new IllegalArgumentException("offset " + offset + " is below the log start " + localStartOffset());
+        } else {
+            try {
+                cutAt(offset);
+            } catch (IOException e) {
+                writer.fail(e);
+                throw e;
+            }
         }
-        try {
-            cutAt(offset);
-        } catch (IOException e) {
-            writer.fail(e);
-            throw e;
+        if (writer.logEndOffset() == logStartOffset) {
+            deleteOldSegments(); // A lower epoch may follow, which must not share a file with the deleted records.
         }
     }
 

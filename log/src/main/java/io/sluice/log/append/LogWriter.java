@@ -30,6 +30,9 @@ import org.slf4j.LoggerFactory;
 public final class LogWriter {
     private static final Logger LOG = LoggerFactory.getLogger(LogWriter.class);
 
+    /** A short {@code flush.ms} does not rewrite the list of segments more often than this. */
+    private static final long LISTING_INTERVAL_MS = 60_000;
+
     private final LogContext context;
     private final LogFolder folder;
     private final SegmentSet segments;
@@ -42,6 +45,8 @@ public final class LogWriter {
     private long logEndOffset;
     private int lastEpoch;
     private boolean changed;
+    private boolean rolledOverGap;
+    private long nextListingMs;
     private long unforcedSinceMs = -1;
     private IOException broken;
 
@@ -139,7 +144,7 @@ public final class LogWriter {
             }
         }
         if (followsRoll || segments.active() != activeBefore) {
-            listInBackground(false);
+            listAfterRoll(config);
         }
         if (unforcedSinceMs < 0) {
             unforcedSinceMs = context.clock().millis();
@@ -147,6 +152,21 @@ public final class LogWriter {
         if (logEndOffset - durability.forcedUpTo() >= config.flushMessages()) {
             force();
         }
+    }
+
+    /** Unless the topic is compacted, recovery takes a gap before an unlisted segment for a power loss. */
+    private void listAfterRoll(LogConfig config) throws IOException {
+        if (rolledOverGap && !config.compact() && segments.array().length > 1) {
+            try {
+                planList().run();
+            } catch (IOException e) {
+                broken = e;
+                throw e;
+            }
+        } else {
+            listInBackground(false);
+        }
+        rolledOverGap = false;
     }
 
     /** The snapshot of a roll in the middle of a write lies inside the complete segment, which needs a later one to go. */
@@ -240,6 +260,7 @@ public final class LogWriter {
             durability.forceInBackground(segments.array(), end);
         }
         segments.roll(baseOffset);
+        rolledOverGap |= baseOffset > end;
         try {
             complete.storeIndex();
             writeSnapshot(settledEnd);
@@ -255,7 +276,7 @@ public final class LogWriter {
 
     /** Nothing is prepared: the next append goes to the log's end. */
     private void rewind() {
-        preparation.rewind(logEndOffset, lastEpoch, segments.active());
+        preparation.rewind(logEndOffset, Math.min(lastEpoch, checkpoints.epochs().lastEpoch()), segments.active());
     }
 
     /** @throws IOException if the state on disk is unknown after an earlier failure */
@@ -323,7 +344,12 @@ public final class LogWriter {
         if (unforcedSinceMs >= 0 && nowMs - unforcedSinceMs >= config.flushMs()) {
             force();
         }
-        listInBackground(false);
+        if (config.flushMs() >= LISTING_INTERVAL_MS || nowMs >= nextListingMs) {
+            nextListingMs = nowMs + LISTING_INTERVAL_MS;
+            listInBackground(false);
+        } else {
+            durability.forceInBackground(segments.array(), logEndOffset);
+        }
         checkpoints.advanceTo(durability.forcedUpTo(), logEndOffset);
     }
 
@@ -410,7 +436,7 @@ public final class LogWriter {
         if (last == null) {
             return;
         }
-        durability.planList(segments.array(), logEndOffset, segments.extents(), false).run();
+        durability.closeWith(segments.extents());
         last.storeIndex();
         storeProducers(last);
         checkpoints.cleanStop(logEndOffset, lastEpoch, last.baseOffset(), last.sizeBytes());

@@ -168,10 +168,12 @@ public final class Durability {
             if (number > listWritten) {
                 boolean written = false;
                 try {
-                    if (!replaces) {
+                    if (replaces) {
+                        written = list.replace(extents);
+                    } else {
                         list.update(extents);
+                        written = true;
                     }
-                    written = !replaces || list.replace(extents);
                     listWritten = number;
                 } finally {
                     listFailed = !written;
@@ -180,6 +182,12 @@ public final class Durability {
                 context.files().forceDirectory(folder);
             }
         }
+    }
+
+    /** Everything is forced, and this list is the last. */
+    public void closeWith(List<Extent> extents) throws IOException {
+        close();
+        list.updateQuickly(extents);
     }
 
     /** No list is written from now on: the folder may be deleted, or opened again. */

@@ -44,6 +44,7 @@ public final class Recovery {
     private final List<Segment> segments = new ArrayList<>();
     private LeaderEpochHistory epochs = LeaderEpochHistory.EMPTY;
     private LeaderEpochHistory storedEpochs;
+    private long logStart;
     private long endOffset;
     private int lastEpoch = -1;
     private long recoveryPoint;
@@ -80,7 +81,7 @@ public final class Recovery {
         gapsAreTears = !compacted && !listed.isEmpty();
         TierFile tier = folder.readTier();
         long storedStart = folder.readLogStart();
-        long logStart = Math.max(storedStart, tier.logStartOffset());
+        logStart = Math.max(storedStart, tier.logStartOffset());
         long localStart = Math.max(logStart, tier.evictedBefore());
         // Without the log start, the oldest segments count as deleted if they are gone.
         boolean startIsLost = storedStart < 0 && !sizes.isEmpty();
@@ -94,14 +95,17 @@ public final class Recovery {
         recoveryPoint = clean ? stop.logEndOffset() : folder.readRecoveryPoint();
         openAll(clean ? stop : null);
         long forcedUpTo = Math.min(recoveryPoint, endOffset);
-        logStart = settleStart(logStart, tier.evictedBefore());
+        logStart = settleStart(tier.evictedBefore());
         if (!clean) {
             judgeEnd(stop);
             folder.deleteSnapshotsBeyond(endOffset);
         }
-        boolean rebuilds = stored == null || beginsTooLate(stored, logStart);
+        boolean rebuilds = stored == null || beginsTooLate(stored);
         if (rebuilds) {
             rebuildEpochs();
+        }
+        if (endOffset == logStart && endOffset > 0 && lastEpoch > epochs.lastEpoch()) {
+            epochs = epochs.assign(lastEpoch, endOffset - 1); // All records are deleted.
         }
         epochs = tier.epochsWith(epochs).truncateFromEnd(endOffset).truncateFromStart(logStart);
         if (lastEpoch < 0 && endOffset > 0) {
@@ -115,7 +119,7 @@ public final class Recovery {
                 forcedUpTo,
                 stop != null,
                 epochs,
-                stored != null && (!clean || rebuilds || epochs.lastEpoch() < stored.lastEpoch()),
+                stored == null ? epochs.lastEpoch() >= 0 : (!clean || rebuilds || epochs.lastEpoch() < stored.lastEpoch()),
                 Replay.run(context, folder, segments, logStart, endOffset, epochs),
                 tier,
                 listed,
@@ -135,7 +139,7 @@ public final class Recovery {
     }
 
     /** A power loss can undo a move of the log start, and keep the history that was cut there. */
-    private boolean beginsTooLate(LeaderEpochHistory history, long logStart) {
+    private boolean beginsTooLate(LeaderEpochHistory history) {
         long first = segments.isEmpty()
                 ? endOffset
                 : Math.max(logStart, segments.get(0).baseOffset());
@@ -143,7 +147,7 @@ public final class Recovery {
     }
 
     /** Drops the segments if none has a record of the local log, and returns the log start. */
-    private long settleStart(long logStart, long evictedBefore) throws IOException {
+    private long settleStart(long evictedBefore) throws IOException {
         boolean hasHistory = evictedBefore > logStart;
         if (hasHistory ? endOffset <= evictedBefore : endOffset < logStart) {
             for (Segment segment : segments) {
@@ -159,8 +163,8 @@ public final class Recovery {
     }
 
     /** Completes an interrupted deletion, which may have left some segments and removed others between them. */
-    private void dropBelow(long logStart) throws IOException {
-        while (logs.size() > 1 && logs.get(1).baseOffset() <= logStart) {
+    private void dropBelow(long localStart) throws IOException {
+        while (logs.size() > 1 && logs.get(1).baseOffset() <= localStart) {
             SegmentFiles.delete(files, path, logs.remove(0).baseOffset(), "");
         }
     }
@@ -213,7 +217,7 @@ public final class Recovery {
             scan(i, Long.MAX_VALUE);
             return;
         }
-        long end = last ? found.endOffset() : limit;
+        long end = last ? Math.max(found.endOffset(), log.listed().endOffset()) : limit;
         if (last && tail != null) {
             end = Math.max(log.listed().endOffset(), tail.from() + 1);
             holes.set(holes.size() - 1, new Hole(tail.from(), end, tail.start(), tail.end(), tail.cause()));
@@ -227,7 +231,7 @@ public final class Recovery {
 
     private Findings inspect(FoundSegment log, long limit, long quickBelow) throws IOException {
         // Beyond the recovery point, a power loss may have left an outdated history.
-        LongToIntFunction epochAt = offset -> offset < recoveryPoint || log.listed().damaged() ? epochs.epochAt(offset) : -1;
+        LongToIntFunction epochAt = storedEpochsBelow(log.listed().damaged() ? Long.MAX_VALUE : recoveryPoint);
         Findings found;
         try (LogFile file = log.fileBytes() == 0 ? null : files.open(fileOf(log.baseOffset()))) {
             found = new Inspection(log.listed(), epochAt)
@@ -236,6 +240,16 @@ public final class Recovery {
                     .run(file, bytes -> {});
         }
         return found.holes().isEmpty() || quickBelow <= log.baseOffset() ? found : inspect(log, limit, 0);
+    }
+
+    private LongToIntFunction storedEpochsBelow(long limit) {
+        return offset -> {
+            if (offset < logStart) {
+                return -1;
+            }
+            int epoch = offset < limit ? storedEpochs.epochAt(offset) : -1;
+            return epoch < 0 ? Inspection.ANY_EPOCH : epoch;
+        };
     }
 
     /** Whether a crash explains how a segment ends. It can only take what was not forced. */
@@ -284,6 +298,9 @@ public final class Recovery {
 
     private void learn(Findings.EpochRun run) {
         lastEpoch = run.epoch();
+        if (run.lastOffset() < logStart) {
+            return;
+        }
         if (run.lastOffset() >= recoveryPoint && !run.agreesWith(epochs::epochAt)) {
             // A power loss may have brought back epochs that were truncated. The batches know better.
             long higherFrom = epochs.endOfEpoch(run.epoch(), run.firstOffset()).endOffset();
@@ -297,9 +314,9 @@ public final class Recovery {
     private void rebuildEpochs() throws IOException {
         epochs = LeaderEpochHistory.EMPTY;
         for (Segment segment : segments) {
-            Findings found = segment.inspect(new Inspection(segment.extent(), offset -> -1).quickBelow(Long.MAX_VALUE));
+            Findings found = segment.inspect(new Inspection(segment.extent(), storedEpochsBelow(0)).quickBelow(Long.MAX_VALUE));
             if (!found.holes().isEmpty()) {
-                found = segment.inspect(new Inspection(segment.extent(), offset -> -1));
+                found = segment.inspect(new Inspection(segment.extent(), storedEpochsBelow(0)));
                 segment.adopt(found, found.holes());
             }
             found.epochs().forEach(this::learn);

@@ -16,9 +16,11 @@ import io.sluice.log.segment.Hole;
 import io.sluice.log.segment.Inspection;
 import io.sluice.log.segment.Segment;
 import io.sluice.log.segment.SegmentFiles;
+import io.sluice.log.segment.SegmentIndex;
 import io.sluice.log.segment.SegmentSet;
 import io.sluice.log.segment.SegmentedView;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -167,8 +169,22 @@ public final class LogRepair {
         generation++;
         cancel();
         Segment segment = segments.holding(offset - 1);
-        if (!segment.inspect(inspection(segment).quickBelow(Long.MAX_VALUE)).confirms(segment.holes())) {
+        if (!isSafeToCut(segment, offset)) {
             adopt(segment, segment.inspect(inspection(segment)));
+        }
+    }
+
+    private boolean isSafeToCut(Segment segment, long offset) throws IOException {
+        if (!segment.extent().isDense()) {
+            return segment.inspect(inspection(segment).quickBelow(Long.MAX_VALUE)).confirms(segment.holes());
+        }
+        try {
+            SegmentIndex.Snapshot index = segment.index();
+            int entry = index.floorByOffset((int) (Math.min(offset, segment.endOffset()) - 1 - segment.baseOffset()));
+            segment.visit(segment.baseOffset() + index.relativeOffset(entry), (buffer, at, position) -> {});
+            return true;
+        } catch (LogCorruptException | NoSuchFileException damaged) {
+            return false;
         }
     }
 

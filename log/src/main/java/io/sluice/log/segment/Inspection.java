@@ -17,6 +17,12 @@ import java.util.function.LongToIntFunction;
  * and the neighbours. A batch counts only when the next one has been read, because either may be wrong if they disagree.
  */
 public final class Inspection {
+    /** Stands for the epoch of an offset that belongs to the log, but not to a reliable history. */
+    public static final int ANY_EPOCH = -2;
+
+    /** Batches that go on for longer than this are not taken for the values of a torn one. */
+    private static final int TORN_SEARCH_BYTES = 2 << 20;
+
     private enum Fault {
         MISSING("the segment's file is missing or empty"),
         CUT_SHORT("the file ends before the end of a batch"),
@@ -56,8 +62,9 @@ public final class Inspection {
     private long intactFingerprint;
     private long fingerprint;
     private boolean fingerprintDiffers;
+    private boolean passedOver;
 
-    /** @param epochAt the leader epoch of an offset, or -1 */
+    /** @param epochAt the leader epoch of an offset, {@link #ANY_EPOCH}, or -1 below the log start */
     public Inspection(Extent expected, LongToIntFunction epochAt) {
         this.expected = expected;
         this.epochAt = epochAt;
@@ -98,7 +105,7 @@ public final class Inspection {
             reject(Fault.OFFSET); // A hole needs an offset, or nobody would repair it.
         }
         accept();
-        boolean cutShort = afterAccepted == Fault.CUT_SHORT;
+        boolean cutShort = afterAccepted == Fault.CUT_SHORT && !passedOver;
         closeHole(offsetLimit, size);
         if (fingerprintDiffers) {
             // A batch has moved within a gap, and nothing tells which.
@@ -164,18 +171,24 @@ public final class Inspection {
             return Fault.OFFSET;
         }
         int epoch = listed && (expected.hasFingerprint() || expected.damaged()) ? epochAt.applyAsInt(batch.to() - 1) : -1;
-        if ((epoch >= 0 && batch.epoch() != epoch) || batch.epoch() < accepted.epoch()) {
+        if ((epoch >= 0 && batch.epoch() != epoch) || epochFalls(accepted, batch)) {
             return Fault.EPOCH;
         }
-        if (batch.epoch() < last.epoch()) {
+        if (epochFalls(last, batch)) {
             reject(Fault.EPOCH);
             return epoch >= 0 ? null : Fault.EPOCH;
         }
         return null;
     }
 
+    /** Deleted records say nothing: an unclean election may have continued the log with a lower epoch. */
+    private boolean epochFalls(Seen before, Seen batch) {
+        return batch.epoch() < before.epoch() && epochAt.applyAsInt(before.to() - 1) != -1;
+    }
+
     /** Takes the next intact batch, and returns its end. */
     private int resumeAfter(int damaged) throws IOException {
+        boolean torn = looksTorn(damaged);
         // If the length is right, the records are not searched: a value may look like a batch.
         long first = isFollowed(damaged, true) ? damaged + window.header(damaged, true).sizeInBytes() : damaged + 1L;
         for (long position = first; position <= window.size() - BatchHeader.SIZE; position++) {
@@ -183,12 +196,25 @@ public final class Inspection {
             if (isPlausible(header)
                     && header.baseOffset() >= accepted.to()
                     && header.baseOffset() < offsetLimit
-                    && (position == first || isFollowed((int) position, false))
-                    && take((int) position) == null) {
-                return pending.end();
+                    && (position == first || isFollowed((int) position, false))) {
+                // Only its CRC tells a batch with a wrong length from a torn one that has batches in its values.
+                if (torn && !window.isCrcValid(damaged, (int) position - damaged)) {
+                    passedOver = true;
+                    torn = position - damaged < TORN_SEARCH_BYTES;
+                } else if (take((int) position) == null) {
+                    return pending.end();
+                }
             }
         }
         return size;
+    }
+
+    private boolean looksTorn(int position) throws IOException {
+        Batch header = position < expected.sizeBytes() ? null : window.header(position, true);
+        return header != null
+                && isPlausible(header)
+                && header.baseOffset() == last().to()
+                && header.sizeInBytes() > window.size() - position;
     }
 
     /** Whether the length of a batch leads to the next offset or, if not strictly, to any header or the file's end. */

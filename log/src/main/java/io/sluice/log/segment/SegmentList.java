@@ -3,6 +3,7 @@ package io.sluice.log.segment;
 
 import io.sluice.log.LogCorruptException;
 import io.sluice.log.file.DiskFullException;
+import io.sluice.log.file.LogFile;
 import io.sluice.log.file.LogFiles;
 import io.sluice.log.format.CheckedFormat;
 import java.io.IOException;
@@ -60,8 +61,21 @@ public final class SegmentList {
         }
     }
 
-    /** For a log that has only grown, so that the old list stays true. Known damage must survive a power loss. */
+    /** For a log that has only grown, so that the old list stays true. A power loss leaves one of the two. */
     public void update(List<Extent> extents) throws IOException {
+        Path draft = path.resolveSibling(FILE + ".tmp");
+        try (LogFile out = files.create(draft)) {
+            out.truncate(0);
+            for (ByteBuffer content = encode(extents); content.hasRemaining(); ) {
+                out.append(content);
+            }
+            out.force();
+        }
+        files.replace(draft, path);
+    }
+
+    /** The same for a shutdown, which waits for the disk only to keep known damage. A power loss may leave no list. */
+    public void updateQuickly(List<Extent> extents) throws IOException {
         files.writeAtomically(path, encode(extents), extents.stream().anyMatch(Extent::damaged));
     }
 

@@ -16,11 +16,13 @@ import io.sluice.log.VerifiedBatches;
 import io.sluice.log.batch.BatchBuilder;
 import io.sluice.log.batch.BatchHeader;
 import io.sluice.log.compaction.MemoryFiles;
+import io.sluice.log.recovery.LogFolder;
 import io.sluice.log.segment.SegmentFiles;
 import io.sluice.log.segment.SegmentList;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -209,6 +211,56 @@ class LogRepairTest {
         BatchHeader.stampPlace(batch, 0, 12, 0);
 
         assertThat(written().log.prepare(batch, AppendOrigin.REPLICATION, -1)).isInstanceOf(AppendResult.Rejected.class);
+    }
+
+    @Test
+    void aKillKeepsTheSegmentThatAFollowerBeganAfterAGap() throws IOException {
+        Replica replica = written();
+        ByteBuffer batch = batch(-1).build();
+        BatchHeader.stampPlace(batch, 0, 20, 1);
+        replica.log.prepare(batch, AppendOrigin.REPLICATION, -1);
+
+        replica.log.write();
+
+        assertThat(replica.copy().served()).containsKey(20L);
+    }
+
+    @Test
+    void aLowerEpochAfterDeletedRecordsIsNoDamage() throws IOException {
+        Replica replica = written(new TestConfig(), 0);
+        for (int epoch : new int[] {5, 5, 4, 4}) {
+            replica.append(batch(-1), epoch);
+        }
+        LogFolder folder = new LogFolder(replica.files, Replica.FOLDER);
+        folder.writeLogStart(2, true);
+        folder.deleteEpochs();
+
+        Replica again = replica.copy();
+
+        assertThat(again.scrub()).isEmpty();
+        assertThat(again.served()).containsOnlyKeys(2L, 3L);
+        assertThat(again.view().epochAt(2)).isEqualTo(4);
+    }
+
+    @Test
+    void batchesInTheValueOfATornOneAreNoRecords() throws IOException {
+        Replica replica = written(new TestConfig(), 1);
+        byte[] archive = written().files.readWhole(segment(4)).array();
+        replica.append(BatchBuilder.create().add(replica.nowMs, null, Arrays.copyOf(archive, 2 * BATCH_BYTES)), 1);
+        replica.files.open(segment(0)).truncate(replica.sizeOf(segment(0)) - 100L);
+
+        assertThat(replica.copy().view().logEndOffset()).isEqualTo(1);
+    }
+
+    @Test
+    void lostEpochsDoNotWidenDamage() throws IOException {
+        Replica replica = written();
+        replica.append(batch(-1), 2);
+        replica.settle();
+        new LogFolder(replica.files, Replica.FOLDER).deleteEpochs();
+        replica.files.open(segment(0)).truncate(BATCH_BYTES);
+
+        assertDamage(replica.copy(), 1, 4);
     }
 
     private static void assertDamage(Replica replica, long from, long to) {

@@ -100,9 +100,9 @@ class EvictionTest {
     void aSegmentOfAKilledProcessIsForcedWithItsFolder() throws IOException {
         TieredRig rig = new TieredRig();
         rig.append(2);
-        rig.open(rig.files);
         int before = rig.files.forces();
 
+        rig.open(rig.files);
         rig.log.force();
 
         assertThat(rig.files.forces()).isGreaterThan(before);

@@ -41,6 +41,8 @@ final class LostTail {
             long size = Files.size(log);
             long lost = random.nextInt(4) == 0 ? size : Math.min(size, random.nextInt(MOST_BYTES));
             cut(log, size - lost);
+            // The list names what was forced. With it, the cut would be damage, which no power loss causes.
+            Files.deleteIfExists(log.resolveSibling("segments.list.tmp"));
             String name = log.getFileName().toString().replace(".log", "");
             for (String kind : List.of(".index", ".timeindex", ".snapshot")) {
                 Path file = log.resolveSibling(name + kind);
