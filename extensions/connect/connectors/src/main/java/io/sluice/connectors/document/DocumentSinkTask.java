@@ -2,6 +2,7 @@
 package io.sluice.connectors.document;
 
 import io.sluice.connectors.Change;
+import io.sluice.connectors.Flattening;
 import io.sluice.connectors.ForeignSettings;
 import io.sluice.connectors.OldRow;
 import io.sluice.connectors.Settings;
@@ -27,6 +28,8 @@ public abstract class DocumentSinkTask extends RedeliveringTask {
     private static final Logger LOG = LoggerFactory.getLogger(DocumentSinkTask.class);
 
     private final Set<String> redelivered = new HashSet<>();
+    private final Set<SourceTable> keyless = new HashSet<>();
+    private Flattening flattening;
     private Notes notes;
     private SourceColumns columns;
     private boolean waits;
@@ -59,6 +62,7 @@ public abstract class DocumentSinkTask extends RedeliveringTask {
         waits = settings.text(DocumentSinkConnector.MISMATCH).equals("wait");
         waitsForTypes = !new ForeignSettings(settings).isLegacy()
                 || settings.originals().containsKey(DocumentSinkConnector.MISMATCH);
+        flattening = Flattening.of(settings.originals());
         NoteStore store = connect(settings);
         notes = new Notes(store, settings, this::notice);
         columns = new SourceColumns(store, Notes.connector(settings), notes::warn);
@@ -81,6 +85,13 @@ public abstract class DocumentSinkTask extends RedeliveringTask {
 
     protected final SourceColumns columns() {
         return columns;
+    }
+
+    protected final void warnOfHiddenUpdates(SourceTable source, String target, Change change) {
+        if (flattening.hidesUpdates(change) && !keyless.contains(source)) {
+            notes.warn(Flattening.warning(source, "The copy " + target) + ", or accept this");
+            keyless.add(source);
+        }
     }
 
     /** A table's column has the same name and type in all rows, so its mismatch is not the fault of one record. */

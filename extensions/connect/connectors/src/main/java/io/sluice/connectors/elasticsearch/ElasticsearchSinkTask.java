@@ -175,6 +175,7 @@ public final class ElasticsearchSinkTask extends DocumentSinkTask {
         }
         if (replaces(record, index)) {
             columns().see(source, index, change);
+            warnOfHiddenUpdates(source, index, change);
         }
         if (options.ignoresKey(record) ? !options.generatesIds : (!isStream(index) && change.key() == null)) {
             notes().checkPosition(record, index);

@@ -75,6 +75,12 @@ sealed interface Dialect permits PostgresDialect, MySqlDialect {
     /** The conditions under which a column has a value, whatever its collation is. Each takes it as a parameter. */
     List<String> equality(Column column);
 
+    /**
+     * An expression with one parameter. It has the same result for all values that are equal in this column of a key.
+     * Null if there is none. It may roll back.
+     */
+    String fold(Database database, TableName table, Column column) throws SQLException;
+
     /** What follows an UPDATE or a DELETE of a quoted table to limit it to one of the rows that meet a condition. */
     String whereOne(String table, String condition);
 

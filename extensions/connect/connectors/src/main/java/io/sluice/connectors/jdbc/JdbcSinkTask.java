@@ -11,6 +11,7 @@ import io.sluice.connectors.redelivery.Row;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -26,6 +27,7 @@ import org.slf4j.LoggerFactory;
 public final class JdbcSinkTask extends RedeliveringTask {
     private static final Logger LOG = LoggerFactory.getLogger(JdbcSinkTask.class);
 
+    private final Set<String> mergedTopics = new HashSet<>();
     private Settings settings;
     private Options options;
     private Warnings warnings;
@@ -108,7 +110,17 @@ public final class JdbcSinkTask extends RedeliveringTask {
     @Override
     protected Row rowOf(Change change) {
         try {
-            return tables.rowOf(change);
+            return tables.rowOf(change, mergedTopics);
+        } catch (SQLException e) {
+            throw SqlErrors.failure(e);
+        }
+    }
+
+    @Override
+    protected List<String> foldKeys(List<Row> rows) {
+        try {
+            connect();
+            return KeyFolder.fold(database, rows);
         } catch (SQLException e) {
             throw SqlErrors.failure(e);
         }
@@ -116,7 +128,7 @@ public final class JdbcSinkTask extends RedeliveringTask {
 
     @Override
     protected Set<String> mergedTopics() {
-        return tables.mergedTopics();
+        return mergedTopics;
     }
 
     @Override

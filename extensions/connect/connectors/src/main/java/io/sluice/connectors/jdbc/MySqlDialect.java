@@ -154,6 +154,30 @@ final class MySqlDialect implements Dialect {
     }
 
     @Override
+    public String fold(Database database, TableName table, Column column) throws SQLException {
+        String type = column.type().replaceFirst(" .*", "").replace("timestamp", "datetime");
+        return switch (column.kind()) {
+            case TEXT -> weights(database, table, column);
+            case BINARY -> type.startsWith("binary") ? "HEX(CAST(? AS " + type + "))" : "HEX(?)";
+            case DECIMAL, DATE, TIME, TIMESTAMP -> "CAST(CAST(? AS " + type + ") AS CHAR)";
+            default -> null;
+        };
+    }
+
+    /** Many collations ignore spaces at the end, and also the characters that have the weight of a space. */
+    private String weights(Database database, TableName table, Column column) throws SQLException {
+        String sql = """
+                SELECT character_set_name, collation_name FROM information_schema.columns
+                WHERE table_schema = COALESCE(?, DATABASE()) AND table_name = ? AND column_name = ?""";
+        List<List<String>> rows = database.query(sql, table.schema(), table.table(), column.name());
+        if (rows.size() != 1) {
+            return null;
+        }
+        String rest = " USING " + quote(rows.get(0).get(0)) + ") COLLATE " + quote(rows.get(0).get(1)) + ")";
+        return "HEX(TRIM(TRAILING WEIGHT_STRING(CONVERT(' '" + rest + " FROM WEIGHT_STRING(CONVERT(RTRIM(?)" + rest + "))";
+    }
+
+    @Override
     public String whereOne(String table, String condition) {
         return " WHERE " + condition + " LIMIT 1";
     }

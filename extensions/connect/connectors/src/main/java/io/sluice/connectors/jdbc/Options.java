@@ -2,6 +2,7 @@
 package io.sluice.connectors.jdbc;
 
 import io.sluice.connectors.Change;
+import io.sluice.connectors.Flattening;
 import io.sluice.connectors.ForeignSettings;
 import io.sluice.connectors.Settings;
 import io.sluice.connectors.SourceTable;
@@ -11,7 +12,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.connect.data.Struct;
-import org.apache.kafka.connect.header.Header;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /** How the sink writes. The defaults keep a copy; under the class name of Confluent's sink they are that sink's. */
@@ -22,6 +22,7 @@ final class Options {
 
     final TableNames names;
     final Projection projection;
+    final Flattening flattening;
 
     /** INSERT, UPSERT or UPDATE. */
     final Action mode;
@@ -46,6 +47,7 @@ final class Options {
         legacy = given.isLegacy();
         names = new TableNames(settings, given);
         projection = new Projection(given);
+        flattening = Flattening.of(settings.originals());
         mode = Action.valueOf(given.choice("insert|upsert|update", confluent ? "insert" : "upsert", "insert.mode")
                 .toUpperCase(Locale.ROOT));
         if (mode != Action.INSERT && !given.text("insert.mode").isEmpty() && !projection.hasKey()) {
@@ -73,12 +75,9 @@ final class Options {
         return waitsForTypes && (SourceTable.isRelational(change) || isUnwrappedRow(change.record()));
     }
 
-    /** This header outlasts ExtractNewRecordState. The event of an outbox has it too, but its key has no fields. */
+    /** The event of an outbox is from a table too, but its key has no fields. */
     private static boolean isUnwrappedRow(SinkRecord record) {
-        Header origin = record.headers().lastWithName("__debezium.context.connectorName");
-        return origin != null
-                && !"mongodb".equals(origin.value())
-                && (record.key() instanceof Map || record.key() instanceof Struct);
+        return Flattening.isFromTable(record) && (record.key() instanceof Map || record.key() instanceof Struct);
     }
 
     /** The other sinks count attempts, and this one measures their time. */

@@ -160,6 +160,31 @@ final class PostgresDialect implements Dialect {
         };
     }
 
+    /** The hash of an array uses that of any element's type. A unique index may have a collation of its own. */
+    @Override
+    public String fold(Database database, TableName table, Column column) throws SQLException {
+        String sql = """
+                SELECT format(' COLLATE %s.%I', c.collnamespace::regnamespace, c.collname)
+                FROM pg_attribute a JOIN pg_collation c ON c.oid = ANY (a.attcollation || ARRAY(
+                    SELECT k.id FROM pg_index i, unnest(i.indkey::int2[], i.indcollation::oid[]) k (number, id)
+                    WHERE i.indrelid = a.attrelid AND i.indisunique AND k.number = a.attnum))
+                WHERE a.attrelid = to_regclass(?) AND a.attname = ? AND NOT c.collisdeterministic""";
+        try {
+            List<List<String>> collations = database.query(sql, table.quoted(this), column.name());
+            String collation = collations.isEmpty() ? "" : collations.get(0).get(0);
+            String hash = "hash_array_extended(ARRAY[" + parameter(column) + collation + "], 0)";
+            // This fails for a type without a hash, such as money.
+            database.query("SELECT " + hash, (Object) null);
+            return collations.size() > 1 ? null : hash;
+        } catch (SQLException e) {
+            if (!SqlErrors.isUnsupported(e)) {
+                throw e;
+            }
+            database.connection().rollback();
+            return null;
+        }
+    }
+
     /** Each partition numbers its own rows. */
     @Override
     public String whereOne(String table, String condition) {

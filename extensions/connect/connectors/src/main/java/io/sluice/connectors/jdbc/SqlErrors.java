@@ -55,6 +55,11 @@ final class SqlErrors {
         return DENIED_CODES.contains(unwrap(e).getErrorCode()) || reason(e).startsWith("permission denied for table");
     }
 
+    /** Whether a query needs a function, a feature or a right that is missing. */
+    static boolean isUnsupported(SQLException e) {
+        return hasState(unwrap(e), List.of("42", "0A"));
+    }
+
     static boolean isUnreadableValue(SQLException e) {
         return hasState(unwrap(e), UNREADABLE_STATES)
                 || UNREADABLE_CODES.contains(unwrap(e).getErrorCode());

@@ -9,7 +9,6 @@ import io.sluice.connectors.OldRow;
 import io.sluice.connectors.Refusal;
 import io.sluice.connectors.SourceTable;
 import io.sluice.connectors.jdbc.Write.Action;
-import io.sluice.connectors.redelivery.Row;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -18,13 +17,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Pattern;
 
 /** Turns changes into statements for one table. Their names come from the database's catalog, never from a record. */
 final class Table {
     private static final Object ABSENT = new Object();
-    private static final Pattern TIME_PADDING = Pattern.compile("[-:.TZ 0]+$|[-:.T ]");
-    private static final Pattern SEPARATORS = Pattern.compile("[-:{} ]");
 
     private final TableName name;
     private final Dialect dialect;
@@ -138,15 +134,15 @@ final class Table {
         return key.isEmpty() ? null : Json.write(key.stream().map(Json::text).toList());
     }
 
-    /** See {@link Row#foldedKey}. */
-    String foldedKeyOf(Change change) {
+    /** Empty unless the change has a key. */
+    List<KeyFolder.Part> keyPartsOf(Change change) {
         List<Object> key = keyFields(change);
         var conversion = Conversion.of(change, dialect.origin());
-        var folded = new ArrayList<String>();
+        var parts = new ArrayList<KeyFolder.Part>();
         for (int i = 0; i < key.size(); i++) {
-            folded.add(fold(conversion, columns.get(firstKey + i), key.get(i)));
+            parts.add(KeyFolder.Part.of(name, columns.get(firstKey + i), conversion, key.get(i)));
         }
-        return key.isEmpty() ? null : Json.write(folded);
+        return parts;
     }
 
     String sql(Write.Shape shape) {
@@ -219,19 +215,6 @@ final class Table {
         placeKey(fields, change.key());
         List<Object> key = fields.subList(firstKey, fields.size());
         return key.contains(ABSENT) ? List.of() : key;
-    }
-
-    private static String fold(Conversion conversion, Column column, Object field) {
-        try {
-            String text = Row.fold(conversion.convert(column, field));
-            return switch (column.kind()) {
-                case DATE, TIME, TIMESTAMP -> TIME_PADDING.matcher(text).replaceAll("");
-                case OTHER -> SEPARATORS.matcher(text).replaceAll("");
-                default -> text;
-            };
-        } catch (Refusal e) {
-            return Row.fold(field);
-        }
     }
 
     private Object convert(Conversion conversion, int position, Object field, List<Misfit> misfits) {

@@ -3,6 +3,7 @@ package io.sluice.connectors.jdbc;
 
 import io.sluice.connectors.Batch;
 import io.sluice.connectors.Change;
+import io.sluice.connectors.Flattening;
 import io.sluice.connectors.Refusal;
 import io.sluice.connectors.SourceTable;
 import io.sluice.connectors.TableProblem;
@@ -54,7 +55,6 @@ final class Tables {
     private final Set<List<Object>> accepted = new HashSet<>();
 
     private final List<Misfit> misfits = new ArrayList<>();
-    private final Set<String> mergedTopics = new HashSet<>();
     private SinkRecord planning;
 
     Tables(Evolution evolution, TopicIds topics) {
@@ -88,8 +88,12 @@ final class Tables {
         return Truncation.apply(database, routes, writes);
     }
 
-    /** Looks only at the key, so that a change which the table refuses still has a row. Null if the sink ignores it. */
-    Row rowOf(Change given) throws SQLException {
+    /**
+     * Looks only at the key, so that a change which the table refuses still has a row. Null if the sink ignores it.
+     *
+     * @param mergedTopics gets the other topics of its table
+     */
+    Row rowOf(Change given, Set<String> mergedTopics) throws SQLException {
         Change change = options.projection.apply(given.withoutExtendedJson());
         if (change == null || (change.isTruncate() && !options.truncates)) {
             return null;
@@ -123,11 +127,7 @@ final class Tables {
                 target.table.name().toString(),
                 onlyAdds ? null : target.table.keyOf(change),
                 isWhole ? null : Set.copyOf(change.row().keySet()),
-                onlyAdds ? null : target.table.foldedKeyOf(change));
-    }
-
-    Set<String> mergedTopics() {
-        return mergedTopics;
+                target.table.keyPartsOf(change));
     }
 
     /** The record at which {@link #plan(Batch)} has thrown, or null. */
@@ -196,6 +196,10 @@ final class Tables {
             }
             evolution.compareFields(source, target.table, write.change());
             target.fields = fields;
+        }
+        if (options.mode != Action.INSERT && options.flattening.hidesUpdates(write.change())) {
+            warnings.add(Flattening.warning(source, "The table " + target.table.name())
+                    + ", remove ExtractNewRecordState, or accept this with insert.mode=insert");
         }
         target.shape = write.shape();
         target.keyFields = keyFields;

@@ -8,6 +8,7 @@ import com.mongodb.MongoException;
 import com.mongodb.ReadPreference;
 import com.mongodb.bulk.BulkWriteError;
 import com.mongodb.client.MongoCollection;
+import com.mongodb.client.model.Filters;
 import io.sluice.connectors.Batch;
 import io.sluice.connectors.Change;
 import io.sluice.connectors.ForeignSettings;
@@ -50,6 +51,7 @@ public final class MongoSinkTask extends DocumentSinkTask {
     private static final String TOPIC = "${topic}";
 
     private final Map<String, String> collections = new HashMap<>();
+    private final Map<String, Boolean> collated = new HashMap<>();
     private Settings settings;
     private Mongo mongo;
     private boolean legacy;
@@ -84,8 +86,19 @@ public final class MongoSinkTask extends DocumentSinkTask {
 
     @Override
     protected Row documentOf(Change change) {
-        String id = change.isTruncate() ? null : new BsonDocument(Write.ID, Write.id(withExactKey(change))).toJson();
-        return new Row(collection(change.record()), id, null, change.id() == null ? id : Row.fold(change.id()));
+        if (change.isTruncate()) {
+            return new Row(collection(change.record()), null, null);
+        }
+        BsonValue id = Write.id(withExactKey(change));
+        return new Row(collection(change.record()), new BsonDocument(Write.ID, id).toJson(), null, List.of(id));
+    }
+
+    @Override
+    protected List<String> foldKeys(List<Row> rows) {
+        return rows.stream()
+                .map(row -> Ids.fold(
+                        (BsonValue) row.keyParts().get(0), collated.computeIfAbsent(row.table(), this::mayHaveCollation)))
+                .toList();
     }
 
     @Override
@@ -114,6 +127,18 @@ public final class MongoSinkTask extends DocumentSinkTask {
         return mongo.database()
                 .getCollection(collection, RawBsonDocument.class)
                 .withReadPreference(ReadPreference.primary());
+    }
+
+    private boolean mayHaveCollation(String collection) {
+        try {
+            var filter = Filters.and(Filters.eq("name", collection), Filters.exists("options.collation"));
+            return mongo.database().listCollections().filter(filter).first() != null;
+        } catch (MongoException e) {
+            if (e.getCode() == Mongo.UNAUTHORIZED) {
+                return true;
+            }
+            throw failure(collection, e);
+        }
     }
 
     private Map<?, ?> stored(Change change) {
@@ -153,6 +178,7 @@ public final class MongoSinkTask extends DocumentSinkTask {
             columns().see(source, collection, whole);
             if (whole.key() == null && !whole.row().containsKey(Write.ID)) {
                 notes().checkPosition(whole.record(), collection);
+                warnOfHiddenUpdates(source, collection, whole);
             }
             return write;
         } catch (Refusal e) {

@@ -27,7 +27,7 @@ sealed interface Effect {
         // An update without its large values replaces no earlier change, even in a sink that writes whole documents.
         boolean partial = row.fields() == null && !change.unavailable().isEmpty();
         return new Writes(
-                partial ? new Row(row.table(), row.key(), change.row().keySet(), row.foldedKey()) : row,
+                partial ? new Row(row.table(), row.key(), change.row().keySet(), row.keyParts()) : row,
                 change.source());
     }
 }

@@ -42,12 +42,8 @@ final class History {
 
     private record Seen(long offset, long timestamp) {}
 
-    /** The rows that a target may take for one. Without a key, these are all rows of the table that have one. */
-    private record Similar(String table, String foldedKey) {
-        Similar(Row row) {
-            this(row.table(), row.foldedKey());
-        }
-    }
+    /** All rows of a table that have a key. */
+    private record Keyed(String table) {}
 
     private static final long NO_LETTER = -1;
 
@@ -58,8 +54,7 @@ final class History {
     private final Map<TopicPartition, Queue<Letter>> ahead = new HashMap<>();
     private final Set<Letter> found = new HashSet<>();
     private final Map<Row, List<Link>> chains = new HashMap<>();
-    private final Map<Similar, String> spellings = new HashMap<>();
-    private final Set<Similar> ambiguous = new HashSet<>();
+    private final Spellings spellings;
     private final Set<Row> overflown = new HashSet<>();
 
     /** The last change of a row, truncation of a table, or unreadable record of a key, if a letter has the same. */
@@ -75,10 +70,12 @@ final class History {
     History(
             Collection<Letter> letters,
             Function<ConsumerRecord<byte[], byte[]>, Effect> effectOf,
+            Function<List<Row>, List<String>> foldKeys,
             Predicate<Letter.Id> isUnwritten,
             Map<TopicPartition, Long> positions,
             long spareBytes) {
         this.effectOf = effectOf;
+        this.spellings = new Spellings(foldKeys);
         this.isUnwritten = isUnwritten;
         this.positions = positions;
         this.spareBytes = spareBytes;
@@ -93,9 +90,9 @@ final class History {
                 last.put(writes.row().table(), Map.of());
                 last.put(truncationOf(writes), Map.of());
                 last.put(new Effect.SkipsTruncate(writes.source()), Map.of());
-                last.put(new Similar(writes.row()), Map.of());
+                last.put(new Keyed(writes.row().table()), Map.of());
                 if (writes.row().key() != null) {
-                    spellings.put(new Similar(writes.row()), writes.row().key());
+                    spellings.watch(writes.row(), similar -> last.put(similar, Map.of()));
                     last.put(writes.row().whole(), Map.of());
                     last.put(letter.id().key(), Map.of());
                 }
@@ -124,27 +121,28 @@ final class History {
         }
         Effect effect = same == null ? effectOf.apply(record) : effects.get(same);
         link(same == null ? new Letter(NO_LETTER, record, Letter.BY_TASK) : same, effect);
+        TopicPartition partition = id.partition();
+        var seen = new Seen(record.offset(), record.timestamp());
         if (effect instanceof Effect.Writes writes && writes.row().key() != null) {
             Row row = writes.row();
-            var similar = new Similar(row);
-            see(row.whole(), id, record.timestamp());
-            see(similar, id, record.timestamp());
-            see(new Similar(row.table(), null), id, record.timestamp());
-            if (!spellings.getOrDefault(similar, row.key()).equals(row.key())) {
-                ambiguous.add(similar);
+            see(row.whole(), partition, seen);
+            see(new Keyed(row.table()), partition, seen);
+            if (last.containsKey(row.table())) {
+                spellings.add(row, similar -> see(similar, partition, seen));
             }
         } else if (effect instanceof Effect.SkipsTruncate) {
-            see(effect, id, record.timestamp());
+            see(effect, partition, seen);
         } else if (effect instanceof Effect.Truncates truncates) {
-            see(truncates.table(), id, record.timestamp());
-            see(truncates, id, record.timestamp());
+            see(truncates.table(), partition, seen);
+            see(truncates, partition, seen);
         } else if (effect instanceof Effect.Unreadable && same == null) {
-            see(id.key(), id, record.timestamp());
+            see(id.key(), partition, seen);
         }
     }
 
     /** After the last record. */
     void end() {
+        spellings.flush();
         for (Queue<Letter> letters : ahead.values()) {
             while (!letters.isEmpty()) {
                 Letter letter = letters.remove();
@@ -202,9 +200,9 @@ final class History {
             return "a newer row, because a later record of its key can't be read";
         } else if (mayFollow(new Effect.SkipsTruncate(writes.source()), letter)) {
             return "been emptied since, for a TRUNCATE that the sink has not applied";
-        } else if (ambiguous.contains(new Similar(row)) && mayFollow(new Similar(row), letter)) {
-            return "a newer row, because another record spells its key differently";
-        } else if (row.key() == null && mayFollow(new Similar(row), letter)) {
+        } else if (spellings.ambiguity(row).filter(similar -> mayFollow(similar, letter)).isPresent()) {
+            return "a newer row, because the key of a later record may be another spelling of its own";
+        } else if (row.key() == null && mayFollow(new Keyed(row.table()), letter)) {
             return "a newer row, because this record has no key, and later ones have";
         } else if (row.key() == null && !isUnwritten.test(letter.id())) {
             return "this change without a key already, if the sink has read it again after a restart or a reset";
@@ -244,12 +242,12 @@ final class History {
         }
     }
 
-    private void see(Object subject, Letter.Id id, long timestamp) {
+    private void see(Object subject, TopicPartition partition, Seen latest) {
         last.computeIfPresent(subject, (same, before) -> {
             Map<TopicPartition, Seen> seen = before.isEmpty() ? new HashMap<>(2) : before;
             seen.merge(
-                    id.partition(),
-                    new Seen(id.offset(), timestamp),
+                    partition,
+                    latest,
                     (earlier, now) -> new Seen(now.offset(), Math.max(earlier.timestamp(), now.timestamp())));
             return seen;
         });

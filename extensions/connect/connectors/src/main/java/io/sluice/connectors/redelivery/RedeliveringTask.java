@@ -22,6 +22,14 @@ public abstract class RedeliveringTask extends BatchSinkTask {
     /** Null if the sink ignores the change. It writes nothing, and may throw a {@link Refusal}. */
     protected abstract Row rowOf(Change change);
 
+    /**
+     * Returns a text for each row's key. Keys that the target takes for one must get the same text in all calls. Other
+     * keys may share a text too, which only makes a letter need {@code --force}.
+     */
+    protected List<String> foldKeys(List<Row> rows) {
+        return rows.stream().map(Row::key).toList();
+    }
+
     /** The topics that share a table with a change that {@link #rowOf} has seen. They may have newer rows too. */
     protected Set<String> mergedTopics() {
         return Set.of();

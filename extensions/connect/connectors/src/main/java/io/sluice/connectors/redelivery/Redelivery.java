@@ -93,7 +93,7 @@ final class Redelivery {
                     .computeIfAbsent(id.partition(), one -> task.unwritten(one, own.getMin(), own.getMax()))
                     .contains(id.offset());
         };
-        History history = new History(letters, this::effectOf, isUnwritten, positions, ROUND_BYTES);
+        History history = new History(letters, this::effectOf, task::foldKeys, isUnwritten, positions, ROUND_BYTES);
         since.values().stream().min(Long::compare).ifPresent(first -> Stream.concat(
                         topics.stream(), task.mergedTopics().stream())
                 .forEach(topic -> since.put(topic, first)));

@@ -19,8 +19,6 @@ import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class TableTest {
     private final List<Misfit> misfits = new ArrayList<>();
@@ -146,23 +144,6 @@ class TableTest {
         assertThat(new TableProblem("x run: y", "z")).hasMessage("x run y. To continue, run: z");
         assertThat(new TableProblem("x", "a\nb")).hasMessage("x");
         assertThat(new TableProblem("x", "a".repeat(1_000))).hasMessage("x");
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            varchar(9) | 'Café '                     | 'CAFE'                | 'cafes'
-            numeric    | '1.50'                      | 1.5                   | 15
-            integer    | '010'                       | 10                    | 1
-            uuid       | '{AB-CD}'                   | 'abcd'                | 'abce'
-            date       | 1                           | '1970-01-02'          | '1970-01-20'
-            timestamp  | '2024-01-01T11:00:00+01:00' | '2024-01-01 10:00:00' | '2024-01-01 01:00:00'
-            """)
-    void twoSpellingsOfAKeyAreFoldedIntoOne(String type, String key, String same, String other) {
-        var keyed = new Table(TableName.parse("t"), List.of(Column.of("id", type, true, false)), new PostgresDialect());
-
-        assertThat(keyed.foldedKeyOf(change(key, null)))
-                .isEqualTo(keyed.foldedKeyOf(change(same, null)))
-                .isNotEqualTo(keyed.foldedKeyOf(change(other, null)));
     }
 
     @Test

@@ -54,15 +54,22 @@ class HistoryTest {
             !1:* !~1:*             | 0, .*no longer has this record.*
             !1:* +1:*              | .*another partition.*
             !1:* +:truncate        | .*another partition.*
-            !a:* A:*               | .*spells its key differently.*
-            !a:* !A:*              | .*spells its key differently.*, 1
-            !a:* +A:*              | .*spells its key differently.*
+            !a:* A:*               | .*another spelling.*
+            !a:* !A:*              | .*another spelling.*, 1
+            !a:* +A:*              | .*another spelling.*
             !:a 1:*                | .*has no key, and later ones have.*
             !1:* :skipped !2:*     | .*TRUNCATE that the sink has not applied.*, 2
             +1:* !1:*              | 1
             """)
     void laterRecordsDecide(String records, String decisions) {
         assertThat(decide(records)).matches(decisions);
+    }
+
+    @Test
+    void aSpellingIsFoundInALaterBatchOfKeys() {
+        position = 10_000;
+
+        assertThat(decide("!a:* !b:* " + "c:* ".repeat(1_200) + "A:*")).matches(".*another spelling.*, 1");
     }
 
     @Test
@@ -97,7 +104,7 @@ class HistoryTest {
     void anotherRecordAtItsOffsetDoesNotVouchForALetter() {
         Letter letter = new Letter(0, record(0, 0, "1:*"), Letter.BY_TASK);
         History history =
-                new History(List.of(letter), HistoryTest::effect, id -> unwritten, Map.of(FIRST, position), spareBytes);
+                new History(List.of(letter), HistoryTest::effect, HistoryTest::fold, id -> unwritten, Map.of(FIRST, position), spareBytes);
 
         history.add(record(0, 0, "2:*"));
 
@@ -118,12 +125,16 @@ class HistoryTest {
             }
         }
         var history = new History(
-                letters, HistoryTest::effect, id -> unwritten, Map.of(FIRST, position, SECOND, position), spareBytes);
+                letters, HistoryTest::effect, HistoryTest::fold, id -> unwritten, Map.of(FIRST, position, SECOND, position), spareBytes);
         topic.forEach(history::add);
         history.end();
         return letters.stream()
                 .map(letter -> text(history.decide(letter, force)))
                 .collect(Collectors.joining(", "));
+    }
+
+    private static List<String> fold(List<Row> rows) {
+        return rows.stream().map(row -> row.key().replace('A', 'a')).toList();
     }
 
     private static String text(History.Decision decision) {
@@ -164,7 +175,7 @@ class HistoryTest {
             case "skipped" -> Effect.of(new Change(null, null, null, "", false, List.of()), null);
             case "filtered" -> new Effect.Nothing();
             case "garbage" -> new Effect.Unreadable("no JSON");
-            case "*" -> new Effect.Writes(new Row("stock", key, null, Row.fold(key)), SOURCE);
+            case "*" -> new Effect.Writes(new Row("stock", key, null), SOURCE);
             default ->
                 new Effect.Writes(
                         new Row("stock", key, Set.copyOf(value.chars().boxed().toList())), SOURCE);

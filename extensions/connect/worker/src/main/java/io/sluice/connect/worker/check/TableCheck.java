@@ -3,6 +3,7 @@ package io.sluice.connect.worker.check;
 
 import io.sluice.connect.worker.check.Finding.Refuses;
 import io.sluice.connect.worker.check.Table.Trait;
+import io.sluice.connect.worker.truncate.TruncateSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -28,7 +29,23 @@ final class TableCheck {
                     .filter(sharing -> sharing.size() > 1)
                     .forEach(sharing -> findings.add(sharedTopic(settings, sharing)));
         }
+        if (settings.streams() && new TruncateSettings(settings.all()).flattens()) {
+            checkFlattened(settings, tables, findings);
+        }
         return findings;
+    }
+
+    private static void checkFlattened(DebeziumSettings settings, List<Table> tables, List<Finding> findings) {
+        String patterns = settings.get("message.key.columns", "").replaceAll(":[^:;]*(?=;|$)", "");
+        var keyed = new NameList(patterns.replace(",", "\\,").replace(';', ','));
+        List<Table> keyless = tables.stream()
+                .filter(table -> table.is(Trait.NO_KEY) && !keyed.matches(table.name()))
+                .toList();
+        if (!keyless.isEmpty()) {
+            findings.add(Finding.note("ExtractNewRecordState removes the old row, so a copy of " + Finding.names(keyless)
+                    + " can gain a row at each update, and miss deletes; add a primary key, name a key in"
+                    + " message.key.columns, or remove the transformation"));
+        }
     }
 
     private static void checkRows(DebeziumSettings settings, Table table, List<Finding> findings) {

@@ -63,7 +63,7 @@ public record TruncateSettings(Map<String, String> all) {
                 : Optional.empty();
     }
 
-    private boolean flattens() {
+    public boolean flattens() {
         return transforms(FLATTENING).findAny().isPresent();
     }
 

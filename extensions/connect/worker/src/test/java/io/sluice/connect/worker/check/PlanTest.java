@@ -184,6 +184,19 @@ class PlanTest {
     }
 
     @Test
+    void aTableWithoutAKeyIsNamedIfItsRowsLoseTheirEnvelopes() {
+        var tables = List.of(OLD, table("bag", null, Trait.NO_KEY), table("named", null, Trait.NO_KEY));
+        var flattening = settings(
+                "transforms=a",
+                "transforms.a.type=ExtractNewRecordState",
+                "skipped.operations=t",
+                "message.key.columns=s.other:a,b;s.nam.*:id");
+
+        assertThat(TableCheck.findings(flattening, tables)).singleElement().asString().contains("a copy of s.bag can");
+        assertThat(TableCheck.findings(settings(), tables)).isEmpty();
+    }
+
+    @Test
     void aListOfTablesMatchesOnlyThese() {
         var list = new NameList(NameList.of(List.of(OLD, table("a+, $\\", null), table("客户", null))));
 
