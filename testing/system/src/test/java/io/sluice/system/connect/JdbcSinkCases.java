@@ -16,7 +16,7 @@ import org.junit.jupiter.api.TestInstance;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class JdbcSinkCases {
     private static final String JSON = "org.apache.kafka.connect.json.JsonConverter";
-    private static final String ALL_ROWS = "SELECT * FROM types ORDER BY id";
+    private static final String ALL_ROWS = "SELECT * FROM types ORDER BY id; SELECT * FROM loose ORDER BY id";
 
     OwnConnectors sluice;
 
@@ -38,17 +38,22 @@ abstract class JdbcSinkCases {
             sql("copy", script + "DELETE FROM types;");
         }
         String changes = "shop." + schema() + ".types";
-        sluice.createTopics(changes, "stock", "events", "retried");
+        String keyless = "shop." + schema() + ".loose";
+        sluice.createTopics(changes, keyless, "stock", "events", "retried");
         sluice.create(
-                "copy", "--to", url("copy"), "--topics", changes + ",stock,events,retried", "table.mismatch=refuse");
+                "copy", "--to", url("copy"), "--topics", changes + "," + keyless + ",stock,events,retried", "table.mismatch=refuse");
     }
 
     @Test
-    void theCopyOfATableEqualsItsSourceWithoutSchemas() {
-        sluice.create("shop", "--from", url("shop"), "--tables", "types");
+    void theCopyOfATableEqualsItsSourceWithoutSchemasAndAlsoWithoutAKey() {
+        String full = isMySql() ? "" : "; ALTER TABLE loose REPLICA IDENTITY FULL";
+        sql("shop", "CREATE TABLE loose AS SELECT * FROM types; INSERT INTO loose SELECT * FROM types" + full);
+        sql("copy", "CREATE TABLE loose AS SELECT * FROM types WHERE false");
+        sluice.create("shop", "--from", url("shop"), "--tables", "types,loose");
         awaitEqual(ALL_ROWS, ALL_ROWS);
 
         sql("shop", "UPDATE types SET flag = NOT flag; DELETE FROM types WHERE id = 3;");
+        sql("shop", "UPDATE loose SET flag = NOT flag; DELETE FROM loose WHERE id <> 2");
 
         awaitEqual(ALL_ROWS, ALL_ROWS);
     }
@@ -144,6 +149,10 @@ abstract class JdbcSinkCases {
 
         assertThat(result.exitCode()).isOne();
         assertThat(result.errors()).hasLineCount(1).contains("connection.password", "refuses the login");
+    }
+
+    boolean isMySql() {
+        return url("copy").startsWith("mysql");
     }
 
     void awaitRows(String query, String... rows) {

@@ -275,6 +275,39 @@ class MongoConnectorsIT {
     }
 
     @Test
+    void aRedeliveryDoubtsTextsOnlyUnderACollation() {
+        mongo.database("copy").runCommand(bson("{create:'lax', validator:{n:1}, collation:{locale:'en', strength:1}}"));
+        mongo.database("copy").runCommand(bson("{create:'exact', validator:{n:1}}"));
+        try (var sink = sink("towns", "lax,exact")) {
+            for (String name : List.of("lax", "exact")) {
+                sluice.send(name, "'ø'", "{'n':0}", "'o'", "{'n':1}");
+                awaitDocuments(name, List.of(bson("{_id:'o', n:1}")));
+                mongo.database("copy").runCommand(bson("{collMod:'" + name + "', validator:{}}"));
+            }
+
+            Command.Result result = sluice.run("connect", "redeliver", sink.name());
+
+            assertThat(documents(collection("copy", "exact"))).as("%s", result).hasSize(2);
+            assertThat(sluice.deadLetters(sink.name(), 1)).singleElement().asString().contains("lax-0@0", "spelling");
+        }
+    }
+
+    @Test
+    void aRowWithoutKeyAndEnvelopeCausesAWarning() {
+        String[] debeziumsHeader = {
+            "transforms=a",
+            "transforms.a.type=org.apache.kafka.connect.transforms.InsertHeader",
+            "transforms.a.header=__debezium.context.connectorName",
+            "transforms.a.value.literal=mysql"
+        };
+        try (var sink = sink("bag", "bag", debeziumsHeader)) {
+            sluice.send("bag", null, "{'n':1}");
+
+            sink.awaitWarning("bag takes each update");
+        }
+    }
+
+    @Test
     void recordsWaitForEachProblemOfTheirCollectionAndARefusedOneIsDeliveredAgain() {
         String[][] problems = {
             {"viewOn:'other'", "view"},

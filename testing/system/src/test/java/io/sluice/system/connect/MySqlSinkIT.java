@@ -7,6 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("connect")
@@ -30,6 +31,20 @@ class MySqlSinkIT extends WholeTableCases {
         } finally {
             mysql.close();
         }
+    }
+
+    @Test
+    void anEnumThatLacksALabelWithAQuoteIsWaitedFor() {
+        sql("shop", "CREATE TABLE patient (id int PRIMARY KEY, day text); INSERT INTO patient VALUES (1, 'it''s')");
+        sql("copy", "CREATE TABLE patient (id int PRIMARY KEY, day enum('a b'))");
+        sluice.createTopics("patient.shop.patient");
+        sluice.create("patient", "--from", url("shop"), "--tables=patient", "--format=avro");
+        String avro = "io.sluice.connect.worker.converter.SchemaConverter";
+        createSink("continues", "patient.shop.patient", "key.converter", avro, "value.converter", avro);
+
+        runStatement("patient.day cannot read");
+
+        expect("SELECT * FROM patient", "1|it's");
     }
 
     @Override

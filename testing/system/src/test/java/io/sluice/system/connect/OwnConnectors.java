@@ -33,12 +33,16 @@ final class OwnConnectors implements AutoCloseable {
 
     /** Each installation is the arguments of one {@code sluice connect install}. */
     OwnConnectors(Path data, String... installations) throws IOException {
+        this(data, Map.of(), installations);
+    }
+
+    OwnConnectors(Path data, Map<String, String> settings, String... installations) throws IOException {
         for (String arguments : installations) {
             ConnectNode.command("connect", "install", "--data", data.toString())
                     .with(arguments.split(" "))
                     .run("");
         }
-        node = ConnectNode.start(data);
+        node = ConnectNode.start(data, settings);
         producer = new KafkaProducer<>(
                 Map.of(
                         "bootstrap.servers",
@@ -63,6 +67,11 @@ final class OwnConnectors implements AutoCloseable {
     void create(String... arguments) {
         Command.Result result = tryCreate(PASSWORD, arguments);
         assertThat(result.exitCode()).as("%s", result).isZero();
+    }
+
+    /** Runs a command that needs no input, without the start of a JVM. */
+    Command.Result run(String... words) {
+        return LoadedCli.tryRun(ConnectNode.command(words).with("--bootstrap", node.bootstrap()));
     }
 
     void createTopics(String... topics) {

@@ -9,6 +9,7 @@ import io.sluice.system.clients.Postgres;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
@@ -35,7 +36,7 @@ class PostgresSinkIT extends WholeTableCases {
         postgres = new Postgres(database);
         sql("postgres", "CREATE DATABASE shop; CREATE DATABASE copy;");
         sql("postgres", "ALTER USER postgres PASSWORD '" + OwnConnectors.PASSWORD + "'");
-        sluice = new OwnConnectors(data, "jdbc postgres");
+        sluice = new OwnConnectors(data, Map.of("sluice.connect.slot.warn.bytes", "50000000"), "jdbc postgres");
         other = new OwnConnectors(otherData, "jdbc file");
         startSink("postgres-types.sql");
     }
@@ -146,7 +147,7 @@ class PostgresSinkIT extends WholeTableCases {
         sluice.node.create("again", shared().sink("copy", "again"));
         awaitRows("SELECT n FROM again", "1");
 
-        Command.Result reset = sluice.node.sluice("connect", "offsets", "again", "--reset", "--yes");
+        Command.Result reset = sluice.run("connect", "offsets", "again", "--reset", "--yes");
 
         assertThat(reset.exitCode()).as("%s", reset).isZero();
         awaitRows("SELECT n FROM again", "1", "1");
@@ -185,6 +186,13 @@ class PostgresSinkIT extends WholeTableCases {
     class SourceCheck extends SourceCheckCases {
         SourceCheck() {
             super(shared());
+        }
+    }
+
+    @Nested
+    class Remedies extends RemedyCases {
+        Remedies() {
+            super(sluice);
         }
     }
 

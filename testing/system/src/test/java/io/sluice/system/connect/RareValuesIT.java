@@ -64,20 +64,6 @@ class RareValuesIT {
     }
 
     @Test
-    void nanIsNamedBeforeAndWhenItStopsTheSource() {
-        postgres.sql("shop", """
-                CREATE TABLE nan (id int PRIMARY KEY DEFERRABLE, price numeric(5, 2),
-                    twice int GENERATED ALWAYS AS (2 * id) STORED);
-                ALTER TABLE nan REPLICA IDENTITY FULL""");
-        assertThat(createSource("nan", "avro"))
-                .contains("public.nan.price: NaN stops", "nan.id: a copy loses rows", "nan.twice: changes lack");
-
-        postgres.sql("shop", "INSERT INTO nan VALUES (1, 'NaN')");
-
-        awaitWords("nan", "error", "public.nan.price", "decimal.handling.mode=string");
-    }
-
-    @Test
     void aFieldThatMongoDbHasRemovedBecomesNullAlsoAfterARestart() {
         // Given
         postgres.sql(

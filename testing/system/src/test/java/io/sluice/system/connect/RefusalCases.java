@@ -13,7 +13,6 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Refused records are visible, and can be delivered again. Each case has a topic, a table and a sink of one name. */
@@ -58,7 +57,7 @@ abstract class RefusalCases {
         sql("ALTER TABLE prices DROP CONSTRAINT small");
 
         // When
-        Command.Result result = node.sluice("connect", "redeliver", "prices");
+        Command.Result result = sluice.run("connect", "redeliver", "prices");
 
         // Then
         assertThat(result.lines())
@@ -67,9 +66,9 @@ abstract class RefusalCases {
         assertThat(result.exitCode()).isOne();
         assertThat(sql("SELECT * FROM prices ORDER BY id")).containsExactly("1|11|", "2|2|", "4|14|new");
         node.awaitTasks("prices", "RUNNING");
-        assertThat(node.sluice("connect", "list").lines())
+        assertThat(sluice.run("connect", "list").lines())
                 .anyMatch(line -> line.startsWith("prices: 2 refused records of prices. The record prices-0@8"));
-        assertThat(node.sluice("connect", "dismiss", "prices", "--yes").lines()).containsExactly("dismissed 2 records");
+        assertThat(sluice.run("connect", "dismiss", "prices", "--yes").lines()).containsExactly("dismissed 2 records");
         assertThat(entry("prices").path("refused").asLong(-1)).isZero();
     }
 
@@ -144,7 +143,6 @@ abstract class RefusalCases {
     }
 
     @Test
-    @Tag("soak")
     void aSinkThatIsResumedGetsNoTaskDuringTheBatchOfARedelivery() {
         // Given
         startSink("hasty", "id int PRIMARY KEY, n int CONSTRAINT never CHECK (n < 0)", Map.of());

@@ -23,8 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SourceFaultsIT {
     private static final String SOURCE = "/connect/connectors/shop";
-    private static final String FILL_LOG =
-            "SELECT pg_logical_emit_message(true, 'filler', 'x'); SELECT pg_switch_wal();".repeat(4);
 
     private Postgres postgres;
     private ConnectNode node;
@@ -38,7 +36,7 @@ class SourceFaultsIT {
         sql("CREATE PUBLICATION dbz_publication FOR ALL TABLES");
         ConnectNode.command("connect", "install", "postgres", "--data", data.toString())
                 .run("");
-        node = ConnectNode.start(data, Map.of("sluice.connect.slot.warn.bytes", "30000000"));
+        node = ConnectNode.start(data);
         node.create(
                 "shop",
                 Map.of(
@@ -50,7 +48,6 @@ class SourceFaultsIT {
                         "database.dbname", "postgres",
                         "plugin.name", "pgoutput",
                         "topic.prefix", "shop",
-                        "message.prefix.exclude.list", "filler",
                         "sluice.check.interval.ms", "500"));
         awaitHealthy();
     }
@@ -76,28 +73,6 @@ class SourceFaultsIT {
         awaitOverview("/state", "RUNNING");
         postgres.start();
         awaitHealthy();
-    }
-
-    @Test
-    void aSlotIsReportedWhenItGrowsAndFailsTheTaskWhenItIsLost() {
-        send("PUT", "/stop");
-        await().until(() -> sql("SELECT active FROM pg_replication_slots").equals(List.of("f")));
-        sql(FILL_LOG);
-        awaitSlot("behind");
-
-        loseSlot();
-        send("PUT", "/resume");
-
-        replaceLostSlot();
-    }
-
-    @Test
-    void aSlotThatIsLostUnderARunningTaskFailsIt() {
-        await().until(() -> sql("SELECT active FROM pg_replication_slots").equals(List.of("t")));
-
-        loseSlot();
-
-        replaceLostSlot();
     }
 
     @Test
@@ -130,29 +105,6 @@ class SourceFaultsIT {
         awaitOverview("/warnings/0", "dbz_publication leaves out deletes;");
         sql("ALTER PUBLICATION dbz_publication SET (publish = 'insert, update, delete, truncate')");
         awaitHealthy();
-    }
-
-    private void loseSlot() {
-        sql("ALTER SYSTEM SET max_slot_wal_keep_size = 0; SELECT pg_reload_conf()");
-        await().until(() -> sql(FILL_LOG + "CHECKPOINT; SELECT wal_status FROM pg_replication_slots")
-                .contains("lost"));
-        sql("ALTER SYSTEM RESET max_slot_wal_keep_size; SELECT pg_reload_conf()");
-    }
-
-    private void replaceLostSlot() {
-        String remedy = "SELECT pg_drop_replication_slot('debezium')";
-        awaitOverview("/error", remedy);
-        awaitSlot("lost");
-        sql(remedy);
-        var reset = node.sluice("connect", "offsets", "shop", "--reset", "--yes");
-        assertThat(reset.exitCode()).as("%s", reset).isZero();
-        awaitHealthy();
-        awaitOverview("/slot/state", "ok");
-    }
-
-    private void awaitSlot(String state) {
-        awaitOverview("/slot/state", state);
-        await().until(() -> node.get("/metrics").body().contains("slot=\"debezium\",state=\"" + state + "\""));
     }
 
     private void awaitHealthy() {

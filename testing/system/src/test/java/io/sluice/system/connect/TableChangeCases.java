@@ -4,6 +4,7 @@ package io.sluice.system.connect;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.sluice.system.clients.Command;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.List;
@@ -293,6 +294,39 @@ abstract class TableChangeCases extends JdbcSinkCases {
         expect("SELECT n FROM locked", "1");
     }
 
+    @Test
+    void theTargetDecidesWhetherARedeliveryWouldOverwriteANewerRow() {
+        // Given a key whose last column has a type that the database cannot fold, and a key that it cannot read
+        if (!isMySql()) {
+            sql("copy", "CREATE COLLATION lax (provider = icu, locale = 'und-u-ks-level1', deterministic = false)");
+        }
+        sql("copy", """
+                CREATE TABLE towns (name varchar(9) COLLATE %s, day date, fee %s, n int, PRIMARY KEY (name, day, fee),
+                    CONSTRAINT few CHECK (n < 10))""".formatted(isMySql() ? "utf8mb4_0900_ai_ci" : "lax", isMySql() ? "float" : "money"));
+        sluice.createTopics("towns");
+        sluice.send("towns", new String[] {
+            "{'name':'Bodø','day':'2024-01-02','fee':'1'}", "{'n':11}",
+            "{'name':'Bodø','day':'2024-01-03','fee':'1'}", "{'n':12}",
+            "{'name':'Oslo','day':'2024-01-02','fee':'1'}", "{'n':13}",
+            "{'name':'Oslo','day':'soon','fee':'1'}", "{'n':14}",
+            "{'name':'bodo','day':'2024-1-2','fee':'1.0'}", "{'n':1}"
+        });
+        createSink("towns", "towns", new String[] {
+            "errors.deadletterqueue.topic.name", "towns.dead-letters",
+            "errors.deadletterqueue.topic.replication.factor", "-1",
+            "errors.deadletterqueue.context.headers.enable", "true"
+        });
+        awaitRows("SELECT n FROM towns", "1");
+        sql("copy", "ALTER TABLE towns DROP CONSTRAINT few");
+
+        // When
+        Command.Result result = sluice.run("connect", "redeliver", "towns");
+
+        // Then
+        assertThat(sql("copy", "SELECT n FROM towns ORDER BY n")).as("%s", result).containsExactly("1", "12", "13");
+        assertThat(sluice.deadLetters("towns", 2).get(0)).contains("towns-0@0", "another spelling", "--force");
+    }
+
     private void compact(String topic) throws Exception {
         var change = new AlterConfigOp(new ConfigEntry("cleanup.policy", "compact"), AlterConfigOp.OpType.SET);
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", sluice.node.bootstrap()))) {
@@ -301,10 +335,6 @@ abstract class TableChangeCases extends JdbcSinkCases {
                     .all()
                     .get();
         }
-    }
-
-    boolean isMySql() {
-        return url("copy").startsWith("mysql");
     }
 
     /** The sink tolerates refusals, so a record that it refused would be missing. */

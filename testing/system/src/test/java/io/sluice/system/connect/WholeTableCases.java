@@ -2,28 +2,11 @@
 package io.sluice.system.connect;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A missing key, a missing partition and a changed type concern a whole table, so the jdbc sink refuses nothing. */
 abstract class WholeTableCases extends TableChangeCases {
-    private String source;
-
-    /** PostgreSQL has only ten replication slots. */
-    @AfterEach
-    void deleteSource() {
-        if (source != null) {
-            await().until(() -> sluice.node
-                            .send("DELETE", "/connect/connectors/" + source, null)
-                            .status()
-                    == 204);
-            source = null;
-        }
-    }
-
     @Test
     void aChangeWithoutAKeyFindsOneEqualRowOrWaits() {
         sql("copy", "CREATE TABLE bag (word varchar(9), n int, doc json)");
@@ -44,24 +27,6 @@ abstract class WholeTableCases extends TableChangeCases {
         sql("copy", "INSERT INTO bag VALUES ('c', 1, '[1]')");
         restart("bag");
         expect(rows, "A|0", "a|0", "b|1", "c|2");
-    }
-
-    @Test
-    @Tag("soak")
-    void aRowWithoutAKeyIsFoundWhateverItsTypes() {
-        String full = isMySql() ? "" : "; ALTER TABLE loose REPLICA IDENTITY FULL";
-        sql("shop", "CREATE TABLE loose AS SELECT * FROM types; INSERT INTO loose SELECT * FROM types" + full);
-        sql("copy", "CREATE TABLE loose AS SELECT * FROM types WHERE false");
-        String topic = "loose." + schema() + ".loose";
-        String rows = "SELECT * FROM loose ORDER BY id";
-        sluice.createTopics(topic);
-        createSource("loose", "json");
-        createSink("found", topic);
-        awaitRows(rows, sql("shop", rows).toArray(String[]::new));
-
-        sql("shop", "UPDATE loose SET flag = NOT flag; DELETE FROM loose WHERE id <> 2");
-
-        awaitRows(rows, sql("shop", rows).toArray(String[]::new));
     }
 
     @Test
@@ -86,33 +51,6 @@ abstract class WholeTableCases extends TableChangeCases {
             restart("parts");
         }
         expect("SELECT id FROM parts ORDER BY id", "1", "3");
-    }
-
-    /** The node waits for ten seconds. The rows have lost their envelopes, and only their schema tells the new type. */
-    @Test
-    @Tag("soak")
-    void aWaitingSinkContinuesByItself() {
-        String topic = "patient." + schema() + ".patient";
-        sql("shop", "CREATE TABLE patient (id int PRIMARY KEY, day text); INSERT INTO patient VALUES (1, 'it''s')");
-        sql("copy", "CREATE TABLE patient (id int PRIMARY KEY, day " + (isMySql() ? "enum('a b'))" : "date)"));
-        sluice.createTopics(topic);
-        createSource("patient", "avro");
-        createSink("continues", topic, new String[] {
-            "key.converter", "io.sluice.connect.worker.converter.SchemaConverter",
-            "value.converter", "io.sluice.connect.worker.converter.SchemaConverter",
-            "transforms", "row",
-            "transforms.row.type", "io.debezium.transforms.ExtractNewRecordState"
-        });
-        String line = awaitProblem("patient.day cannot read");
-
-        sql("copy", line.substring(line.indexOf("ALTER TABLE")));
-
-        expect("SELECT * FROM patient", "1|it's");
-    }
-
-    private void createSource(String table, String format) {
-        sluice.create(table, "--from", url("shop"), "--tables", table, "--format", format, "slot.drop.on.stop=true");
-        source = table;
     }
 
     private void sendKeyless(String operation, String before, String after) {

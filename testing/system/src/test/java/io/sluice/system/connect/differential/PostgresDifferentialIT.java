@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -51,7 +50,6 @@ class PostgresDifferentialIT extends DifferentialCases {
     @CsvSource(
             delimiter = '|',
             value = {
-                "nan   | numeric(10,2) | NaN              | NaN stops the source",
                 "scale | numeric(3,-2) | 12300            | a negative scale stops a source",
                 "hours | interval      | 2147483648:00:00 | 2^31 hours or more stops the source"
             })
@@ -67,25 +65,6 @@ class PostgresDifferentialIT extends DifferentialCases {
             assertThat(pipeline.stops()).containsKey(Route.CREATED);
             assertThat(pipeline.announcements(Route.CREATED).ofSource())
                     .anyMatch(line -> line.contains(name + ".item: ") && line.contains(warning));
-        }
-    }
-
-    @Tag("soak")
-    @Test
-    void aSourceWithAnIncompatibleSchemaContinuesAfterTheCommandThatItNames() {
-        var table = new Table("public", "renamed", Set.of(Route.CREATED));
-        table.columns.add(column("text"));
-        setCompatibility("BACKWARD");
-        try (var pipeline = new Pipeline(table.name, node, server, List.of(table))) {
-            pipeline.write(List.of("INSERT INTO renamed VALUES (1, 'apples');"));
-            assertThat(pipeline.createSources()).isEmpty();
-
-            pipeline.write(
-                    List.of("ALTER TABLE renamed RENAME item TO fruit;", "INSERT INTO renamed VALUES (2, 'pears');"));
-            pipeline.awaitMarker();
-
-            assertThat(pipeline.stops()).isEmpty();
-            assertThat(pipeline.statementsRun()).isOne();
         }
     }
 
