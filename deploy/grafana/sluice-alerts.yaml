@@ -36,6 +36,35 @@ groups:
         annotations:
           summary: "{{ $value }} partitions are offline on {{ $labels.instance }}"
           description: A disk has failed, or a log is damaged; the log of the node says which and why.
+      - alert: SluiceDamageWithoutGoodCopy
+        expr: sluice_damage_ranges{state="no-good-copy"} > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $value }} damaged ranges on {{ $labels.instance }} have no good copy"
+          description: Readers stop there. Run sluice cluster status for the offsets and the next step.
+      - alert: SluiceDamageNotRepaired
+        expr: sum without (state) (sluice_damage_ranges{state!="no-good-copy"}) > 0
+        for: 15m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $value }} damaged ranges on {{ $labels.instance }} are not repaired yet"
+          description: Run sluice cluster status to see what the repair waits for.
+      - alert: SluiceDamageFound
+        # The second part is for damage that a node finds as it starts, before its first scrape.
+        expr: >-
+          increase(sluice_damage_found_total[1h]) > 0
+          or (sluice_damage_found_total > 0 and on (job, instance) process_uptime_seconds < 3600)
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has found damage in its logs"
+          description: Check its disk. Run sluice cluster scrub --status for the repairs.
+      - alert: SluiceScrubOverdue
+        expr: sluice_scrub_overdue == 1
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has not completed a check of its logs for two intervals"
+          description: Run sluice cluster scrub. If the node has much data, raise sluice.scrub.bytes.per.second.
       - alert: SluiceDiskFull
         expr: sluice_disk_full > 0 or increase(sluice_partition_disk_full_total[5m]) > 0
         labels: {severity: critical}

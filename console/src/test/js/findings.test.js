@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { findings } from '../../main/resources/io/sluice/http/web/console/findings.js';
+import { findings, lastCheck } from '../../main/resources/io/sluice/http/web/console/findings.js';
 
 /** The findings for a healthy cluster of one node, but for these answers. @param {any} facts */
 const found = (facts) => findings({ cluster: { controller: 1 }, nodes: [{ node: 1, live: true }], ...facts })
@@ -93,4 +93,33 @@ test('a running connector is a finding if it refuses records, or if its slot is 
     'warn copy has 1 fault',
     'warn harm has 1 fault',
   ]);
+});
+
+/** @param {any} report */
+const scrub = (report) =>
+  ({ time: 100_000_000, missing: [], nodes: [{ node: 1, check: {}, damage: [], resolved: [], ...report }] });
+
+test('damage is trouble unless it is being repaired', () => {
+  const damage = ['repairing', 'waiting', 'no-good-copy'].map((state) => ({ topic: null, state }));
+  assert.deepEqual(found({ scrub: scrub({ damage }) }), [
+    'bad 1 damaged range has no good copy',
+    'bad 1 damaged range waits for a good copy',
+    'warn 1 damaged range is being repaired',
+  ]);
+});
+
+test('a repair is shown for a day', () => {
+  const resolved = [0, 99_000_000].map((time) => ({ state: 'repaired', time }));
+  assert.deepEqual(found({ scrub: scrub({ resolved }) }), ['warn Node 1 has repaired 1 damaged range']);
+});
+
+test('the age of the last complete check', () => {
+  const check = { completed: 1, ageSeconds: 7_200, overdue: true };
+  assert.deepEqual(found({ scrub: scrub({ check }) }), ['warn Node 1 has not checked all its logs for 2.0 h']);
+  assert.equal(lastCheck(scrub({ check })), '; all logs were checked 2.0 h ago');
+  assert.equal(lastCheck(scrub({})), '');
+});
+
+test('a running node that reports nothing about its logs', () => {
+  assert.deepEqual(found({ scrub: { nodes: [], missing: [1] } }), ['warn The logs of node 1 could not be checked']);
 });

@@ -5,6 +5,7 @@ import static io.sluice.deploy.command.TopicsCommand.ordered;
 import static io.sluice.deploy.command.TopicsCommand.plural;
 
 import io.sluice.cluster.metadata.Racks;
+import io.sluice.deploy.command.http.HttpAddress;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -26,15 +27,16 @@ import picocli.CommandLine.Parameters;
 /** {@code sluice cluster ...}. */
 @Command(
         name = "cluster",
-        description = "Show the state of the cluster, move replicas, remove nodes, finish an upgrade.")
+        description = "Show the state of the cluster, check its logs, move replicas, remove nodes, finish an upgrade.",
+        subcommands = {ScrubCommand.class, GiveUpCommand.class})
 final class ClusterCommand {
     private static final String REBALANCE = "sluice.rebalance";
     private static final String DRAIN = "sluice.broker.drain";
 
     @Command(
             description =
-                    "Show whether the cluster is healthy, and which partitions and nodes are in trouble. Exit code 1 if a partition has no leader or is under-replicated.")
-    int status(@Mixin Connection connection, @Mixin Output output) throws Exception {
+                    "Show whether the cluster is healthy, and which partitions and nodes are in trouble. Exit code 1 if a partition has no leader, is under-replicated or is damaged, or a disk is full.")
+    int status(@Mixin Connection connection, @Mixin HttpAddress http, @Mixin Output output) throws Exception {
         try (Admin admin = connection.admin()) {
             var cluster = admin.describeCluster();
             String id = connection.await(cluster.clusterId());
@@ -46,7 +48,8 @@ final class ClusterCommand {
                     .mapToLong(topic -> topic.partitions().size())
                     .sum();
             long sharing = sharingRacks(connection, admin, nodes.running(), topics);
-            ClusterStatus status = ClusterStatus.of(nodes.missing(), topics);
+            DiskTrouble disks = DiskTrouble.of(connection, http, admin, nodes.running());
+            ClusterStatus status = ClusterStatus.of(nodes.missing(), topics, disks);
             Map<String, Object> json = ordered(
                     "clusterId",
                     id,
@@ -67,6 +70,7 @@ final class ClusterCommand {
                     "partitionsSharingRacks",
                     sharing);
             json.putAll(status.fields());
+            json.putAll(disks.fields());
             List<String> warnings = NodeProtection.glance(connection, admin, nodes.running());
             json.put("securityWarnings", warnings);
             if (!output.printedJson(json)) {
@@ -78,6 +82,7 @@ final class ClusterCommand {
                                 : " of " + nodes.registered().size())
                         + (controller == null ? "" : ", controller is " + controller.id()));
                 output.say("topics      " + topics.size() + " with " + plural(partitions, "partition"));
+                disks.lines().forEach(line -> output.say("damage      " + line));
                 warnings.forEach(warning -> output.say("security    " + warning));
                 if (sharing > 0) {
                     output.say(

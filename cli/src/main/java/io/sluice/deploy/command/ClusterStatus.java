@@ -20,21 +20,22 @@ import org.apache.kafka.common.TopicPartitionInfo;
  * @param leaderless partitions that nobody can write to or read from
  * @param underReplicated partitions with a replica that is missing, or behind its leader
  */
-record ClusterStatus(List<Integer> missing, List<String> leaderless, List<String> underReplicated) {
+record ClusterStatus(List<Integer> missing, List<String> leaderless, List<String> underReplicated, DiskTrouble disks) {
     /** Names on a line for people. */
     private static final int NAMES_MAX = 10;
 
     /** Names in a list for scripts; the count beside it is complete. */
     private static final int NAMES_MAX_JSON = 1000;
 
-    static ClusterStatus of(List<Integer> missing, Collection<TopicDescription> topics) {
+    static ClusterStatus of(List<Integer> missing, Collection<TopicDescription> topics, DiskTrouble disks) {
         return new ClusterStatus(
                 missing,
                 names(topics, partition -> partition.leader() == null),
                 names(
                         topics,
                         partition ->
-                                partition.isr().size() < partition.replicas().size()));
+                                partition.isr().size() < partition.replicas().size()),
+                disks);
     }
 
     /** Sorted by topic and number. */
@@ -49,7 +50,7 @@ record ClusterStatus(List<Integer> missing, List<String> leaderless, List<String
 
     /** Every partition is served and has all its replicas. A node that is missing costs nothing then. */
     boolean healthy() {
-        return leaderless.isEmpty() && underReplicated.isEmpty();
+        return leaderless.isEmpty() && underReplicated.isEmpty() && disks.ranges() == 0 && disks.full().isEmpty();
     }
 
     /** One line for each kind of trouble, the worst first; or one that says that there is none. */
@@ -61,6 +62,10 @@ record ClusterStatus(List<Integer> missing, List<String> leaderless, List<String
         if (!leaderless.isEmpty()) {
             lines.add(plural(leaderless.size(), "partition") + " without a leader: " + some(leaderless));
         }
+        if (disks.ranges() > 0) {
+            lines.add(plural(disks.ranges(), "damaged range"));
+        }
+        disks.full().forEach(node -> lines.add("the disk of node " + node + " is full; its replicas take no records"));
         if (!underReplicated.isEmpty()) {
             lines.add(plural(underReplicated.size(), "under-replicated partition") + ": " + some(underReplicated));
         }

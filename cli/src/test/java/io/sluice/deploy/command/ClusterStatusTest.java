@@ -4,6 +4,7 @@ package io.sluice.deploy.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.Node;
@@ -12,11 +13,22 @@ import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
 
 class ClusterStatusTest {
+    private static final DiskTrouble GOOD_DISKS = new DiskTrouble(List.of(), 0, List.of(), Map.of());
     private static final Node ONE = new Node(1, "h", 1);
     private static final Node TWO = new Node(2, "h", 2);
 
     private static TopicPartitionInfo partition(int number, Node leader, Node... inSync) {
         return new TopicPartitionInfo(number, leader, List.of(ONE, TWO), List.of(inSync));
+    }
+
+    @Test
+    void aFullDiskIsTroubleAlthoughItsReplicasCountAsInSync() {
+        var disks = new DiskTrouble(List.of(3), 0, List.of(), Map.of());
+
+        ClusterStatus status = ClusterStatus.of(List.of(), List.of(), disks);
+
+        assertThat(status.healthy()).isFalse();
+        assertThat(status.lines()).containsExactly("the disk of node 3 is full; its replicas take no records");
     }
 
     @Test
@@ -26,7 +38,7 @@ class ClusterStatusTest {
                 List.of(
                         new TopicDescription("b", false, List.of(partition(0, ONE, ONE), partition(1, null, TWO))),
                         new TopicDescription(
-                                "a", false, List.of(partition(0, null, TWO), partition(1, ONE, ONE, TWO)))));
+                                "a", false, List.of(partition(0, null, TWO), partition(1, ONE, ONE, TWO)))), GOOD_DISKS);
 
         assertThat(status.healthy()).isFalse();
         assertThat(status.lines())
@@ -38,7 +50,7 @@ class ClusterStatusTest {
 
     @Test
     void aMissingNodeThatNobodyNeedsIsNoTrouble() {
-        ClusterStatus status = ClusterStatus.of(List.of(3), List.of());
+        ClusterStatus status = ClusterStatus.of(List.of(3), List.of(), GOOD_DISKS);
 
         assertThat(status.healthy()).isTrue();
         assertThat(status.lines()).containsExactly("all partitions are served", "node 3 is missing");
@@ -50,7 +62,7 @@ class ClusterStatusTest {
                 .mapToObj(number -> partition(number, null, ONE, TWO))
                 .toList();
 
-        ClusterStatus status = ClusterStatus.of(List.of(), List.of(new TopicDescription("t", false, partitions)));
+        ClusterStatus status = ClusterStatus.of(List.of(), List.of(new TopicDescription("t", false, partitions)), GOOD_DISKS);
 
         assertThat(status.lines())
                 .containsExactly(

@@ -54,6 +54,7 @@ class SecuredClusterIT {
         Awaitility.await().untilAsserted(() -> Cli.succeeded(run("", "cluster status")));
         String before = lines("before");
         Cli.succeeded(run(before, "produce orders -k :"));
+        Cli.succeeded(run("", "cluster scrub"));
 
         // When
         nodes.get(1).close();

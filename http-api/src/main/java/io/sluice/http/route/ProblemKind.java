@@ -28,6 +28,7 @@ public enum ProblemKind {
     WRITER_FENCED("writer-fenced", 409, "The writer is fenced"),
     ACK_REFUSED("ack-refused", 409, "The acknowledgement was refused"),
     NOT_OPEN("not-open", 409, "The transaction is not open"),
+    NOT_GIVEN_UP("not-given-up", 409, "The offsets were not given up"),
     RUN_GONE("run-gone", 410, "The query can't be continued"),
     TOO_LARGE("too-large", 413, "Too large"),
     WRONG_MEDIA_TYPE("wrong-media-type", 415, "Unsupported media type"),

@@ -79,6 +79,9 @@ class RouteRightsIT {
             GET /v1/transactions | 200 | DESCRIBE TRANSACTIONAL_ID, DESCRIBE TOPIC | [0]
             POST /v1/transactions/abort {'transactionalId': '@'} | 409 | WRITE TRANSACTIONAL_ID
             POST /v1/transactions/abort-hanging {'topic': '@', 'partition': 0, 'startOffset': 0} | 409 | ALTER CLUSTER
+            GET /v1/scrub | 200 | DESCRIBE CLUSTER
+            POST /v1/scrub {} | 202 | ALTER CLUSTER
+            POST /v1/scrub/give-up {'topic': '@', 'partition': 0, 'firstOffset': 0, 'lastOffset': 0} | 409 | ALTER CLUSTER, DELETE TOPIC
             GET /v1/users | 200 | DESCRIBE CLUSTER
             PUT /v1/users/@ {'password': 'p'} | 204 | ALTER CLUSTER
             DELETE /v1/users/@ | 404 | ALTER CLUSTER

@@ -7,8 +7,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.sluice.cluster.SluiceNode;
+import io.sluice.cluster.scrub.ScrubService;
+import io.sluice.cluster.share.ShareGroups;
 import io.sluice.http.queue.QueueApi;
 import io.sluice.http.route.Json;
+import io.sluice.http.scrub.ScrubApi;
 import io.sluice.http.server.HttpOptions;
 import io.sluice.http.server.HttpServer;
 import io.sluice.http.service.HttpApi;
@@ -28,7 +31,7 @@ import java.util.Map;
 
 /** One whole node with HTTP in front of it, and a client. */
 public final class Web implements AutoCloseable {
-    public static final List<HttpApi> APIS = List.of(new QueueApi());
+    public static final List<HttpApi> APIS = List.of(new ScrubApi(), new QueueApi());
 
     public final PrometheusMeterRegistry meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     public final SluiceNode node;
@@ -39,7 +42,9 @@ public final class Web implements AutoCloseable {
             .build();
 
     private Web(Path data, Map<String, String> settings, InstantSource clock) throws Exception {
-        node = Nodes.start(Nodes.options(data, settings).withMetrics(meters));
+        node = Nodes.start(Nodes.options(data, settings)
+                .withServices(List.of(ShareGroups.SERVICE, ScrubService.SERVICE))
+                .withMetrics(meters));
         server = HttpServer.start(
                 node,
                 HttpOptions.of(node.settings(), "127.0.0.1", 0, meters)

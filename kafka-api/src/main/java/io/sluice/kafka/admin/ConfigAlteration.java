@@ -15,6 +15,7 @@ import io.sluice.cluster.metadata.Controller.ResourceType;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.cluster.metadata.TopicNames;
+import io.sluice.cluster.scrub.ScrubService;
 import io.sluice.kafka.api.ConfigResourceType;
 import io.sluice.kafka.api.RequestContext;
 import io.sluice.log.ErrorCode;
@@ -108,6 +109,8 @@ final class ConfigAlteration {
     private boolean isPlaceholder(MetadataImage image, ConfigOp op) {
         return op.key().equals(DescribeConfigsHandler.EXPOSURE)
                 || op.key().equals(DescribeConfigsHandler.HTTP_URL)
+                || op.key().equals(DescribeConfigsHandler.DISK_FULL)
+                || op.key().equals(ScrubService.DAMAGED_RANGES)
                 || (op.value() == null
                         && ConfigCatalog.BROKER.find(op.key()).isPresent()
                         && resolver.brokerKey(image, op.key()).value() == null);

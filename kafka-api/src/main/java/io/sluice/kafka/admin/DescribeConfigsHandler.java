@@ -9,6 +9,7 @@ import io.sluice.cluster.config.ResolvedConfig;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.cluster.metadata.TopicNames;
+import io.sluice.cluster.scrub.ScrubService;
 import io.sluice.kafka.api.ApiHandler;
 import io.sluice.kafka.api.ConfigResourceType;
 import io.sluice.kafka.api.HandlerServices;
@@ -34,6 +35,7 @@ final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequestD
     static final String EXPOSURE = "sluice.security.exposure";
 
     static final String HTTP_URL = "sluice.http.url";
+    static final String DISK_FULL = "sluice.disk.full";
 
     private final Node node;
     private final ConfigResolver resolver;
@@ -108,6 +110,10 @@ final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequestD
     private DescribeConfigsResult withFacts(DescribeConfigsResource resource, DescribeConfigsResult result) {
         addFact(resource, result, EXPOSURE, node.exposure().message());
         node.httpAddress().ifPresent(address -> addFact(resource, result, HTTP_URL, url(address)));
+        node.findService(ScrubService.class)
+                .map(ScrubService::damagedRanges)
+                .filter(ranges -> ranges > 0)
+                .ifPresent(ranges -> addFact(resource, result, ScrubService.DAMAGED_RANGES, ranges.toString()));
         return result;
     }
 

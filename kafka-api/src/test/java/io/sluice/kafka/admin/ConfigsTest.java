@@ -83,6 +83,7 @@ class ConfigsTest {
     @ParameterizedTest
     @CsvSource({
         "sluice.security.exposure, a port is open, NONE",
+        "sluice.damaged.ranges, 1, NONE",
         "sluice.http.url, http://127.0.0.1:8080, NONE",
         "num.io.threads, , INVALID_REQUEST"
     })

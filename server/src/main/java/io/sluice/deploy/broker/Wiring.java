@@ -6,12 +6,14 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.sluice.cluster.NodeOptions;
 import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.config.Listener;
+import io.sluice.cluster.scrub.ScrubService;
 import io.sluice.cluster.service.Protocol;
 import io.sluice.cluster.service.Service;
 import io.sluice.cluster.share.ShareGroups;
 import io.sluice.connect.ConnectService;
 import io.sluice.connect.route.ConnectApi;
 import io.sluice.http.queue.QueueApi;
+import io.sluice.http.scrub.ScrubApi;
 import io.sluice.http.server.HttpProtocol;
 import io.sluice.http.service.HttpApi;
 import io.sluice.http.web.ConsoleRoutes;
@@ -31,6 +33,7 @@ import java.util.stream.Stream;
 record Wiring(List<Part> parts) {
     static final Wiring STANDARD = new Wiring(List.of(
             new Part(ShareGroups.SERVICE, new QueueApi()),
+            new Part(ScrubService.SERVICE, new ScrubApi()),
             new Part(ConnectService.SERVICE, new ConnectApi()),
             new Part(Registry.SERVICE, new RegistryApi()),
             new Part(SqlService.SERVICE, new SqlApi()),

@@ -8,6 +8,7 @@ import { LATE_SECONDS, pageOf } from './lag.js';
 export const NAMED_MAX = 5;
 /** Clients commit within a minute, unless they are told otherwise. */
 export const LONG_OPEN_MS = 5 * 60_000;
+const REPAIR_SHOWN_MS = 24 * 3_600_000;
 const DISK = { low: 0.1, critical: 0.03, hours: 24, trendMs: 10 * 60_000 };
 
 const be = (/** @type {number} */ n, one = 'is', many = 'are') => (n === 1 ? one : many);
@@ -21,7 +22,7 @@ const some = (links, all, total = links.length) => [...links.slice(0, NAMED_MAX)
 
 /** Each member is the answer of a route, and is missing if the user may not see it. The worst come first. @param {Record<string, any>} facts @returns {Finding[]} */
 export function findings(facts) {
-  const all = [nodes, partitions, stores, disks, connectors, copies, queries, transactions, groups].flatMap((check) => check(facts)).filter(Boolean);
+  const all = [nodes, partitions, damage, stores, disks, connectors, copies, queries, transactions, groups].flatMap((check) => check(facts)).filter(Boolean);
   return [...all.filter(({ level }) => level === 'bad'), ...all.filter(({ level }) => level !== 'bad')];
 }
 
@@ -45,6 +46,49 @@ function partitions({ totals }) {
     leaderless > 0 && finding('bad', `${plural(leaderless, 'partition')} ${be(leaderless, 'has', 'have')} no leader`, 'Clients can neither write nor read there. Start the nodes that store the replicas; the table below shows which.', topics(0, leaderlessTopics)),
     underReplicated > 0 && finding('warn', `${plural(underReplicated, 'partition')} ${be(underReplicated)} under-replicated`, 'A replica is offline or still copying. If this lasts, check the log, the disk and the network of its node.', topics(leaderlessTopics)),
   ];
+}
+
+/** @param {Record<string, any>} facts */
+function damage({ scrub, nodes: all, late }) {
+  /** @type {{ node: number, check: any, damage: any[], resolved: any[] }[]} */
+  const reports = scrub?.nodes ?? [];
+  const ranges = reports.flatMap((each) => each.damage.map((range) => ({ ...range, node: each.node })));
+  const ofState = (/** @type {'bad' | 'warn'} */ level, state = '', one = '', many = '', advice = '') => {
+    const found = ranges.filter((range) => range.state === state);
+    const links = found.filter(({ topic }) => topic).slice(0, NAMED_MAX).map((range) => link(
+      `${range.topic}-${range.partition} on node ${range.node}, offsets ${range.firstOffset}-${range.lastOffset}`,
+      `#/topics/${encodeURIComponent(range.topic)}/partitions`));
+    return found.length > 0
+      && finding(level, `${plural(found.length, 'damaged range')} ${be(found.length, one, many)}`, advice, links);
+  };
+  // An offline or silent node has a finding already.
+  const unknown = all.filter((/** @type {any} */ { node, live }) =>
+    live && scrub?.missing.includes(node) && !late?.missing.includes(node));
+  return [
+    ofState('bad', 'no-good-copy', 'has no good copy', 'have no good copy',
+      'Readers stop there. Restore a backup, or go on without these records: sluice cluster status shows how.'),
+    ofState('bad', 'waiting', 'waits for a good copy', 'wait for a good copy',
+      'Another replica or the object store does not answer; sluice cluster status says which.'),
+    ofState('warn', 'repairing', 'is being repaired', 'are being repaired', 'Check the disk of the node.'),
+    ...reports.map(({ node, resolved }) => {
+      const recent = resolved.filter(({ state, time }) => state === 'repaired' && scrub.time - time < REPAIR_SHOWN_MS);
+      return recent.length > 0 && finding('warn', `Node ${node} has repaired ${plural(recent.length, 'damaged range')}`,
+        'Check its disk; sluice cluster scrub --status lists the repairs.');
+    }),
+    ...reports.map(({ node, check }) => check.overdue && finding('warn',
+      `Node ${node} has not checked all its logs for ${seconds(check.ageSeconds)}`,
+      'Run sluice cluster scrub. If the node has much data, raise sluice.scrub.bytes.per.second.')),
+    ...unknown.map((/** @type {any} */ { node }) => finding('warn', `The logs of node ${node} could not be checked`,
+      'It may be starting, or run an older version.')),
+  ];
+}
+
+/** The age of the oldest of the nodes' last complete checks, as the end of a sentence. @param {any} [scrub] */
+export function lastCheck(scrub) {
+  /** @type {any[]} */
+  const checks = scrub?.nodes.map((/** @type {any} */ { check }) => check) ?? [];
+  if (!checks.length || checks.some(({ completed }) => completed == null)) return '';
+  return `; all logs were checked ${seconds(Math.max(...checks.map(({ ageSeconds }) => ageSeconds)))} ago`;
 }
 
 /** @param {Record<string, any>} facts */

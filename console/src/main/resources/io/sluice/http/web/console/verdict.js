@@ -2,14 +2,14 @@
 /** The top of the first page: whether the cluster is healthy, and if not, why. */
 import { withQuery } from './api.js';
 import { h, mark, renew, say } from './dom.js';
-import { findings, NAMED_MAX } from './findings.js';
+import { findings, lastCheck, NAMED_MAX } from './findings.js';
 import { plural } from './format.js';
 import { LATE_SECONDS } from './lag.js';
 import { isRestricted, may } from './rights.js';
 import { samples } from './samples.js';
 
 /** For the line about a request that has failed. @type {Record<string, string>} */
-const SUBJECTS = { totals: 'Partitions', late: 'Groups', transactions: 'Transactions', connectors: 'Connectors', queries: 'SQL queries', history: 'Disks', nodeDetails: 'Disks' };
+const SUBJECTS = { totals: 'Partitions', scrub: 'Logs', late: 'Groups', transactions: 'Transactions', connectors: 'Connectors', queries: 'SQL queries', history: 'Disks', nodeDetails: 'Disks' };
 
 export function verdict() {
   const title = h('h2', { role: 'status' }, 'Checking…');
@@ -24,6 +24,7 @@ export function verdict() {
         ...known,
         late: samples.read(withQuery('v1/overview/groups', { late: LATE_SECONDS, sort: 'lag_seconds', order: 'desc', limit: NAMED_MAX })),
         transactions: samples.read('v1/transactions'),
+        scrub: may('DESCRIBE', samples.session) && samples.read('v1/scrub'),
         connectors: may('DESCRIBE', samples.session) && samples.read('v1/connectors'),
         queries: samples.cluster.hasQueries && samples.read('v1/sql/queries'),
       }).flatMap(([name, answer]) => (answer ? [{ name, ...answer }] : []));
@@ -36,7 +37,8 @@ export function verdict() {
       const level = found[0]?.level ?? (samples.problem || answers.some(({ value }) => !value) ? 'unknown' : 'good');
       mark(element, 'data-level', level);
       say(title, { bad: 'The cluster is in trouble', warn: 'The cluster needs attention', good: isRestricted() ? 'All that you may see is healthy' : 'The cluster is healthy', unknown: 'Checking…' }[level]);
-      say(checked, found.length ? plural(found.length, 'finding') : 'Nodes, partitions, disks, groups, transactions, connectors and queries');
+      say(checked, found.length ? plural(found.length, 'finding')
+        : `Nodes, partitions, disks, groups, transactions, connectors and queries${lastCheck(facts.scrub)}`);
       list.hidden = !found.length;
       renew(list, found, item);
     },

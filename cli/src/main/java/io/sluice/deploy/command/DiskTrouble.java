@@ -1,0 +1,82 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.deploy.command;
+
+import static io.sluice.deploy.command.TopicsCommand.ordered;
+
+import io.sluice.cluster.scrub.ScrubReport;
+import io.sluice.cluster.scrub.ScrubService;
+import io.sluice.deploy.command.http.HttpAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.DescribeConfigsOptions;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.ApiException;
+
+/**
+ * Damage and full disks, for {@code sluice cluster status}. Each node tells them over Kafka's protocol, so the verdict
+ * does not depend on HTTP. Only the offsets do.
+ *
+ * @param full nodes whose disk is full
+ * @param lines the ranges in words, and what could not be asked
+ * @param byNode the ranges for scripts
+ */
+record DiskTrouble(List<Integer> full, long ranges, List<String> lines, Map<Integer, List<ScrubReport.Range>> byNode) {
+    private static final int TIMEOUT_MS = 5_000;
+    private static final int LINES_MAX = 10;
+
+    static DiskTrouble of(Connection connection, HttpAddress http, Admin admin, List<Node> nodes) throws Exception {
+        List<ConfigResource> brokers = nodes.stream()
+                .map(node -> new ConfigResource(ConfigResource.Type.BROKER, node.idString()))
+                .toList();
+        var options = new DescribeConfigsOptions().timeoutMs(Math.min(TIMEOUT_MS, connection.timeoutMs()));
+        Map<ConfigResource, KafkaFuture<Config>> configs =
+                admin.describeConfigs(brokers, options).values();
+        List<String> lines = new ArrayList<>();
+        List<Integer> full = new ArrayList<>();
+        Map<Integer, Long> counts = new TreeMap<>();
+        for (ConfigResource broker : brokers) {
+            try {
+                Config facts = connection.await(configs.get(broker));
+                if (facts.get("sluice.disk.full") != null) {
+                    full.add(Integer.valueOf(broker.name()));
+                }
+                ConfigEntry count = facts.get(ScrubService.DAMAGED_RANGES);
+                if (count != null) {
+                    counts.put(Integer.valueOf(broker.name()), Long.valueOf(count.value()));
+                }
+            } catch (ApiException e) {
+                lines.add("not checked on node " + broker.name() + ": " + Failures.line(e));
+            }
+        }
+        Map<Integer, List<ScrubReport.Range>> byNode = new TreeMap<>();
+        if (!counts.isEmpty()) {
+            try {
+                ScrubReports reports = ScrubReports.read(ScrubReports.client(connection, http, Duration.ZERO));
+                lines.addAll(reports.damageLines(LINES_MAX));
+                for (ScrubReport node : reports.nodes()) {
+                    counts.put(node.node(), node.damagedRanges());
+                    byNode.put(node.node(), node.damage());
+                }
+            } catch (CommandFailure failure) {
+                lines.add(failure.getMessage());
+            }
+        }
+        counts.keySet().stream()
+                .filter(node -> !byNode.containsKey(node))
+                .forEach(node -> lines.add("node " + node + " has damage; its log names the offsets"));
+        return new DiskTrouble(full, counts.values().stream().mapToLong(Long::longValue).sum(), lines, byNode);
+    }
+
+    /** For {@code --json}. */
+    Map<String, Object> fields() {
+        return ordered("fullDisks", full, "damagedRanges", ranges, "damage", byNode, "damageWarnings", lines);
+    }
+}

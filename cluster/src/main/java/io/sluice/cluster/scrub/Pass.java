@@ -1,0 +1,77 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.cluster.scrub;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** One check of all replicas. Those that cannot be checked are deferred, so they hold up no others. Not thread-safe. */
+final class Pass {
+    private static final long RETRY_FIRST_MS = 100;
+    private static final long RETRY_MAX_MS = 3_600_000;
+
+    final long startedMs;
+    final long bytesPerSecond;
+    final long totalBytes;
+    long checkedBytes;
+
+    private final Deque<Remainder> queue;
+    private final Map<Remainder, String> deferred = new LinkedHashMap<>();
+    private long retryMs = RETRY_FIRST_MS;
+
+    Pass(ScrubState state) {
+        this.startedMs = state.startedMs();
+        this.bytesPerSecond = state.bytesPerSecond();
+        this.totalBytes = state.totalBytes();
+        this.checkedBytes = state.checkedBytes();
+        this.queue = new ArrayDeque<>(state.remaining());
+    }
+
+    boolean hasNext() {
+        return !queue.isEmpty();
+    }
+
+    Remainder next() {
+        return queue.getFirst();
+    }
+
+    void advance(Remainder rest) {
+        queue.removeFirst();
+        if (!rest.isEmpty()) {
+            queue.addFirst(rest);
+        }
+    }
+
+    void defer(String reason) {
+        deferred.put(queue.removeFirst(), reason);
+    }
+
+    Map<Remainder, String> deferred() {
+        return new LinkedHashMap<>(deferred);
+    }
+
+    long retryMs() {
+        return retryMs;
+    }
+
+    void retry() {
+        queue.addAll(deferred.keySet());
+        deferred.clear();
+        retryMs = Math.min(2 * retryMs, RETRY_MAX_MS);
+    }
+
+    boolean isComplete() {
+        return size() == 0;
+    }
+
+    int size() {
+        return queue.size() + deferred.size();
+    }
+
+    List<Remainder> remaining() {
+        return Stream.concat(queue.stream(), deferred.keySet().stream()).toList();
+    }
+}
