@@ -85,6 +85,9 @@ class DamageGuideIT {
             assertThat(audit.containing("gave up offsets 300-399 of orders-0")).isNotEmpty();
         }
 
+        assertThat(run("cluster scrub --status").out())
+                .contains("node 3, offsets 300-399: given up")
+                .doesNotContain("300-399: repaired");
         Cli.succeeded(run("cluster scrub"));
         assertThat(Cli.succeeded(run("consume orders")).out().lines())
                 .containsExactlyElementsOf(IntStream.range(0, 600)
@@ -102,11 +105,12 @@ class DamageGuideIT {
         damage("orders", "order-50;", 1, 2);
 
         assertThat(run("cluster scrub").out()).contains("offsets 0-99: waiting for node 3");
+        await().until(() -> brokers.stream().noneMatch(one -> one.broker().node().liveBrokers().contains(3)));
         assertThat(run(GIVE_UP + "0-599").err()).contains("no answer from node 3");
         assertThat(Cli.succeeded(run(GIVE_UP + "0-599 --force")).out()).isEqualTo("gave up offsets 0-99 of orders-0\n");
     }
 
-    /** Each line that the section shows must be in the output of the command before it. */
+    /** Each line that the section shows must be in the output. An election may add a line to the state. */
     private void follow(String heading, Integer... exitCodes) throws IOException {
         String guide = Files.readString(Checkout.file("docs/guides/damage.md"));
         int start = guide.indexOf("## " + heading);

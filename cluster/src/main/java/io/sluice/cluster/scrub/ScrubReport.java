@@ -61,6 +61,7 @@ public record ScrubReport(
             Long time) {
         public static final String WAITING = "waiting";
         public static final String NO_GOOD_COPY = "no-good-copy";
+        public static final String GIVEN_UP = "given-up";
 
         static Range of(TopicPartition replica, Damage damage, Enum<?> state, List<String> awaited, Long time) {
             return new Range(
@@ -72,6 +73,17 @@ public record ScrubReport(
                     damage.cause(),
                     awaited,
                     time);
+        }
+
+        private boolean isWithin(Range other) {
+            return partition == other.partition
+                    && firstOffset >= other.firstOffset
+                    && lastOffset <= other.lastOffset
+                    && topic.equals(other.topic);
+        }
+
+        private Range givenUp() {
+            return new Range(topic, partition, firstOffset, lastOffset, GIVEN_UP, cause, awaited, time);
         }
 
         private Range hidden() {
@@ -86,6 +98,14 @@ public record ScrubReport(
     public ScrubReport resolvedSince(long timeMs) {
         List<Range> later = resolved.stream().filter(range -> range.time() >= timeMs).toList();
         return new ScrubReport(node, check, unchecked, damagedRanges, repairingRanges, damage, later);
+    }
+
+    /** A replica that copies the gap of another takes that for a repair, but its records are not back. */
+    public ScrubReport knowing(List<Range> givenUp) {
+        List<Range> corrected = resolved.stream()
+                .map(range -> givenUp.stream().anyMatch(range::isWithin) ? range.givenUp() : range)
+                .toList();
+        return new ScrubReport(node, check, unchecked, damagedRanges, repairingRanges, damage, corrected);
     }
 
     /** Entries of other topics lose the name, and the cause too, because it may name a file. */

@@ -85,9 +85,13 @@ final class ScrubRoutes implements Routes {
 
     private HttpResponse describe(Caller caller, List<ScrubReport> reports) {
         Predicate<String> visible = topic -> caller.may(Operation.DESCRIBE, Resource.topic(topic));
+        List<ScrubReport.Range> givenUp = reports.stream()
+                .flatMap(report -> report.resolved().stream())
+                .filter(range -> range.state().equals(ScrubReport.Range.GIVEN_UP))
+                .toList();
         return Answers.json(Map.of(
                 "time", http.clock().millis(),
-                "nodes", reports.stream().map(report -> report.showing(visible)).toList(),
+                "nodes", reports.stream().map(report -> report.knowing(givenUp).showing(visible)).toList(),
                 "missing", allBut(reports.stream().map(ScrubReport::node).toList())));
     }
 

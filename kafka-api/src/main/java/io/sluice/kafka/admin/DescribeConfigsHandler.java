@@ -110,6 +110,7 @@ final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequestD
     private DescribeConfigsResult withFacts(DescribeConfigsResource resource, DescribeConfigsResult result) {
         addFact(resource, result, EXPOSURE, node.exposure().message());
         node.httpAddress().ifPresent(address -> addFact(resource, result, HTTP_URL, url(address)));
+        addFact(resource, result, DISK_FULL, node.hasFullDisk(node.id()) ? "true" : "");
         node.findService(ScrubService.class)
                 .map(ScrubService::damagedRanges)
                 .filter(ranges -> ranges > 0)
