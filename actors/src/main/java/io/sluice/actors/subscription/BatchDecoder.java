@@ -78,9 +78,6 @@ final class BatchDecoder {
     }
 
     private DecodedBatch decode(Batch batch, long from, boolean skipped) throws CorruptBatchException {
-        if (!batch.isCrcValid()) {
-            throw new CorruptBatchException("batch at offset " + batch.baseOffset() + ": CRC is wrong");
-        }
         if (batch.lastOffset() < batch.baseOffset()) {
             throw new CorruptBatchException(
                     "batch at offset " + batch.baseOffset() + ": its last offset is lower, " + batch.lastOffset());

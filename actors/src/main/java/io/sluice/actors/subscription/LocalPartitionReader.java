@@ -4,6 +4,7 @@ package io.sluice.actors.subscription;
 import io.sluice.actors.download.Downloads;
 import io.sluice.actors.partition.DataWaiter;
 import io.sluice.actors.partition.PartitionHandle;
+import io.sluice.actors.read.DamagedOffsets;
 import io.sluice.log.LogView;
 import io.sluice.log.NotCachedException;
 import io.sluice.log.OffsetOutOfRangeException;
@@ -71,7 +72,7 @@ final class LocalPartitionReader implements PartitionReader {
             if (handle.isClosed()) {
                 return null;
             }
-            throw failed("finding timestamp " + timestampMs, failure);
+            throw report("finding timestamp " + timestampMs, view.logStartOffset(), failure);
         }
     }
 
@@ -172,7 +173,7 @@ final class LocalPartitionReader implements PartitionReader {
             if (handle.isClosed()) {
                 return PartitionRead.Moved.INSTANCE;
             }
-            throw failed("reading at offset " + offset, failure);
+            throw report("reading at offset " + offset, offset, failure);
         }
     }
 
@@ -203,6 +204,11 @@ final class LocalPartitionReader implements PartitionReader {
                     }
                 });
         return result;
+    }
+
+    private SubscriptionException report(String doing, long offset, IOException failure) {
+        DamagedOffsets damage = DamagedOffsets.report(handle, offset, failure);
+        return damage == null ? failed(doing, failure) : new SubscriptionException(handle.partition(), damage);
     }
 
     private SubscriptionException failed(String doing, Throwable cause) {

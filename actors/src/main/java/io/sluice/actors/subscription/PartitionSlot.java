@@ -24,6 +24,9 @@ final class PartitionSlot {
     /** Times in a row that it was looked for. */
     int lookups;
 
+    /** The damage that it waits at; null if there is none. */
+    Throwable damage;
+
     /** It was woken since it has read something. */
     boolean woken;
 

@@ -72,7 +72,7 @@ public final class RangeReader {
         boolean fromLeader = attempt > 0;
         return reader.read(offset, SubscriptionSettings.READ_BYTES)
                 .whenComplete((read, failure) -> reader.close(nobody -> {}))
-                .exceptionallyCompose(failure -> !fromLeader && SubscriptionException.isCorruptBatch(failure)
+                .exceptionallyCompose(failure -> attempt < MAX_ATTEMPTS && SubscriptionException.awaitsRepair(failure)
                         ? CompletableFuture.completedFuture(PartitionRead.Moved.INSTANCE)
                         : CompletableFuture.failedFuture(failure))
                 .thenCompose(read -> {

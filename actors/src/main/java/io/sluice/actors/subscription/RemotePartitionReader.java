@@ -4,6 +4,8 @@ package io.sluice.actors.subscription;
 import io.sluice.actors.download.Downloads;
 import io.sluice.actors.partition.DataWaiter;
 import io.sluice.actors.partition.TopicPartition;
+import io.sluice.actors.read.DamagedOffsets;
+import io.sluice.actors.read.IntactBatches;
 import io.sluice.actors.replication.RemoteLogs;
 import io.sluice.actors.replication.RemoteLogs.Answer;
 import io.sluice.actors.replication.ReplicaKey;
@@ -99,9 +101,8 @@ final class RemotePartitionReader implements PartitionReader {
     }
 
     private Long placed(StartPosition position, Answer answer) {
-        if (answer.error() == ErrorCode.KAFKA_STORAGE_ERROR) {
-            throw failed("finding the start offset");
-        } else if (!isOfThisTerm(answer) || answer.error() != ErrorCode.NONE) {
+        requireReadable(answer, "finding the start offset");
+        if (!isOfThisTerm(answer) || answer.error() != ErrorCode.NONE) {
             return null;
         } else if (position == StartPosition.Earliest.INSTANCE) {
             return answer.logStartOffset();
@@ -133,9 +134,8 @@ final class RemotePartitionReader implements PartitionReader {
     }
 
     private PartitionRead withoutRecords(Answer answer, long offset) {
-        if (answer.error() == ErrorCode.KAFKA_STORAGE_ERROR) {
-            throw failed("reading at offset " + offset);
-        } else if (!isOfThisTerm(answer)) {
+        requireReadable(answer, "reading at offset " + offset);
+        if (!isOfThisTerm(answer)) {
             return PartitionRead.Moved.INSTANCE;
         } else if (answer.error() == Answer.DOWNLOADING) {
             return new PartitionRead.Downloading(pause());
@@ -151,8 +151,10 @@ final class RemotePartitionReader implements PartitionReader {
 
     private PartitionRead decoded(Answer answer, long offset, int maxBytes) {
         try {
-            ByteBuffer stored = ByteBuffer.allocate(answer.records().remaining());
-            stored.put(answer.records()).flip();
+            ByteBuffer stored = IntactBatches.copy(answer.records());
+            if (!stored.hasRemaining()) {
+                throw new SubscriptionException(partition, DamagedOffsets.near(offset));
+            }
             return isOfThisTerm(answer)
                     ? decoder.read(
                             partition,
@@ -189,10 +191,15 @@ final class RemotePartitionReader implements PartitionReader {
         }
     }
 
-    private SubscriptionException failed(String doing) {
-        return new SubscriptionException(
-                SubscriptionException.Code.READ_FAILED,
-                partition + ": " + doing + " failed on broker " + leader.broker() + "; see that broker's log");
+    private void requireReadable(Answer answer, String doing) {
+        DamagedOffsets damage = DamagedOffsets.of(answer);
+        if (damage != null) {
+            throw new SubscriptionException(partition, damage);
+        } else if (answer.error() == ErrorCode.KAFKA_STORAGE_ERROR) {
+            throw new SubscriptionException(
+                    SubscriptionException.Code.READ_FAILED,
+                    partition + ": " + doing + " failed on broker " + leader.broker() + "; see that broker's log");
+        }
     }
 
     @Override

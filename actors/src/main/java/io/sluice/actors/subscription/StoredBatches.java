@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.subscription;
 
+import io.sluice.actors.read.IntactBatches;
 import io.sluice.log.AbortedTransaction;
 import io.sluice.log.LogSlice;
 import io.sluice.log.LogView;
@@ -14,7 +15,7 @@ import java.util.List;
  * Batches as the log stores them, and which of them a reader must skip. Kafka's consumers skip markers and aborted records themselves; for all other readers the
  * broker does it.
  *
- * @param bytes the last batch may be incomplete
+ * @param bytes checked by {@link IntactBatches}
  */
 public record StoredBatches(ByteBuffer bytes, AbortedBatches aborted) {
     StoredBatches(ByteBuffer bytes, List<AbortedTransaction> aborted) {
@@ -26,7 +27,7 @@ public record StoredBatches(ByteBuffer bytes, AbortedBatches aborted) {
         LogSlice slice = view.read(offset, maxBytes, true, bound);
         try {
             return new StoredBatches(
-                    slice.copy(),
+                    IntactBatches.copy(view, offset, slice),
                     bound == LogView.Bound.LAST_STABLE_OFFSET ? view.abortedTransactions(offset, slice) : List.of());
         } finally {
             slice.release();

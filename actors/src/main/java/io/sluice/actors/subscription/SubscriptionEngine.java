@@ -128,6 +128,12 @@ public final class SubscriptionEngine implements Subscriptions {
         }
     }
 
+    boolean follows(SubscribedPartition partition) {
+        PartitionHandle handle =
+                directory.handle(partition.topicId(), partition.name().partition());
+        return handle != null && !handle.leads();
+    }
+
     /** A reader of a replica of this node; null if there is none now. */
     PartitionReader local(SubscribedPartition partition, Isolation isolation) {
         PartitionHandle handle =

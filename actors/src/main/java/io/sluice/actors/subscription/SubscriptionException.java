@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.subscription;
 
+import io.sluice.actors.partition.TopicPartition;
+import io.sluice.actors.read.DamagedOffsets;
 import java.util.concurrent.CompletionException;
 
 /** Why a subscription could not start or continue. The message is one line for people. */
@@ -35,10 +37,10 @@ public final class SubscriptionException extends RuntimeException {
         /** The subscriber was too slow and had chosen {@link SlowReaderPolicy#CLOSE}. */
         SLOW_READER,
 
-        /** The stored records are damaged. */
+        /** The stored records can't be decoded, or they are damaged and no good copy exists. */
         CORRUPT_BATCH,
 
-        /** The disk failed, or an object in the store is damaged or missing. */
+        /** The disk failed, damage was not repaired in time, or an object in the store is damaged or missing. */
         READ_FAILED,
 
         /** The group refused this member, or its leader sent an invalid assignment. */
@@ -56,6 +58,7 @@ public final class SubscriptionException extends RuntimeException {
 
     private final Code code;
     private final int leader;
+    private final transient DamagedOffsets damage;
 
     public SubscriptionException(Code code, String message) {
         this(code, message, NO_BROKER, null);
@@ -69,6 +72,14 @@ public final class SubscriptionException extends RuntimeException {
         super(message, cause);
         this.code = code;
         this.leader = leader;
+        this.damage = null;
+    }
+
+    SubscriptionException(TopicPartition partition, DamagedOffsets damage) {
+        super(damage.describe(partition));
+        this.code = damage.lost() ? Code.CORRUPT_BATCH : Code.READ_FAILED;
+        this.leader = NO_BROKER;
+        this.damage = damage;
     }
 
     /** @param leader id of the broker that leads the partition */
@@ -80,10 +91,20 @@ public final class SubscriptionException extends RuntimeException {
                 null);
     }
 
-    /** Whether the failure of a future, which may be null, is a {@link Code#CORRUPT_BATCH}. */
-    public static boolean isCorruptBatch(Throwable failure) {
-        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-        return cause instanceof SubscriptionException known && known.code == Code.CORRUPT_BATCH;
+    /** Whether the failure of a future, which may be null, is about a batch that is intact and can't be decoded. */
+    public static boolean isUndecodable(Throwable failure) {
+        return unwrapped(failure) instanceof SubscriptionException known
+                && known.code == Code.CORRUPT_BATCH
+                && known.damage == null;
+    }
+
+    /** Whether it is about damage that a repair or another replica may get past. */
+    static boolean awaitsRepair(Throwable failure) {
+        return unwrapped(failure) instanceof SubscriptionException known && known.damage != null && !known.damage.lost();
+    }
+
+    private static Throwable unwrapped(Throwable failure) {
+        return failure instanceof CompletionException ? failure.getCause() : failure;
     }
 
     public Code code() {

@@ -237,7 +237,8 @@ final class SubscriptionLogic extends TimerGraphStageLogic {
     private void lookUp(PartitionSlot slot) {
         PartitionDirectory directory = engine.directory();
         SubscribedPartition partition = slot.partition;
-        PartitionReader local = engine.local(partition, request.isolation());
+        boolean avoidsFollower = slot.damage != null && engine.follows(partition);
+        PartitionReader local = avoidsFollower ? null : engine.local(partition, request.isolation());
         if (local != null) {
             found(slot, local);
             return;
@@ -252,7 +253,7 @@ final class SubscriptionLogic extends TimerGraphStageLogic {
         boolean here =
                 directory.isPlacedHere(partition.topicId(), partition.name().partition())
                         && slot.lookups < SubscriptionSettings.LOCAL_LOOKUPS;
-        if (leader.broker() != SubscriptionException.NO_BROKER && !here) {
+        if (leader.broker() != SubscriptionException.NO_BROKER && (avoidsFollower || !here)) {
             found(slot, engine.remote(partition, request.isolation(), leader));
         } else {
             lookUpLater(slot);
@@ -261,7 +262,9 @@ final class SubscriptionLogic extends TimerGraphStageLogic {
 
     private void lookUpLater(PartitionSlot slot) {
         slot.lookups++;
-        if (slot.lookups > SubscriptionSettings.MAX_LOOKUPS) {
+        if (slot.lookups > SubscriptionSettings.MAX_LOOKUPS && slot.damage != null) {
+            fail(slot.damage);
+        } else if (slot.lookups > SubscriptionSettings.MAX_LOOKUPS) {
             fail(new SubscriptionException(
                     Code.LEADER_NOT_AVAILABLE,
                     "no leader or replica of " + slot.partition.name() + " was available for "
@@ -303,7 +306,7 @@ final class SubscriptionLogic extends TimerGraphStageLogic {
 
     private void startsAt(PartitionSlot slot, Long offset, Throwable unknown) {
         if (unknown != null) {
-            fail(unknown);
+            readFailed(slot, unknown);
         } else if (core.isPlaced(slot.index)) {
             // It was sought meanwhile.
             core.found(slot.index);
@@ -321,6 +324,15 @@ final class SubscriptionLogic extends TimerGraphStageLogic {
             control.startIsKnown(Positions.of(starts)
                     .ofTopics(SubscribedPartition.topicIds(
                             slots.stream().map(known -> known.partition).toList())));
+        }
+    }
+
+    private void readFailed(PartitionSlot slot, Throwable cause) {
+        if (SubscriptionException.awaitsRepair(cause)) {
+            slot.damage = cause;
+            lost(slot);
+        } else {
+            fail(cause);
         }
     }
 
@@ -388,7 +400,8 @@ final class SubscriptionLogic extends TimerGraphStageLogic {
     private void finished(PartitionSlot slot, ReadOrder order, PartitionRead read, Throwable broken) {
         boolean current = core.isCurrent(order);
         if (broken != null) {
-            fail(broken);
+            core.lost(order);
+            readFailed(slot, broken);
         } else if (read == PartitionRead.Moved.INSTANCE) {
             core.lost(order);
             lost(slot);
@@ -439,6 +452,7 @@ final class SubscriptionLogic extends TimerGraphStageLogic {
 
     private void took(PartitionSlot slot, ReadOrder order, PartitionRead.Batches read) {
         slot.lookups = 0;
+        slot.damage = null;
         boolean vain = slot.woken && read.batches().isEmpty();
         slot.woken = false;
         if (core.readDone(order, read.batches(), read.endReached())) {

@@ -161,20 +161,6 @@ class BatchDecoderTest {
     }
 
     @Test
-    void aDamagedBatchIsRefusedWhenItIsReached() throws Exception {
-        // Given
-        ByteBuffer stored = stored(batch(0, "a"), batch(1, "b"));
-        stored.put(stored.limit() - 2, (byte) 'x');
-
-        // When, Then
-        assertThat(decode(stored, 0, END, ALL)).as("what is before it").hasSize(1);
-        int second = batch(0, "a").build().remaining();
-        assertThatThrownBy(() -> decode(stored.slice(second, stored.limit() - second), 1, END, ALL))
-                .isInstanceOf(CorruptBatchException.class)
-                .hasMessage("batch at offset 1: CRC is wrong");
-    }
-
-    @Test
     void whatIsNoBatchIsRefused() {
         assertThatThrownBy(() -> decode(ByteBuffer.allocate(100), 0, END, ALL))
                 .isInstanceOf(CorruptBatchException.class)

@@ -261,7 +261,7 @@ class SubscriptionSourceTest {
 
         // Then
         assertThat(damaged.code()).isEqualTo(Code.CORRUPT_BATCH);
-        assertThat(damaged).hasMessage("orders-0 can't be read at offset 1: batch at offset 1: CRC is wrong");
+        assertThat(damaged).hasMessageContaining("orders-0 is damaged at offset 1, and no good copy exists");
         assertThat(other.values(1)).containsExactly("fine");
     }
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.produce;
 
+import io.sluice.actors.read.IntactBatches;
 import io.sluice.log.ErrorCode;
 import io.sluice.log.LogSlice;
 import io.sluice.log.LogView;
@@ -49,6 +50,7 @@ final class ProducerLog {
     private final Header last;
     private final Decompressor decompressor;
     private long steps;
+    private long readOffset;
 
     /** @param last committed; the search goes back from it */
     ProducerLog(LogView view, long producerId, Header last, Decompressor decompressor) {
@@ -122,6 +124,7 @@ final class ProducerLog {
     private void scan(long from, long end, Predicate<Header> visitor) throws IOException {
         long[] next = {Math.max(from, view.logStartOffset())};
         while (next[0] < end) {
+            readOffset = next[0];
             LogSlice slice = view.read(next[0], Integer.MAX_VALUE, true, LogView.Bound.HIGH_WATERMARK);
             try {
                 if (slice.length() == 0) {
@@ -151,10 +154,10 @@ final class ProducerLog {
 
     Content read(Header header) throws IOException {
         List<Record> records = new ArrayList<>(Collections.nCopies(header.count(), null));
-        long from = Math.max(header.baseOffset(), view.logStartOffset());
-        LogSlice slice = view.read(from, 1, true, LogView.Bound.HIGH_WATERMARK);
+        readOffset = Math.max(header.baseOffset(), view.logStartOffset());
+        LogSlice slice = view.read(readOffset, 1, true, LogView.Bound.HIGH_WATERMARK);
         try {
-            Batch batch = slice.length() == 0 ? null : new Batch(slice.copy(), 0);
+            Batch batch = slice.length() == 0 ? null : new Batch(IntactBatches.copy(view, readOffset, slice), 0);
             // Compaction may have removed the batch since its header was read.
             if (batch == null || batch.baseOffset() != header.baseOffset() || batch.recordCount() == 0) {
                 return new Content(records, false);
@@ -179,6 +182,11 @@ final class ProducerLog {
                             + (view.tier().isTiered() ? ", or 64 MB in the object store" : "")
                             + ". Ask where to continue, or use a new name.");
         }
+    }
+
+    /** Where the latest read began. */
+    long readOffset() {
+        return readOffset;
     }
 
     boolean isExhausted() {

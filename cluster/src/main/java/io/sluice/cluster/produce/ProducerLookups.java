@@ -6,6 +6,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.sluice.actors.download.Downloads;
 import io.sluice.actors.partition.DataWaiter;
 import io.sluice.actors.partition.PartitionHandle;
+import io.sluice.actors.read.DamagedOffsets;
 import io.sluice.cluster.produce.ProducerLog.Header;
 import io.sluice.cluster.produce.ProducerLookup.Kind;
 import io.sluice.cluster.produce.ProducerLookup.Result;
@@ -122,10 +123,18 @@ public final class ProducerLookups {
             }
             throw download;
         } catch (IOException e) {
-            return leader.isClosed()
-                    ? NOT_LEADER
-                    : Result.failed(ErrorCode.KAFKA_STORAGE_ERROR, "The log can't be read: " + e.getMessage());
+            return leader.isClosed() ? NOT_LEADER : unreadable(leader, log.readOffset(), e);
         }
+    }
+
+    private static Result unreadable(PartitionHandle leader, long offset, IOException failure) {
+        DamagedOffsets damage = DamagedOffsets.report(leader, offset, failure);
+        if (damage == null) {
+            return Result.failed(ErrorCode.KAFKA_STORAGE_ERROR, "The log can't be read: " + failure.getMessage());
+        }
+        return Result.failed(
+                damage.lost() ? ErrorCode.KAFKA_STORAGE_ERROR : ErrorCode.NOT_LEADER_OR_FOLLOWER,
+                "The producer's earlier records can't be compared: " + damage.describe(leader.partition()) + ".");
     }
 
     /** Stands for the last batch of a producer that the partition may have forgotten. */

@@ -2,6 +2,9 @@
 package io.sluice.cluster.share;
 
 import io.sluice.actors.partition.PartitionHandle;
+import io.sluice.actors.partition.TopicPartition;
+import io.sluice.actors.read.DamagedOffsets;
+import io.sluice.actors.read.IntactBatches;
 import io.sluice.actors.replication.RemoteLogs;
 import io.sluice.actors.replication.ReplicaKey;
 import io.sluice.actors.share.AcquiredRange;
@@ -48,16 +51,17 @@ public record OriginalReader(
         int maxBytes = (int) Math.min(MAX_READ_BYTES, records * BYTES_PER_RECORD);
         PartitionHandle local = partitions.leader(source.topicId(), source.partition());
         if (local != null) {
-            return CompletableFuture.supplyAsync(() -> fromLog(local.view(), offset, maxBytes), background);
+            return CompletableFuture.supplyAsync(() -> fromLog(local, offset, maxBytes), background);
         }
         return remote.get()
                 .ask(
                         leaderships.leader(source.topicId(), source.partition()).broker(),
                         new RemoteLogs.Read(source, LogView.Bound.HIGH_WATERMARK, offset, maxBytes))
-                .thenApply(answer -> fromAnswer(answer, offset));
+                .thenApply(answer -> fromAnswer(answer, letters.source(), offset));
     }
 
-    private Originals fromLog(LogView view, long offset, int maxBytes) {
+    private Originals fromLog(PartitionHandle leader, long offset, int maxBytes) {
+        LogView view = leader.view();
         if (offset < view.logStartOffset()) {
             return Originals.noneBefore(view.logStartOffset());
         }
@@ -66,12 +70,21 @@ public record OriginalReader(
                     .bytes();
             return Originals.in(stored, view.highWatermark(), maxDecodedBytes);
         } catch (IOException e) {
+            refuse(leader.partition(), DamagedOffsets.report(leader, offset, e));
             throw new UncheckedIOException(e);
         }
     }
 
-    private Originals fromAnswer(RemoteLogs.Answer answer, long offset) {
+    /** A dead letter waits for the repair, because it would otherwise lack its record for good. */
+    private static void refuse(TopicPartition source, DamagedOffsets damage) {
+        if (damage != null) {
+            throw new IllegalStateException(damage.describe(source));
+        }
+    }
+
+    private Originals fromAnswer(RemoteLogs.Answer answer, TopicPartition source, long offset) {
         try {
+            refuse(source, DamagedOffsets.of(answer));
             if (answer.error() == ErrorCode.OFFSET_OUT_OF_RANGE && offset < answer.logStartOffset()) {
                 return Originals.noneBefore(answer.logStartOffset());
             } else if (answer.error() != ErrorCode.NONE) {
@@ -79,9 +92,10 @@ public record OriginalReader(
             } else if (answer.records() == null) {
                 return Originals.noneBefore(answer.endOffset());
             }
-            ByteBuffer copy = ByteBuffer.allocate(answer.records().remaining())
-                    .put(answer.records())
-                    .flip();
+            ByteBuffer copy = IntactBatches.copy(answer.records());
+            if (!copy.hasRemaining()) {
+                refuse(source, DamagedOffsets.near(offset));
+            }
             return Originals.in(copy, answer.endOffset(), maxDecodedBytes);
         } finally {
             answer.release().run();

@@ -48,10 +48,10 @@ public final class PartitionFinder {
     }
 
     /** The node to read a partition from where there is no replica here; -1 if it is here, or nobody else can be asked. */
-    int readElsewhere(Exchange exchange, TopicInfo topic, int partition) {
+    int readElsewhere(Exchange exchange, TopicInfo topic, int partition, boolean followerWillDo) {
         info(topic, partition);
         int broker = node.leadership(topic.id(), partition).brokerId();
-        boolean here = node.leader(topic.id(), partition) != null || node.follower(topic.id(), partition) != null;
+        boolean here = node.leader(topic.id(), partition) != null || (followerWillDo && node.follower(topic.id(), partition) != null);
         return !here && broker >= 0 && others.mayAsk(exchange, broker) ? broker : -1;
     }
 

@@ -17,6 +17,7 @@ import io.sluice.http.route.Answers;
 import io.sluice.http.route.Endpoint;
 import io.sluice.http.route.Exchange;
 import io.sluice.http.route.MemoryBudget;
+import io.sluice.http.route.ProblemException;
 import io.sluice.http.route.ProblemKind;
 import io.sluice.http.route.Right;
 import io.sluice.http.route.Routes;
@@ -43,6 +44,11 @@ public final class ReadRoutes implements Routes {
      * pause that a cluster tolerates by default: unlike Kafka's clients, most HTTP clients show a 503 and do not retry.
      */
     private static final long STILL_LEADS_MAX_MS = 3_000;
+
+    /** A read that meets damage waits three seconds for another leader, or for the repair. */
+    private static final int REPAIR_RETRIES_MAX = 30;
+
+    private static final long REPAIR_PAUSE_MS = 100;
 
     private final PartitionFinder finder;
     private final OtherNodes others;
@@ -80,7 +86,33 @@ public final class ReadRoutes implements Routes {
         ReadQuery query = ReadQuery.of(exchange, limits);
         TopicInfo topic = finder.topic(exchange.path("topic"));
         int partition = exchange.pathNumber("partition", ProblemKind.UNKNOWN_PARTITION);
-        int elsewhere = finder.readElsewhere(exchange, topic, partition);
+        return attempt(exchange, topic, partition, query, 0);
+    }
+
+    private CompletionStage<HttpResponse> attempt(
+            Exchange exchange, TopicInfo topic, int partition, ReadQuery query, int retries) {
+        return CompletableFuture.completedFuture(retries == 0)
+                .thenCompose(followerWillDo -> route(exchange, topic, partition, query, followerWillDo))
+                .exceptionallyCompose(failure -> mayRetry(failure, retries)
+                        ? new CompletableFuture<Integer>()
+                                .completeOnTimeout(retries + 1, REPAIR_PAUSE_MS, TimeUnit.MILLISECONDS)
+                                .thenComposeAsync(next -> attempt(exchange, topic, partition, query, next), blocking)
+                        : CompletableFuture.failedFuture(failure));
+    }
+
+    /** A damaged leader hands over, so the partition has none for a moment. */
+    private static boolean mayRetry(Throwable failure, int retries) {
+        ProblemKind kind = failure.getCause() instanceof ProblemException told
+                ? told.problem().kind()
+                : null;
+        return retries < REPAIR_RETRIES_MAX
+                && (kind == ProblemKind.REPAIRING
+                        || (retries > 0 && (kind == ProblemKind.NO_LEADER || kind == ProblemKind.LED_ELSEWHERE)));
+    }
+
+    private CompletionStage<HttpResponse> route(
+            Exchange exchange, TopicInfo topic, int partition, ReadQuery query, boolean followerWillDo) {
+        int elsewhere = finder.readElsewhere(exchange, topic, partition, followerWillDo);
         if (elsewhere >= 0) {
             return others.forward(elsewhere, exchange);
         } else if (query.timestampMs() == ReadQuery.NO_TIMESTAMP) {
@@ -88,8 +120,10 @@ public final class ReadRoutes implements Routes {
         }
         return reader.retrying(
                         exchange.caller().timed(blocking),
-                        () -> query.at(reader.offsetOf(
-                                finder.readable(topic, partition).view(), query)))
+                        () -> {
+                            PartitionHandle handle = finder.readable(topic, partition);
+                            return query.at(reader.offsetOf(handle, handle.view(), query));
+                        })
                 .thenCompose(found -> read(exchange, topic, partition, found));
     }
 
@@ -126,7 +160,7 @@ public final class ReadRoutes implements Routes {
         LogView view = handle.view();
         // A read that has waited for the object store needs a new view.
         return query.offset() <= view.logEndOffset()
-                ? page(exchange, topic, partition, query, view.tier().isTiered() ? handle::view : () -> view)
+                ? page(exchange, topic, handle, query, view.tier().isTiered() ? handle::view : () -> view)
                 : beyondEnd(exchange, topic, partition, query, handle);
     }
 
@@ -146,23 +180,24 @@ public final class ReadRoutes implements Routes {
                     if (!leads) {
                         throw finder.noLeader(topic, partition);
                     }
-                    return page(exchange, topic, partition, query, handle::view);
+                    return page(exchange, topic, handle, query, handle::view);
                 });
     }
 
     private CompletionStage<HttpResponse> page(
-            Exchange exchange, TopicInfo topic, int partition, ReadQuery query, Supplier<LogView> view) {
+            Exchange exchange, TopicInfo topic, PartitionHandle handle, ReadQuery query, Supplier<LogView> view) {
         Executor timed = exchange.caller().timed(blocking);
-        return reader.retrying(timed, () -> respond(exchange, topic, partition, query, view.get(), timed))
+        return reader.retrying(timed, () -> respond(exchange, topic, handle, query, view.get(), timed))
                 .thenCompose(response -> response);
     }
 
     private CompletionStage<HttpResponse> respond(
-            Exchange exchange, TopicInfo topic, int partition, ReadQuery query, LogView view, Executor timed)
+            Exchange exchange, TopicInfo topic, PartitionHandle handle, ReadQuery query, LogView view, Executor timed)
             throws NotCachedException {
+        int partition = handle.partition().partition();
         MemoryBudget.Hold hold = memory.hold((long) JSON_FACTOR * query.bytesMax(), exchange.peer());
         try {
-            return decoded(topic, reader.read(view, query), query, timed)
+            return decoded(topic, reader.read(handle, view, query), query, timed)
                     .thenApply(page -> {
                         byte[] json = RecordJson.page(topic.name(), TopicIds.text(topic.id()), partition, page, query);
                         hold.becomes(json.length);

@@ -2,6 +2,8 @@
 package io.sluice.http.record;
 
 import io.sluice.actors.download.Downloads;
+import io.sluice.actors.partition.PartitionHandle;
+import io.sluice.actors.read.DamagedOffsets;
 import io.sluice.actors.subscription.StoredBatches;
 import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemException;
@@ -95,24 +97,31 @@ final class RecordReader {
     }
 
     /** The first offset at or after the query's timestamp; what comes next if there is none. */
-    long offsetOf(LogView view, ReadQuery query) throws NotCachedException {
+    long offsetOf(PartitionHandle replica, LogView view, ReadQuery query) throws NotCachedException {
         try {
             LogView.TimestampedOffset found = view.offsetForTimestamp(query.timestampMs(), query.bound());
             return found == null ? query.end(view) : found.offset();
         } catch (NotCachedException download) {
             throw download;
         } catch (IOException e) {
-            throw unreadable(e);
+            throw unreadable(replica, view.logStartOffset(), e);
         }
     }
 
-    private static ProblemException unreadable(IOException e) {
+    private static ProblemException unreadable(PartitionHandle replica, long offset, IOException e) {
+        DamagedOffsets damage = DamagedOffsets.report(replica, offset, e);
+        if (damage != null) {
+            return Problem.of(
+                            damage.lost() ? ProblemKind.INTERNAL : ProblemKind.REPAIRING,
+                            "The " + damage.describe(replica.partition()) + ".")
+                    .asException();
+        }
         return Problem.of(ProblemKind.INTERNAL, "The log can't be read: " + e.getMessage() + ".")
                 .asException();
     }
 
     /** @throws ProblemException if the offset is not in the log, or the log can't be read */
-    ReadPage read(LogView view, ReadQuery query) throws NotCachedException {
+    ReadPage read(PartitionHandle replica, LogView view, ReadQuery query) throws NotCachedException {
         long end = query.end(view);
         long from = query.resolved(view);
         if (from < view.logStartOffset() || from > view.logEndOffset()) {
@@ -128,7 +137,7 @@ final class RecordReader {
         } catch (OffsetOutOfRangeException e) {
             throw outOfRange(", and not " + from, view, end);
         } catch (IOException e) {
-            throw unreadable(e);
+            throw unreadable(replica, page.next, e);
         }
         return new ReadPage(page.records, page.next, view.logStartOffset(), end);
     }
@@ -160,9 +169,6 @@ final class RecordReader {
     }
 
     private void gather(Page page, Batch batch, boolean skipped) throws CorruptBatchException {
-        if (!batch.isCrcValid()) {
-            throw new CorruptBatchException("the CRC of the batch at offset " + batch.baseOffset() + " is wrong");
-        }
         if (!skipped) {
             Decompressor decompressor = decompressors.borrow();
             try {

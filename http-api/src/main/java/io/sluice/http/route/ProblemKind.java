@@ -52,6 +52,7 @@ public enum ProblemKind {
     NO_LEADER("no-leader", 503, "No leader available"),
     NOT_ENOUGH_REPLICAS("not-enough-replicas", 503, "Not enough replicas"),
     SQL_UNAVAILABLE("sql-unavailable", 503, "The statement can't run at the moment"),
+    REPAIRING("repairing", 503, "The records are being repaired"),
     STORE_UNAVAILABLE("store-unavailable", 503, "The object store is not available"),
     TIMED_OUT("timed-out", 504, "Timed out");
 

@@ -131,22 +131,18 @@ class QueuesIT {
     }
 
     @Test
-    void aDamagedBatchReachesTheDeliveryLimitAndItsNeighboursAreDelivered() throws Exception {
+    void aQueueStopsAtADamagedBatchAndSkipsNothing() throws Exception {
         NODE.queue("damaged", 1);
         NODE.produce("damaged", 3);
         NODE.produce("damaged", 1);
         NODE.damage("damaged", "job 2");
         var read = NODE.request("root", "/v1/topics/damaged/partitions/0/records?offset=1");
-        assertThat(Web.problem(NODE.web.send(read), 500, "internal").toString()).contains("CRC");
+        await().untilAsserted(() -> assertThat(Web.problem(NODE.web.send(read), 500, "internal").toString())
+                .contains("damaged-0 is damaged at the offsets 1 to 3, and no good copy exists"));
 
         try (TestSocket socket = worker("damaged", "damaged", 10)) {
-            JsonNode records = socket.expect("records");
-
-            assertThat(records.findValuesAsText("o")).containsExactly("0", "4");
-            assertThat(records.findValuesAsText("n")).containsExactly("1", "1");
-            ack(socket, "damaged", "'accept':[[0,0],[4,4]]");
-            socket.expect("acked");
-            NODE.awaitCounts("damaged", 0, 0, 0);
+            assertThat(socket.expect("records").findValuesAsText("o")).containsExactly("0");
+            socket.expectError("READ_FAILED");
         }
     }
 

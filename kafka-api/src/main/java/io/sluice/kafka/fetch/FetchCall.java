@@ -320,7 +320,7 @@ final class FetchCall {
         if (elsewhere >= 0) {
             return reader.elsewhere(partition, view, elsewhere);
         }
-        PartitionRead read = reader.read(partition, view, room);
+        PartitionRead read = reader.read(partition, handle, view, room);
         if (read.length() > 0) {
             handle.sent(read.length());
         }

@@ -3,12 +3,14 @@ package io.sluice.kafka.fetch;
 
 import io.sluice.actors.download.Downloads;
 import io.sluice.actors.partition.PartitionHandle;
+import io.sluice.actors.read.DamagedOffsets;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.leadership.Leadership;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.cluster.security.acl.Access;
 import io.sluice.log.AbortedTransaction;
+import io.sluice.log.Damage;
 import io.sluice.log.ErrorCode;
 import io.sluice.log.LogSlice;
 import io.sluice.log.LogView;
@@ -133,12 +135,17 @@ final class PartitionReader {
                 : PartitionRead.failed(partition, ErrorCode.OFFSET_OUT_OF_RANGE, null);
     }
 
-    /** Bytes that a fetch could get from the partition, as far as known without reading. */
+    /** Bytes that a fetch could get from the partition, as far as known without reading. Damage counts as none, so that its error comes after the wait: clients fetch again at once. */
     long available(FetchPartition partition, LogView view) {
-        if (partition.fetchOffset >= end(view)) {
+        if (partition.fetchOffset >= end(view) || isDamaged(view, partition.fetchOffset)) {
             return 0;
         }
         return Math.max(1, Math.min(partition.maxBytes, view.bytesFrom(partition.fetchOffset, bound)));
+    }
+
+    private static boolean isDamaged(LogView view, long offset) {
+        List<Damage> ranges = view.damage();
+        return !ranges.isEmpty() && ranges.stream().anyMatch(range -> range.from() <= offset && offset < range.to());
     }
 
     /** The client is sent to another replica. */
@@ -147,7 +154,7 @@ final class PartitionReader {
     }
 
     /** Takes the slice, if there is room for it. */
-    PartitionRead read(FetchPartition partition, LogView view, ResponseRoom room) {
+    PartitionRead read(FetchPartition partition, PartitionHandle handle, LogView view, ResponseRoom room) {
         if (partition.fetchOffset >= end(view) || !room.mayTake(partition, view, bound)) {
             return PartitionRead.empty(partition, view, committedOnly);
         }
@@ -167,7 +174,8 @@ final class PartitionReader {
         } catch (OffsetOutOfRangeException e) {
             return PartitionRead.failed(partition, ErrorCode.OFFSET_OUT_OF_RANGE, null);
         } catch (IOException e) {
-            if (!Downloads.isDamage(e, view, partition.fetchOffset)) {
+            if (DamagedOffsets.report(handle, partition.fetchOffset, e) == null
+                    && !Downloads.isDamage(e, view, partition.fetchOffset)) {
                 LOG.error(
                         "fetch failed: topic={} partition={} offset={}",
                         partition.key.topic(),

@@ -3,6 +3,7 @@ package io.sluice.kafka.offset;
 
 import io.sluice.actors.download.Downloads;
 import io.sluice.actors.partition.PartitionHandle;
+import io.sluice.actors.read.DamagedOffsets;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.config.ConfigResolver;
 import io.sluice.kafka.api.ApiHandler;
@@ -232,7 +233,8 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestData, Lis
             }
             refuse(search.answer(), ErrorCode.NOT_LEADER_OR_FOLLOWER);
         } catch (IOException e) {
-            if (!Downloads.isDamage(e, view, view.logStartOffset())) {
+            if (DamagedOffsets.report(search.handle(), view.logStartOffset(), e) == null
+                    && !Downloads.isDamage(e, view, view.logStartOffset())) {
                 LOG.error("could not find the offset of a timestamp: timestamp={}", search.timestamp(), e);
             }
             refuse(search.answer(), ErrorCode.KAFKA_STORAGE_ERROR);

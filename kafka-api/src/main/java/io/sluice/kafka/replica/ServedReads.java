@@ -5,6 +5,8 @@ import io.netty.channel.EventLoop;
 import io.sluice.actors.download.Downloads;
 import io.sluice.actors.partition.DataWaiter;
 import io.sluice.actors.partition.PartitionHandle;
+import io.sluice.actors.read.DamagedOffsets;
+import io.sluice.actors.read.IntactBatches;
 import io.sluice.actors.replication.RemoteLogs.Answer;
 import io.sluice.actors.replication.RemoteLogs.Await;
 import io.sluice.actors.replication.RemoteLogs.Find;
@@ -19,7 +21,6 @@ import io.sluice.kafka.link.LinkAnswer;
 import io.sluice.kafka.link.ReplicaFetchLimits;
 import io.sluice.kafka.link.ServedLink;
 import io.sluice.kafka.wire.MalformedRequestException;
-import io.sluice.log.AbortedTransaction;
 import io.sluice.log.BatchTimes;
 import io.sluice.log.ErrorCode;
 import io.sluice.log.LogSlice;
@@ -165,9 +166,7 @@ final class ServedReads implements ConnectionStates.State, ServedLink.Answers {
     private LogReadPart readLog(long number, Read read, PartitionHandle handle, LogView view, int maxBytes) {
         try {
             LogSlice slice = LinkAnswer.slice(view, read.offset(), maxBytes, read.bound());
-            return LogReadPart.of(
-                            number, ErrorCode.NONE, handle.leaderEpoch(), view, read.bound(), Answer.NOT_FOUND, slice)
-                    .withAborted(aborted(view, read, slice));
+            return slice == null ? told(number, handle, view, read.bound()) : intact(number, read, handle, view, slice);
         } catch (OffsetOutOfRangeException deletedMeanwhile) {
             // Its reader asks again, and is told where the log begins by then.
             return notLed(number);
@@ -182,19 +181,27 @@ final class ServedReads implements ConnectionStates.State, ServedLink.Answers {
             return LogReadPart.of(
                     number, Answer.DOWNLOADING, handle.leaderEpoch(), view, question.bound(), Answer.NOT_FOUND, null);
         }
-        if (!Downloads.isDamage(failure, view, question instanceof Read read ? read.offset() : view.logStartOffset())) {
+        long offset = question instanceof Read read ? read.offset() : view.logStartOffset();
+        DamagedOffsets damage = DamagedOffsets.report(handle, offset, failure);
+        if (damage != null) {
+            return new LogReadPart(number, damage.toAnswer(), null);
+        } else if (!Downloads.isDamage(failure, view, offset)) {
             LOG.error("could not read {} for another broker: {}", handle.partition(), question, failure);
         }
         return LogReadPart.failed(number, ErrorCode.KAFKA_STORAGE_ERROR);
     }
 
-    /** Releases the slice if it fails. */
-    private static List<AbortedTransaction> aborted(LogView view, Read read, LogSlice slice) throws IOException {
-        if (slice == null || read.bound() != LogView.Bound.LAST_STABLE_OFFSET) {
-            return List.of();
-        }
+    /** The batches are checked here, because only this node knows which offsets its log must have. Releases the slice if it fails. */
+    private static LogReadPart intact(long number, Read read, PartitionHandle handle, LogView view, LogSlice slice)
+            throws IOException {
         try {
-            return view.abortedTransactions(read.offset(), slice);
+            LogSlice intact =
+                    slice.prefix(IntactBatches.copy(view, read.offset(), slice).remaining());
+            LogReadPart part = LogReadPart.of(
+                    number, ErrorCode.NONE, handle.leaderEpoch(), view, read.bound(), Answer.NOT_FOUND, intact);
+            return read.bound() == LogView.Bound.LAST_STABLE_OFFSET
+                    ? part.withAborted(view.abortedTransactions(read.offset(), slice))
+                    : part;
         } catch (IOException | RuntimeException failure) {
             slice.release();
             throw failure;

@@ -10,7 +10,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
 
-/** Finds failed records in stored batches. It decodes one batch at a time, and only those that are needed. */
+/** Finds failed records in intact batches. It decodes one batch at a time, and only those that are needed. */
 public final class Originals {
     /** About the heap that a decoded record or header needs besides its bytes. */
     private static final int DECODED_BYTES = 128;
@@ -63,7 +63,7 @@ public final class Originals {
     private List<Record> decode(Batch batch) {
         int maxObjects = maxDecodedBytes / DECODED_BYTES;
         try {
-            return batch.recordCount() <= maxObjects && batch.isCrcValid()
+            return batch.recordCount() <= maxObjects
                     ? batch.records(new Decompressor(maxDecodedBytes), maxObjects)
                     : List.of();
         } catch (CorruptBatchException unreadable) {

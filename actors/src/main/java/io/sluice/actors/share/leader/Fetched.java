@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.share.leader;
 
+import io.sluice.actors.partition.TopicPartition;
+import io.sluice.actors.read.DamagedOffsets;
 import io.sluice.actors.share.AcquiredRange;
 import io.sluice.log.ErrorCode;
 import io.sluice.log.LogSlice;
@@ -10,16 +12,24 @@ import java.util.List;
  * Acquired records, with the batches that contain them.
  *
  * @param slices in the order of the log. The receiver releases them
+ * @param lasting unlike other storage errors, this one does not pass by itself
  */
-public record Fetched(ErrorCode error, String message, List<AcquiredRange> ranges, List<LogSlice> slices) {
+public record Fetched(ErrorCode error, String message, List<AcquiredRange> ranges, List<LogSlice> slices, boolean lasting) {
     public static final Fetched NOTHING = failed(ErrorCode.NONE, null);
 
-    /** Unlike other storage errors, this one does not pass by itself. */
-    static final Fetched DAMAGED = failed(
-            ErrorCode.KAFKA_STORAGE_ERROR, "An object in the store is damaged or missing; see the broker's log.");
+    static final Fetched DAMAGED =
+            storageError("An object in the store is damaged or missing; see the broker's log.", true);
+
+    static Fetched damaged(TopicPartition partition, DamagedOffsets damage) {
+        return storageError(damage.describe(partition), damage.lost());
+    }
+
+    private static Fetched storageError(String message, boolean lasting) {
+        return new Fetched(ErrorCode.KAFKA_STORAGE_ERROR, message, List.of(), List.of(), lasting);
+    }
 
     public static Fetched failed(ErrorCode error, String message) {
-        return new Fetched(error, message, List.of(), List.of());
+        return new Fetched(error, message, List.of(), List.of(), false);
     }
 
     public int records() {

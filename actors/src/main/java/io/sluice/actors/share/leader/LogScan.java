@@ -3,6 +3,7 @@ package io.sluice.actors.share.leader;
 
 import io.sluice.actors.download.Downloads;
 import io.sluice.actors.partition.PartitionHandle;
+import io.sluice.actors.read.DamagedOffsets;
 import io.sluice.actors.share.AcquiredRange;
 import io.sluice.actors.share.ShareConfig;
 import io.sluice.actors.share.core.Acquisition;
@@ -21,7 +22,7 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Shows the log to an {@link Acquisition} and collects the batches that it takes. Only the headers of batches are read. */
+/** Shows the log to an {@link Acquisition} and collects the batches that it takes. */
 final class LogScan {
     private static final Logger LOG = LoggerFactory.getLogger(LogScan.class);
 
@@ -36,21 +37,26 @@ final class LogScan {
     private final ShareConfig config;
     private final Demand demand;
     private final Acquisition acquisition;
+    private final CheckedRange checked;
     private final List<LogSlice> slices = new ArrayList<>();
     private long bytes;
     private boolean full;
     private Missing missing;
+
+    /** Where the scan is in the log: the next batch holds or follows this offset. */
+    private long offset;
 
     /** The bytes of the current slice that were scanned, and those up to the last batch that was taken. */
     private int scanned;
 
     private int taken;
 
-    LogScan(PartitionHandle partition, LogView view, DeliveryWindow window, Demand demand) {
+    LogScan(PartitionHandle partition, LogView view, DeliveryWindow window, Demand demand, CheckedRange checked) {
         this.partition = partition;
         this.view = view;
         this.config = window.config();
         this.demand = demand;
+        this.checked = checked;
         this.acquisition = new Acquisition(window, demand);
     }
 
@@ -66,7 +72,10 @@ final class LogScan {
         } catch (NotCachedException download) {
             missing = new Missing(acquisition.next(), download);
         } catch (IOException failure) {
-            if (Downloads.isDamage(failure, view, acquisition.next())) {
+            DamagedOffsets damage = DamagedOffsets.report(partition, offset, failure);
+            if (damage != null) {
+                otherwise = Fetched.damaged(partition.partition(), damage);
+            } else if (Downloads.isDamage(failure, view, offset)) {
                 otherwise = Fetched.DAMAGED;
             } else {
                 LOG.error("Could not read {} for a share group: {}", partition.partition(), failure.toString());
@@ -74,7 +83,7 @@ final class LogScan {
             }
         }
         List<AcquiredRange> ranges = acquisition.finish(nowMs);
-        return slices.isEmpty() ? otherwise : new Fetched(ErrorCode.NONE, null, ranges, slices);
+        return slices.isEmpty() ? otherwise : new Fetched(ErrorCode.NONE, null, ranges, slices, false);
     }
 
     /** What has ended {@link #run}; null if it was no download. */
@@ -83,7 +92,8 @@ final class LogScan {
     }
 
     private void read() throws IOException {
-        LogSlice slice = view.read(acquisition.next(), Integer.MAX_VALUE, true, config.bound());
+        offset = acquisition.next();
+        LogSlice slice = view.read(offset, Integer.MAX_VALUE, true, config.bound());
         scanned = 0;
         taken = 0;
         try {
@@ -104,6 +114,8 @@ final class LogScan {
     }
 
     private boolean visit(Batch batch) throws IOException {
+        checked.require(view, offset, config.bound());
+        offset = batch.lastOffset() + 1;
         acquisition.skipTo(batch.baseOffset());
         if (batch.lastOffset() < acquisition.next()) {
             return false;

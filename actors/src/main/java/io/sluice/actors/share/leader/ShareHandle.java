@@ -79,7 +79,7 @@ public final class ShareHandle {
     public void fetch(Demand demand, Consumer<Fetched> reply) {
         submit(new Call(
                 share -> reply.accept(share.fetch(demand)),
-                (error, message) -> reply.accept(Fetched.failed(error, message))));
+                (error, message) -> reply.accept(refusal)));
     }
 
     /** Counts bytes that go to a Kafka client. */
@@ -182,7 +182,11 @@ public final class ShareHandle {
     }
 
     void close(ErrorCode error, String message) {
-        refusal = Fetched.failed(error, message);
+        close(Fetched.failed(error, message));
+    }
+
+    void close(Fetched reason) {
+        refusal = reason;
         refuseAll();
     }
 

@@ -13,6 +13,7 @@ import io.sluice.actors.dispatch.PartitionCaller;
 import io.sluice.actors.download.Downloads;
 import io.sluice.actors.partition.DataWaiter;
 import io.sluice.actors.partition.PartitionHandle;
+import io.sluice.actors.read.DamagedOffsets;
 import io.sluice.actors.share.ShareConfig;
 import io.sluice.actors.share.ShareRequest;
 import io.sluice.actors.share.ShareResponse;
@@ -83,6 +84,7 @@ final class SharePartition extends AbstractOnMessageBehavior<SharePartition.Comm
     private final DataWaiter dataWaiter;
     private final WindowGauges gauges;
     private final Progress loaded = new Progress();
+    private final CheckedRange checked = new CheckedRange();
 
     /** Null while loading. */
     private DeliveryWindow window;
@@ -167,7 +169,7 @@ final class SharePartition extends AbstractOnMessageBehavior<SharePartition.Comm
 
     Fetched fetch(Demand demand) {
         usedMs = nowMs;
-        LogScan scan = new LogScan(partition, partition.view(), window, demand);
+        LogScan scan = new LogScan(partition, partition.view(), window, demand, checked);
         Fetched fetched = scan.run(nowMs);
         if (scan.missing() != null) {
             if (missingOffset == DeliveryWindow.NONE) {
@@ -304,14 +306,23 @@ final class SharePartition extends AbstractOnMessageBehavior<SharePartition.Comm
     private void onPositioned(Positioned positioned) {
         Throwable failure =
                 positioned.failure() instanceof CompletionException wrapped ? wrapped.getCause() : positioned.failure();
-        LogView view = partition.view();
         if (failure == null) {
             initialOffset = positioned.initialOffset();
             read();
         } else if (failure instanceof NotCachedException) {
             close(ErrorCode.KAFKA_STORAGE_ERROR, "The search for share.auto.offset.reset waits for the object store.");
+        } else {
+            onSearchFailed(failure);
+        }
+    }
+
+    private void onSearchFailed(Throwable failure) {
+        LogView view = partition.view();
+        DamagedOffsets damage = DamagedOffsets.report(partition, view.logStartOffset(), failure);
+        if (damage != null) {
+            close(Fetched.damaged(partition.partition(), damage));
         } else if (Downloads.isDamage(failure, view, view.logStartOffset())) {
-            close(Fetched.DAMAGED.error(), Fetched.DAMAGED.message());
+            close(Fetched.DAMAGED);
         } else {
             LOG.error("Could not apply share.auto.offset.reset {}: {}", name(), failure.toString());
             close(ErrorCode.KAFKA_STORAGE_ERROR, "The broker could not find the offset for share.auto.offset.reset.");
@@ -426,15 +437,19 @@ final class SharePartition extends AbstractOnMessageBehavior<SharePartition.Comm
     }
 
     private void close(ErrorCode error, String message) {
+        close(Fetched.failed(error, message));
+    }
+
+    private void close(Fetched reason) {
         if (handle.refusal() != null) {
             return;
         }
         unregister.run();
         gauges.clear();
-        handle.close(error, message);
+        handle.close(reason);
         partition.cancel(dataWaiter);
         if (window != null) {
-            window.writes().fail(error);
+            window.writes().fail(reason.error());
         }
     }
 }

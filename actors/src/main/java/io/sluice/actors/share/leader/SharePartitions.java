@@ -150,7 +150,7 @@ public final class SharePartitions {
         open(request.key()).fetch(demand, fetched -> {
             fetched.releaseSlices();
             // Queues retry storage errors silently, but their clients must hear of damage.
-            ErrorCode error = fetched.equals(Fetched.DAMAGED) ? ErrorCode.CORRUPT_MESSAGE : fetched.error();
+            ErrorCode error = fetched.lasting() ? ErrorCode.CORRUPT_MESSAGE : fetched.error();
             reply.accept(new ShareResponse.Acquired(error, fetched.message(), lockMs, fetched.ranges()));
         });
     }

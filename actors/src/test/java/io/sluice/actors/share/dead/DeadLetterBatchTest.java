@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sluice.actors.partition.TopicPartition;
 import io.sluice.actors.share.AcquiredRange;
 import io.sluice.log.batch.BatchBuilder;
+import io.sluice.log.batch.BatchHeader;
 import io.sluice.log.batch.Record;
 import io.sluice.log.batch.Records;
 import java.nio.ByteBuffer;
@@ -77,8 +78,8 @@ class DeadLetterBatchTest {
     }
 
     @Test
-    void aDamagedRecordIsNamedButNotCopied() {
-        Record letter = first(batch(records(100).put(100, (byte) 1), 0, 0));
+    void anUndecodableRecordIsNamedButNotCopied() {
+        Record letter = first(batch(records(100).put(BatchHeader.SIZE, (byte) 1), 0, 0));
 
         assertThat(letter.value()).isNull();
         assertThat(headers(letter)).last().asString().contains("unreadable");

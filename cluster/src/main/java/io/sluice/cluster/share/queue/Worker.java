@@ -133,7 +133,7 @@ public final class Worker {
                 .decodedAt(locked.nextOffset(), decoder)
                 .thenAcceptAsync(locked::add, queues.timers)
                 .exceptionallyCompose(failure -> {
-                    if (!SubscriptionException.isCorruptBatch(failure)) {
+                    if (!SubscriptionException.isUndecodable(failure)) {
                         return CompletableFuture.failedFuture(failure);
                     }
                     // Closing would undo the delivery, and the record would block the queue for ever.

@@ -3,6 +3,7 @@ package io.sluice.registry.store;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import akka.event.Logging;
 import akka.stream.KillSwitches;
 import akka.stream.RestartSettings;
 import akka.stream.SharedKillSwitch;
@@ -43,6 +44,7 @@ final class TopicReplay {
     private volatile RegistryImage image = RegistryImage.EMPTY;
     private volatile long nextOffset;
     private volatile boolean stopped;
+    private volatile String lastFailure = "";
 
     TopicReplay(Node node, UUID topicId, RegistryLimits limits) {
         this.node = node;
@@ -52,12 +54,22 @@ final class TopicReplay {
 
     void start(ServiceContext context) {
         SubscriptionRequest all = SubscriptionRequest.of(StartPosition.earliest(), SchemasTopic.NAME);
-        RestartSettings backoff = RestartSettings.create(Duration.ofMillis(100), Duration.ofSeconds(5), 0);
-        RestartSource.withBackoff(backoff, () -> node.subscriptions().internal().subscribe(all))
+        RestartSettings backoff = RestartSettings.create(Duration.ofMillis(100), Duration.ofSeconds(5), 0)
+                .withLogSettings(RestartSettings.createLogSettings(Logging.DebugLevel()));
+        RestartSource.withBackoff(backoff, () -> node.subscriptions().internal().subscribe(all).mapError(Throwable.class, this::logOnce))
                 .via(stop.flow())
                 .filter(event -> event.partition() == 0)
                 .to(Sink.foreachAsync(1, event -> CompletableFuture.runAsync(() -> apply(event), context.background())))
                 .run(context.system());
+    }
+
+    /** Damage without a good copy fails every attempt in the same way. */
+    private Throwable logOnce(Throwable failure) {
+        if (!failure.toString().equals(lastFailure)) {
+            lastFailure = failure.toString();
+            LOG.warn("The registry can't read {}, and keeps trying: {}", SchemasTopic.NAME, failure.getMessage());
+        }
+        return failure;
     }
 
     void stop() {
