@@ -21,7 +21,7 @@ import java.util.TreeMap;
 /** One folder in memory. Its process can die before any change, and a power loss keeps any part of what was not forced. */
 public final class SimulatedDisk implements LogFiles {
     /** Not an IOException, because a dead process tidies nothing up. */
-    static final class Death extends RuntimeException {
+    public static final class Death extends RuntimeException {
         private static final long serialVersionUID = 1;
 
         Death() {
@@ -63,12 +63,29 @@ public final class SimulatedDisk implements LogFiles {
         LogFiles.super.writeAtomically(file, content, durable);
     }
 
-    void dieAfter(int changes) {
+    public void dieAfter(int changes) {
         changesLeft = changes;
     }
 
+    /** The content of a file changes without its process. All that was written has reached the disk before. */
+    public void damage(Path file, byte[] content) throws NoSuchFileException {
+        open(file).bytes = content;
+        forceAll();
+    }
+
+    /** A process that has the file open can still read it. */
+    public void lose(Path file) {
+        unforced.add(new Change(name(file), null, files.remove(name(file))));
+        forceAll();
+    }
+
+    private void forceAll() {
+        forceChanges();
+        files.values().forEach(file -> file.forced = file.bytes);
+    }
+
     /** Names and contents are lost independently of each other. */
-    void losePower(SplittableRandom random) {
+    public void losePower(SplittableRandom random) {
         unforced.removeIf(change -> random.nextBoolean());
         forceChanges();
         files.clear();

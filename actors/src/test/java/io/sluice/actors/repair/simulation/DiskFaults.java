@@ -1,0 +1,157 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.actors.repair.simulation;
+
+import io.sluice.log.batch.Batch;
+import io.sluice.log.batch.BatchHeader;
+import io.sluice.log.segment.Extent;
+import io.sluice.log.segment.SegmentFiles;
+import io.sluice.log.segment.SegmentList;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Damages segments, and finds out by their bytes alone of which batches a good copy is left. */
+final class DiskFaults {
+    /** The offset, length and epoch of a batch come before it, and no CRC covers them. */
+    private static final int MAGIC_AT = 16;
+
+    private final Simulation simulation;
+
+    DiskFaults(Simulation simulation) {
+        this.simulation = simulation;
+    }
+
+    void changeByte(Machine machine) throws IOException {
+        Path file = anySegment(machine);
+        byte[] bytes = file == null ? new byte[0] : content(machine, file);
+        List<Batch> batches = intact(bytes);
+        if (batches.isEmpty()) {
+            return;
+        }
+        Batch batch = batches.get(simulation.below(batches.size()));
+        int place = simulation.below(simulation.below(3) == 0 ? MAGIC_AT : batch.sizeInBytes());
+        boolean blurs = place < MAGIC_AT && simulation.weather.compacted;
+        // Beyond the list of segments, recovery takes damage for a torn tail, and has nothing to compare a header with.
+        boolean listed = batch.at() < listedBytes(machine, file);
+        if ((!listed && place < MAGIC_AT) || ((!listed || blurs) && !machine.mayForget())) {
+            return;
+        }
+        String where = "byte " + place + " of " + History.describe(batch);
+        bytes[batch.at() + place] ^= (byte) (1 << simulation.below(Byte.SIZE));
+        if (strike(machine, file, bytes, Occurrence.CHANGED_BYTE, where) && blurs) {
+            during(() -> machine.blurred = true);
+        }
+    }
+
+    /** Only a loss of what the list of segments promises can be noticed. */
+    void cut(Machine machine, Occurrence kind) throws IOException {
+        Path file = anySegment(machine);
+        byte[] bytes = file == null ? new byte[0] : content(machine, file);
+        if (bytes.length == 0 || bytes.length > listedBytes(machine, file)) {
+            return;
+        }
+        boolean last = segments(machine).stream().noneMatch(other -> other.compareTo(file) > 0);
+        if (!last || (!machine.isUp() && (machine.stoppedCleanly || machine.mayForget()))) {
+            List<Batch> batches = intact(bytes);
+            int length = batches.isEmpty() || simulation.below(2) == 0
+                    ? simulation.below(bytes.length)
+                    : batches.get(simulation.below(batches.size())).at();
+            strike(machine, file, Arrays.copyOf(bytes, kind == Occurrence.LOST_SEGMENT ? 0 : length), kind, "");
+        }
+    }
+
+    private boolean strike(Machine machine, Path file, byte[] damaged, Occurrence kind, String where) throws IOException {
+        List<History.Written> hit = written(content(machine, file));
+        hit.removeAll(written(damaged));
+        Map<History.Written, Integer> others = copies(machine);
+        if (!simulation.weather.catastrophic && !others.keySet().containsAll(hit)) {
+            return false;
+        }
+        simulation.note("FAULT", machine.id, kind, file, where, "leaves", damaged.length, "bytes, hits", hit);
+        if (kind == Occurrence.LOST_SEGMENT) {
+            machine.disk.lose(file);
+        } else {
+            machine.disk.damage(file, damaged);
+        }
+        machine.wasDamaged = true;
+        // An election may truncate the other copies of a batch that is not committed yet.
+        hit.forEach(one -> one.destroyed |= !others.containsKey(one) || !simulation.history.isCommitted(one));
+        simulation.count(kind);
+        simulation.countIf(
+                hit.stream().anyMatch(one -> others.getOrDefault(one, 0) == 1), Occurrence.FAULT_THAT_LEAVES_ONE_COPY);
+        return true;
+    }
+
+    /** Notes the batches whose last copy another kind of fault takes. */
+    void during(Runnable fault) {
+        Set<History.Written> before = copies(null).keySet();
+        fault.run();
+        before.removeAll(copies(null).keySet());
+        before.forEach(one -> one.destroyed = true);
+    }
+
+    private Map<History.Written, Integer> copies(Machine except) {
+        Map<History.Written, Integer> copies = new HashMap<>();
+        for (Machine machine : simulation.machines) {
+            if (!machine.equals(except) && !machine.blurred) {
+                for (Path file : segments(machine)) {
+                    written(content(machine, file)).forEach(one -> copies.merge(one, 1, Integer::sum));
+                }
+            }
+        }
+        return copies;
+    }
+
+    private List<History.Written> written(byte[] bytes) {
+        return intact(bytes).stream().map(simulation.history::find).collect(Collectors.toCollection(ArrayList::new));
+    }
+
+    private List<Batch> intact(byte[] bytes) {
+        List<Batch> found = new ArrayList<>();
+        ByteBuffer buffer = ByteBuffer.wrap(bytes);
+        for (int at = 0; at <= bytes.length - BatchHeader.SIZE; ) {
+            Batch batch = new Batch(buffer, at);
+            int size = batch.sizeInBytes();
+            if (size >= BatchHeader.SIZE && size <= bytes.length - at && simulation.history.find(batch) != null) {
+                found.add(batch);
+                at += size;
+            } else {
+                at++;
+            }
+        }
+        return found;
+    }
+
+    private Path anySegment(Machine machine) {
+        List<Path> files = segments(machine);
+        return files.isEmpty() ? null : files.get(simulation.below(files.size()));
+    }
+
+    private static List<Path> segments(Machine machine) {
+        return machine.disk.list(Machine.FOLDER).stream()
+                .filter(entry -> entry.name().endsWith(SegmentFiles.LOG_ENDING))
+                .map(entry -> Path.of(entry.name()))
+                .sorted()
+                .toList();
+    }
+
+    private static byte[] content(Machine machine, Path file) {
+        return machine.disk.readWhole(file).array();
+    }
+
+    private static int listedBytes(Machine machine, Path file) throws IOException {
+        long base = SegmentFiles.baseOffset(file.toString(), SegmentFiles.LOG_ENDING);
+        return new SegmentList(machine.disk, Machine.FOLDER)
+                .read().stream()
+                        .filter(extent -> extent.baseOffset() == base)
+                        .mapToInt(Extent::sizeBytes)
+                        .sum();
+    }
+}

@@ -1,0 +1,121 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.actors.repair.simulation;
+
+import io.sluice.actors.repair.RepairStatus;
+import io.sluice.actors.simulation.Violation;
+import io.sluice.log.LogView;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * After the faults, an operator scrubs and gives up whatever damage the replicas let go. Each replica must then have
+ * every committed batch of which a good copy was left, also after a restart.
+ */
+final class Peace {
+    private static final int ROUNDS_MAX = 40;
+    private static final int STEPS_MAX = 20_000;
+
+    private final Simulation simulation;
+    private final List<Machine> machines;
+    private int finishedIn = -1;
+
+    Peace(Simulation simulation) {
+        this.simulation = simulation;
+        this.machines = simulation.machines;
+    }
+
+    void mustHeal() {
+        simulation.note("----- peace");
+        simulation.network.healForGood();
+        machines.forEach(machine -> machine.disk.dieAfter(Integer.MAX_VALUE));
+        machines.forEach(Machine::start);
+        // A hasty operator must lose nothing either.
+        if (simulation.below(2) == 0) {
+            simulation.anyMachine().run(this::giveUp);
+            settle();
+        }
+        scrub(machines);
+        awaitHealth();
+        machines.forEach(machine -> machine.run(this::requireWhole));
+
+        Machine restarted = simulation.anyMachine();
+        restarted.kill();
+        restarted.wasDamaged = false;
+        restarted.start();
+        scrub(List.of(restarted));
+        awaitHealth();
+        restarted.run(this::requireWhole);
+    }
+
+    private void scrub(List<Machine> some) {
+        some.forEach(machine -> machine.run(replica -> replica.scrub(0, Integer.MAX_VALUE)));
+        settle();
+    }
+
+    private void giveUp(SimulatedReplica replica) {
+        replica.repairs.giveUp(0, Long.MAX_VALUE, result -> simulation.note(replica.self(), result));
+    }
+
+    private void awaitHealth() {
+        for (int round = 0; round < ROUNDS_MAX; round++) {
+            machines.forEach(simulation::seekLeader);
+            settle();
+            simulation.leader().ifPresent(leader -> leader.run(this::finish));
+            settle();
+            machines.forEach(machine -> machine.run(SimulatedReplica::retry));
+            settle();
+            if (machines.stream().allMatch(machine -> isHealthy(machine.replica))) {
+                return;
+            }
+            simulation
+                    .anyWith(replica -> replica.repairs.status().state() == RepairStatus.State.NO_GOOD_COPY)
+                    .ifPresent(machine -> machine.run(this::giveUp));
+            for (Machine machine : machines) {
+                machine.run(replica -> replica.log.maintain());
+            }
+        }
+        throw new Violation("no healing: " + machines);
+    }
+
+    private void finish(SimulatedReplica leader) throws IOException {
+        if (leader.serves && finishedIn != leader.epoch && !leader.repairs.isDamaged()) {
+            finishedIn = leader.epoch;
+            simulation.clients.finish(leader);
+        }
+    }
+
+    private boolean isHealthy(SimulatedReplica replica) {
+        LogView view = replica.log.view();
+        return finishedIn >= 0
+                && replica.epoch == finishedIn
+                && !replica.core.isSuspect()
+                && !replica.repairs.isDamaged()
+                && view.damage().isEmpty()
+                && view.logEndOffset() == simulation.history.end()
+                && view.lastStableOffset() == simulation.history.end();
+    }
+
+    private void requireWhole(SimulatedReplica replica) throws IOException {
+        long offset = replica.log.view().logStartOffset();
+        simulation.history.requireDispensable(0, offset, replica);
+        while (offset < simulation.history.end()) {
+            offset = simulation.clients.read(replica, offset, true);
+        }
+        simulation.history.requireProducers(replica.log.producers(), replica);
+    }
+
+    /** Everything that is under way arrives. That must come to an end, because each retry waits for a timer. */
+    private void settle() {
+        for (int step = 0; step < STEPS_MAX; step++) {
+            Optional<Machine> busy = simulation.anyWith(SimulatedReplica::hasWork);
+            busy.ifPresent(machine -> machine.run(SimulatedReplica::work));
+            if (!simulation.network.isEmpty()) {
+                simulation.deliver(simulation.network.takeOldest());
+            } else if (busy.isEmpty()) {
+                return;
+            }
+        }
+        throw new Violation("no rest: " + machines);
+    }
+}
