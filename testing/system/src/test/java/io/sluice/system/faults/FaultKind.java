@@ -23,6 +23,10 @@ enum FaultKind {
     DEAF("{0} does not hear the other nodes"),
     WIPE("kill -9 of {0}, and its disk is empty"),
     LOSE_TAIL("power loss at {0}"),
+    CHANGE_BYTES("bytes change in segments of {0} while it runs"),
+    LOSE_SEGMENTS("SIGTERM to {0}, and segments are gone"),
+    SHORTEN_SEGMENTS("SIGTERM to {0}, and segments are shortened"),
+    KILL_DURING_REPAIR("SIGTERM to {0}, its segments are shortened, and kill -9 while it repairs them"),
     STORE_DOWN("the store is down"),
     STORE_SLOW("the store is slow"),
     STORE_LOSES_ANSWERS("the store loses answers"),
@@ -57,6 +61,13 @@ enum FaultKind {
 
     /** Whether replicas lose data, so that nothing of the kind may happen to another node until they are whole again. */
     boolean damages() {
-        return this == WIPE || this == LOSE_TAIL;
+        return this == WIPE || this == LOSE_TAIL || needsRepair();
+    }
+
+    boolean needsRepair() {
+        return switch (this) {
+            case CHANGE_BYTES, LOSE_SEGMENTS, SHORTEN_SEGMENTS, KILL_DURING_REPAIR -> true;
+            default -> false;
+        };
     }
 }

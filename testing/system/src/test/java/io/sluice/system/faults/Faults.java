@@ -87,6 +87,9 @@ final class Faults {
         workload.note("fault %d ends".formatted(number));
         try {
             cluster.makeWhole();
+            if (kind.needsRepair()) {
+                SegmentFaults.awaitRepairs(victim);
+            }
             workload.awaitProgress(BACK_WITHIN);
             stableAfter.add(workload.awaitStable());
             workload.awaitTransactions(BACK_WITHIN);
@@ -143,14 +146,7 @@ final class Faults {
                 other.kill();
             }
             case KILL_ALL -> cluster.nodes().forEach(TestNode::kill);
-            case STOP -> {
-                // After an earlier fault it may be starting again, and only a node that serves stops cleanly.
-                cluster.makeWhole();
-                int code = victim.stop();
-                if (code != 0) {
-                    throw new AssertionError(victim + " ended with exit code " + code + " after SIGTERM");
-                }
-            }
+            case STOP -> stop(victim);
             case PAUSE -> victim.pause();
             case PAUSE_AND_KILL -> {
                 victim.pause();
@@ -179,6 +175,7 @@ final class Faults {
                 victim.kill();
                 victim.loseTail(random);
             }
+            case CHANGE_BYTES, LOSE_SEGMENTS, SHORTEN_SEGMENTS, KILL_DURING_REPAIR -> damage(kind, victim);
             case STORE_DOWN -> disturbStore(FaultyS3.Condition.DOWN);
             case STORE_SLOW -> disturbStore(FaultyS3.Condition.SLOW);
             case STORE_LOSES_ANSWERS -> disturbStore(FaultyS3.Condition.LOSES_ANSWERS);
@@ -186,6 +183,32 @@ final class Faults {
                 disturbStore(FaultyS3.Condition.SLOW);
                 victim.kill(); // its requests take effect after its death
             }
+        }
+    }
+
+    private void stop(TestNode victim) {
+        // After an earlier fault it may be starting again, and only a node that serves stops cleanly.
+        cluster.makeWhole();
+        int code = victim.stop();
+        if (code != 0) {
+            throw new AssertionError(victim + " ended with exit code " + code + " after SIGTERM");
+        }
+    }
+
+    private void damage(FaultKind kind, TestNode victim) {
+        SegmentFaults segments = new SegmentFaults(victim, random);
+        if (kind == FaultKind.CHANGE_BYTES) {
+            workload.allowWrongCrcs();
+            segments.changeBytes();
+            return;
+        }
+        stop(victim);
+        if (kind == FaultKind.LOSE_SEGMENTS) {
+            segments.lose();
+        } else if (kind == FaultKind.SHORTEN_SEGMENTS) {
+            segments.shorten();
+        } else {
+            segments.shortenAndInterruptRepair();
         }
     }
 

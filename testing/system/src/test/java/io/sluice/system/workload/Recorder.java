@@ -29,6 +29,7 @@ final class Recorder {
     private final Map<TopicPartition, Written> sentLast = new ConcurrentHashMap<>();
     private final History history = new History(System::nanoTime);
     private final ConcurrentLinkedQueue<String> errors = new ConcurrentLinkedQueue<>();
+    private volatile boolean allowsWrongCrcs;
     private final Map<TopicPartition, AtomicLong> acknowledged = new ConcurrentHashMap<>();
     private final Map<TopicPartition, AtomicLong> lastAckAt = new ConcurrentHashMap<>();
     private final Map<TopicPartition, AtomicLong> longestGap = new ConcurrentHashMap<>();
@@ -52,6 +53,15 @@ final class Recorder {
         String text = "%s at %.3f s: %s".formatted(client, now() / 1e9, error);
         errors.add(text);
         add(new Event.Trouble(now(), "error: " + text));
+    }
+
+    void allowWrongCrcs() {
+        allowsWrongCrcs = true;
+    }
+
+    /** The consumer has no exception class of its own for this. */
+    boolean isAllowedDamage(RuntimeException error) {
+        return allowsWrongCrcs && String.valueOf(error.getMessage()).contains("is corrupt (stored crc");
     }
 
     List<String> errors() {

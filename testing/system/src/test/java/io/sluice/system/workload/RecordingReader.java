@@ -54,7 +54,7 @@ final class RecordingReader extends Client {
                     new ByteArrayDeserializer())) {
                 read(consumer);
             } catch (KafkaException e) {
-                if (!isStopping()) {
+                if (!isStopping() && !recorder.isAllowedDamage(e)) {
                     recorder.error(name, e);
                 }
             }

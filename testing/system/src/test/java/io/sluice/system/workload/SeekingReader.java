@@ -65,8 +65,14 @@ final class SeekingReader extends Client {
         consumer.seek(partition, offset);
         recorder.add(new Event.Positioned(recorder.now(), name, "", partition.toString(), offset));
         ConsumerRecords<byte[], byte[]> records = ConsumerRecords.empty();
-        while (records.isEmpty() && !isStopping()) {
-            records = consumer.poll(Duration.ofMillis(100));
+        try {
+            while (records.isEmpty() && !isStopping()) {
+                records = consumer.poll(Duration.ofMillis(100));
+            }
+        } catch (KafkaException e) {
+            if (!recorder.isAllowedDamage(e)) {
+                throw e;
+            }
         }
         recorder.polled(name, "", records);
     }

@@ -173,6 +173,11 @@ public final class Workload implements AutoCloseable {
                 .toList();
     }
 
+    /** From now on, a consumer may find a wrong CRC. It then reads again from its position. */
+    public void allowWrongCrcs() {
+        recorder.allowWrongCrcs();
+    }
+
     /** Notes trouble in the history. */
     public void note(String trouble) {
         recorder.add(new Event.Trouble(recorder.now(), trouble));
