@@ -23,6 +23,11 @@ public interface LogSlice {
     /** Base offset of the first batch; the offset asked for in an empty slice. */
     long baseOffset();
 
+    /** An offset that no record of the slice reaches, as close as the index can tell. */
+    default long offsetLimit() throws IOException {
+        return Long.MAX_VALUE;
+    }
+
     /** Copies the bytes into a new heap buffer: for readers inside the broker, not for the wire. */
     default ByteBuffer copy() throws IOException {
         return copy(length());

@@ -23,6 +23,7 @@ public final class IntactBatches {
         ByteBuffer bytes = slice.copy();
         boolean hasGaps = view.mayHaveGaps(offset);
         long next = hasGaps ? 0 : Math.min(offset, slice.baseOffset());
+        long limit = hasGaps ? Math.min(slice.offsetLimit(), view.logEndOffset()) : view.logEndOffset();
         int previous = bytes.position();
         int end = previous;
         for (Batch batch : Batch.in(bytes)) {
@@ -33,7 +34,7 @@ public final class IntactBatches {
             }
             boolean fits = (hasGaps || batch.baseOffset() == next)
                     && batch.lastOffset() >= offset
-                    && batch.lastOffset() < view.logEndOffset();
+                    && batch.lastOffset() < limit;
             if (!fits || !isIntact(batch)) {
                 break;
             }

@@ -26,8 +26,8 @@ final class FileSlice implements LogSlice {
         this.baseOffset = baseOffset;
     }
 
-    /** An offset that no record of the slice reaches, as close as the index can tell. */
-    long offsetLimit() throws IOException {
+    @Override
+    public long offsetLimit() throws IOException {
         SegmentIndex.Snapshot index = segment.index();
         int next = index.floorByPosition(position + length - 1) + 1;
         return next < index.count() ? segment.baseOffset() + index.relativeOffset(next) : segment.endOffset();
