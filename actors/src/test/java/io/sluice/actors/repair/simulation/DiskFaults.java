@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.repair.simulation;
 
+import static io.sluice.actors.repair.simulation.History.MAGIC_AT;
+
+import io.sluice.actors.simulation.Violation;
 import io.sluice.log.batch.Batch;
 import io.sluice.log.batch.BatchHeader;
 import io.sluice.log.segment.Extent;
@@ -19,9 +22,6 @@ import java.util.stream.Collectors;
 
 /** Damages segments, and finds out by their bytes alone of which batches a good copy is left. */
 final class DiskFaults {
-    /** The offset, length and epoch of a batch come before it, and no CRC covers them. */
-    private static final int MAGIC_AT = 16;
-
     private final Simulation simulation;
 
     DiskFaults(Simulation simulation) {
@@ -95,6 +95,21 @@ final class DiskFaults {
         fault.run();
         before.removeAll(copies(null).keySet());
         before.forEach(one -> one.destroyed = true);
+    }
+
+    /** Also finds what readers do not look at, such as a changed epoch. */
+    void requireIntact(Machine machine) {
+        History history = simulation.history;
+        for (Path file : segments(machine)) {
+            for (Batch batch : Batch.in(ByteBuffer.wrap(content(machine, file)))) {
+                boolean mayBeDeleted = SegmentFiles.baseOffset(file.toString(), SegmentFiles.LOG_ENDING) < history.start;
+                Violation.unless(
+                        history.find(batch) != null || History.isSubstitute(batch) || mayBeDeleted,
+                        "damage is left: %s has %s",
+                        machine,
+                        History.describe(batch));
+            }
+        }
     }
 
     private Map<History.Written, Integer> copies(Machine except) {

@@ -14,6 +14,9 @@ import java.util.TreeMap;
 
 /** Every batch that was ever written, which of them are committed, and which the faults have left no copy of. */
 final class History {
+    /** The offset, length and epoch of a batch come before it, and no CRC covers them. */
+    static final int MAGIC_AT = 16;
+
     /** A batch, compared by identity. */
     static final class Written {
         final Batch batch;
@@ -94,12 +97,20 @@ final class History {
         return batch.isCrcValid() && (batch.recordCount() == 0 || (batch.isControl() && batch.maxTimestampMs() < 0));
     }
 
+    /** Readers do not use the epoch. */
     void requireCommitted(Batch batch, Object where) {
         if (isSubstitute(batch)) {
             requireDispensable(batch.baseOffset(), batch.lastOffset() + 1, where);
         } else {
-            Written one = find(batch);
-            Violation.unless(one != null && isCommitted(one), "wrong batch: %s delivers %s", where, describe(batch));
+            long offset = batch.baseOffset();
+            Batch expected = offset >= 0 && offset < end() ? at(offset).batch : null;
+            Violation.unless(
+                    expected != null
+                            && expected.baseOffset() == offset
+                            && expected.bytes().position(MAGIC_AT).equals(batch.bytes().position(MAGIC_AT)),
+                    "wrong batch: %s delivers %s",
+                    where,
+                    describe(batch));
         }
     }
 

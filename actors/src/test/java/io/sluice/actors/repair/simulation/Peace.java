@@ -65,6 +65,8 @@ final class Peace {
             settle();
             machines.forEach(machine -> machine.run(SimulatedReplica::retry));
             settle();
+            machines.forEach(machine -> machine.run(SimulatedReplica::spread));
+            settle();
             if (machines.stream().allMatch(machine -> isHealthy(machine.replica))) {
                 return;
             }
@@ -102,6 +104,7 @@ final class Peace {
         while (offset < simulation.history.end()) {
             offset = simulation.clients.read(replica, offset, true);
         }
+        simulation.faults.requireIntact(machines.get(replica.self()));
         simulation.history.requireProducers(replica.log.producers(), replica);
     }
 

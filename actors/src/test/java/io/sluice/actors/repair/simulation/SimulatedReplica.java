@@ -24,6 +24,7 @@ import io.sluice.actors.simulation.Violation;
 import io.sluice.actors.tier.TierStep;
 import io.sluice.log.AppendResult;
 import io.sluice.log.LogContext;
+import io.sluice.log.LogCorruptException;
 import io.sluice.log.LogLimits;
 import io.sluice.log.LogSlice;
 import io.sluice.log.LogView;
@@ -39,6 +40,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
@@ -87,7 +89,8 @@ final class SimulatedReplica implements RepairHost {
         log = FilePartitionStore.opener(LogContext.of(machine.disk, simulation, threads, LIMITS))
                 .open(Machine.FOLDER, simulation.weather.config);
         replicaLog = new StoredReplicaLog(log, null);
-        boolean lostEnd = log.mayHaveLostEnd() && simulation.mistake != RepairMistake.TRUSTS_A_LOG_THAT_LOST_ITS_END;
+        boolean lostEnd = (log.mayHaveLostEnd() || (log.isNew() && machine.state.synced() >= 0))
+                && simulation.mistake != RepairMistake.TRUSTS_A_LOG_THAT_LOST_ITS_END;
         ReplicaSet set = ReplicaSet.first(IntStream.range(0, simulation.weather.replicas).boxed().toList());
         core = new ReplicaCore(
                 new ReplicaCore.Identity(self(), session, set, 1, lostEnd ? origin.withLostLog() : origin),
@@ -137,16 +140,24 @@ final class SimulatedReplica implements RepairHost {
         mailbox.addAll(timers);
         timers.clear();
         perform(core.retry());
+    }
+
+    void spread() throws IOException {
         perform(core.spreadHighWatermark());
     }
 
     void maintain() throws IOException {
         log.maintain();
         repairs.logChanged();
-        PartitionStore.CompactionRun run = compacts ? null : log.planCompaction(!repairs.isAnotherDamaged());
-        if (run != null) {
-            compacts = true;
-            background.add(() -> compact(run));
+        spread();
+        try {
+            PartitionStore.CompactionRun run = compacts ? null : log.planCompaction(!repairs.isAnotherDamaged());
+            if (run != null) {
+                compacts = true;
+                background.add(() -> compact(run));
+            }
+        } catch (LogCorruptException corrupt) {
+            repairs.suspect(corrupt.offset());
         }
     }
 
@@ -158,7 +169,7 @@ final class SimulatedReplica implements RepairHost {
                 simulation.note(self(), "has compacted", machine.disk);
                 simulation.count(Occurrence.COMPACTION);
             });
-        } catch (IOException failure) {
+        } catch (IOException | CancellationException failure) {
             repairs.suspect(Repairs.placeOf(failure, 0));
             tell(run::discard);
         }
