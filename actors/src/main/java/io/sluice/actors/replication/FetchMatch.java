@@ -21,10 +21,11 @@ final class FetchMatch {
             return fetch.offset() <= log.endOffset() ? null : restart(log, fetch);
         }
         int first = log.epochAt(start);
-        if (first < 0 || fetch.lastEpoch() < first) {
+        LogView.EpochEnd end = log.endOfEpoch(fetch.lastEpoch());
+        // The copy of a compacted log may begin with a gap, whose epoch it never learns.
+        if (first < 0 ? log.epochAt(end.endOffset() - 1) < 0 : fetch.lastEpoch() < first) {
             return restart(log, fetch);
         }
-        LogView.EpochEnd end = log.endOfEpoch(fetch.lastEpoch());
         if (end.leaderEpoch() == fetch.lastEpoch() && fetch.offset() <= end.endOffset()) {
             return null;
         }
