@@ -17,7 +17,9 @@ import io.sluice.actors.partition.DataWaiter;
 import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.log.AppendOrigin;
 import io.sluice.log.AppendResult;
+import io.sluice.log.DamagedRangeException;
 import io.sluice.log.ErrorCode;
+import io.sluice.log.LogCorruptException;
 import io.sluice.log.LogView;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -407,8 +409,16 @@ final class LogCoordinator<E, S extends Shard<E>> extends AbstractOnMessageBehav
     private void onLoadEnded(LoadEnded<S> ended) {
         if (loader == null || ended.term() != term) {
             return;
-        } else if (ended.failure() != null && !partition.repairStatus().damage().isEmpty()) {
-            // The repair has logged the damage.
+        } else if (ended.failure() != null && ended.failure().getCause() instanceof LogCorruptException corrupt) {
+            if (!(corrupt instanceof DamagedRangeException)) {
+                getContext()
+                        .getLog()
+                        .warn(
+                                "Loading {} waits for a repair partition={}: {}",
+                                kind.subject(),
+                                partition.partition(),
+                                corrupt.getMessage());
+            }
             loader = null;
             reloadLater();
         } else if (ended.failure() != null) {

@@ -26,7 +26,7 @@ public final class FetchCheck {
      * @throws IOException if nothing may be sent
      */
     public static int bytesToSend(LogView view, long offset, int epoch, LogSlice slice) throws IOException {
-        if (slice.length() == 0 || (slice.baseOffset() == offset && view.epochAt(offset - 1) == epoch)) {
+        if (slice.length() == 0 || (view.epochAt(offset - 1) == epoch && firstOffset(slice) == offset)) {
             return slice.length();
         }
         if (view.mayHaveGaps(offset)) {
@@ -42,19 +42,28 @@ public final class FetchCheck {
         long next = 0;
         for (Batch batch : batches) {
             require(batch.baseOffset() >= next && batch.lastOffset() < view.logEndOffset(), offset);
+            int epoch = view.epochAt(batch.lastOffset());
+            require(epoch < 0 || epoch == batch.leaderEpoch(), offset);
             next = batch.lastOffset() + 1;
         }
         if (next > offset) {
             LogSlice indexed = view.read(next - 1, 1, true, LogView.Bound.LOG_END);
-            long baseOffset = indexed.baseOffset();
-            indexed.release();
-            require(baseOffset == batches.get(batches.size() - 1).baseOffset(), offset);
+            try {
+                require(firstOffset(indexed) == batches.get(batches.size() - 1).baseOffset(), offset);
+            } finally {
+                indexed.release();
+            }
         }
+    }
+
+    /** The slice's own base offset may come from the index, but the follower gets the bytes of the file. */
+    private static long firstOffset(LogSlice slice) throws IOException {
+        return slice.length() < Long.BYTES ? -1 : slice.copy(Long.BYTES).getLong();
     }
 
     private static void require(boolean isInOrder, long offset) throws LogCorruptException {
         if (!isInOrder) {
-            throw new LogCorruptException("the batches from offset " + offset + " on are out of order", offset);
+            throw new LogCorruptException("the batches from offset " + offset + " on have a wrong offset or epoch", offset);
         }
     }
 

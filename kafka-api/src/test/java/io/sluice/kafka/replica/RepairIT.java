@@ -18,6 +18,7 @@ import io.sluice.kafka.testing.Cluster;
 import io.sluice.log.Damage;
 import io.sluice.log.DamagedRangeException;
 import io.sluice.log.LogView;
+import io.sluice.testing.Patience;
 import io.sluice.testing.node.Nodes;
 import io.sluice.testing.node.Readiness;
 import java.io.IOException;
@@ -333,7 +334,7 @@ class RepairIT {
 
     private static ConditionFactory await() {
         return Awaitility.await()
-                .atMost(Duration.ofSeconds(12))
+                .atMost(Patience.WITHIN)
                 .pollInSameThread()
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(10));
