@@ -174,7 +174,9 @@ final class MySqlDialect implements Dialect {
             return null;
         }
         String rest = " USING " + quote(rows.get(0).get(0)) + ") COLLATE " + quote(rows.get(0).get(1)) + ")";
-        return "HEX(TRIM(TRAILING WEIGHT_STRING(CONVERT(' '" + rest + " FROM WEIGHT_STRING(CONVERT(RTRIM(?)" + rest + "))";
+        // These collations do not pad, but a CHAR column stores no spaces at the end.
+        boolean keepsSpaces = rows.get(0).get(1).contains("_0900_") && !column.type().startsWith("char");
+        return "HEX(TRIM(TRAILING WEIGHT_STRING(CONVERT(' '" + rest + " FROM WEIGHT_STRING(CONVERT(" + (keepsSpaces ? "?" : "RTRIM(?)") + rest + "))";
     }
 
     @Override
