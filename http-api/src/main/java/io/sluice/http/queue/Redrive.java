@@ -3,6 +3,7 @@ package io.sluice.http.queue;
 
 import akka.http.javadsl.model.HttpResponse;
 import akka.util.ByteString;
+import io.sluice.http.record.ProduceProblems;
 import io.sluice.actors.subscription.PartitionName;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
@@ -96,7 +97,7 @@ final class Redrive {
                 new ProducerRecord(partition, ProducerRecord.NOW, bytes(record.key()), bytes(record.value()), headers);
         caller.charge(QuotaType.PRODUCE, copy.sizeMax());
         ProduceRequest production = producer.prepare(topic, List.of(copy), null);
-        return ErrorProblems.afterWrite(production.send(Acks.ALL, Queues.TIMEOUT_MS)).thenApply(nothing -> {
+        return ProduceProblems.afterWrite(production.send(Acks.ALL, Queues.TIMEOUT_MS)).thenApply(nothing -> {
             RecordResult placed = production.results().get(0);
             if (placed.failure() != null) {
                 throw placed.failure();

@@ -9,6 +9,10 @@ import io.sluice.http.route.ErrorProblems;
 import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemKind;
 import io.sluice.log.ErrorCode;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 
 /** Tells the producer's errors as problems. */
 public final class ProduceProblems {
@@ -31,6 +35,21 @@ public final class ProduceProblems {
                         problem.kind(),
                         "Among the records for partition " + result.partition() + ": " + problem.detail()))
                 .orElse(problem);
+    }
+
+    /** As {@link ErrorProblems#afterWrite}, for a step that may also fail with the producer's errors. */
+    public static <T> CompletionStage<T> afterWrite(CompletionStage<T> step) {
+        return afterWrite(step, () -> true);
+    }
+
+    static <T> CompletionStage<T> afterWrite(CompletionStage<T> step, BooleanSupplier mayHaveWritten) {
+        return ErrorProblems.afterWrite(
+                step.exceptionallyCompose(failure -> CompletableFuture.failedFuture(asProblem(failure))), mayHaveWritten);
+    }
+
+    private static Throwable asProblem(Throwable failure) {
+        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        return cause instanceof ProduceException refused && refused.isRetriable() ? of(refused).asException() : failure;
     }
 
     /** Call it after all partitions have answered. */

@@ -165,7 +165,7 @@ public final class ProduceRoutes implements Routes {
                 .via(StreamGuard.throttled(exchange.caller(), QuotaType.PRODUCE))
                 .via(StreamGuard.requiring(exchange.caller(), Operation.WRITE, List.of(Resource.topic(topic.name()))));
         if (query.results() == Results.SUMMARY) {
-            return ErrorProblems.afterWrite(production.summary(bytes, bodies.materializer()), production::mayHaveWritten)
+            return ProduceProblems.afterWrite(production.summary(bytes, bodies.materializer()), production::mayHaveWritten)
                     .whenComplete((summary, failure) -> release.run())
                     .thenApply(Answers::json);
         }
@@ -259,8 +259,8 @@ public final class ProduceRoutes implements Routes {
     }
 
     private CompletionStage<HttpResponse> answer(ProduceRequest production, CompletionStage<Void> sent) {
-        return ErrorProblems.afterWrite(sent)
-                .thenCompose(all -> ErrorProblems.afterWrite(
+        return ProduceProblems.afterWrite(sent)
+                .thenCompose(all -> ProduceProblems.afterWrite(
                         sent.thenApplyAsync(same -> Answers.json(ProduceResults.answer(production)), blocking),
                         () -> ProduceProblems.mayHaveWritten(production)));
     }

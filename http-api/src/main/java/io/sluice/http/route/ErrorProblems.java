@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.route;
 
-import io.sluice.cluster.produce.ProduceException;
 import io.sluice.log.ErrorCode;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -87,8 +86,6 @@ public final class ErrorProblems {
             return uncertain(failure.getCause());
         } else if (failure instanceof ProblemException told) {
             return told.problem().afterWrite().asException();
-        } else if (failure instanceof ProduceException refused && refused.isRetriable()) {
-            return of(refused.error(), refused.getMessage()).afterWrite().asException();
         } else if (failure instanceof RejectedExecutionException) {
             return Problem.of(ProblemKind.BUSY, "The node is too busy to finish it.").afterWrite().asException();
         }

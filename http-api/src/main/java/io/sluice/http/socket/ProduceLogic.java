@@ -174,7 +174,7 @@ final class ProduceLogic extends GuardedLogic {
     private CompletionStage<ProduceOutcome> write(
             TopicInfo topic, List<ProducerRecord> records, IdempotentProducer named, Acks acks) {
         ProduceRequest production = producer.prepare(topic, records, named);
-        return ErrorProblems.afterWrite(production.send(acks, TIMEOUT_MS)).thenApply(done -> outcome(production));
+        return ProduceProblems.afterWrite(production.send(acks, TIMEOUT_MS)).thenApply(done -> outcome(production));
     }
 
     /** Encoding is too much work for the socket's thread. Later frames wait for it, so that they keep their order. */

@@ -5,6 +5,7 @@ import akka.http.javadsl.model.HttpMethods;
 import akka.http.javadsl.model.HttpResponse;
 import akka.util.ByteString;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.sluice.http.record.ProduceProblems;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.produce.TransactionOutcome;
 import io.sluice.cluster.produce.Transactions;
@@ -99,7 +100,7 @@ public final class TransactionRoutes implements Routes {
         if (name.startsWith(RESERVED_PREFIX)) {
             throw JsonBody.bad("Names that start with " + RESERVED_PREFIX + " are reserved for the nodes.");
         }
-        return slots.run(slot -> ErrorProblems.afterWrite(transactions.open(caller.access(), caller.action(), name, group, timeoutMs)).toCompletableFuture())
+        return slots.run(slot -> ProduceProblems.afterWrite(transactions.open(caller.access(), caller.action(), name, group, timeoutMs)).toCompletableFuture())
                 .thenApply(TransactionRoutes::opened);
     }
 

@@ -3,6 +3,7 @@ package io.sluice.http.route;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.http.record.ProduceProblems;
 import io.sluice.cluster.produce.ProduceException;
 import io.sluice.log.ErrorCode;
 import java.util.List;
@@ -33,7 +34,7 @@ class ErrorProblemsTest {
                 new RejectedExecutionException(),
                 new ProduceException(ErrorCode.NOT_COORDINATOR, null),
                 new CompletionException(Problem.of(ProblemKind.BUSY, "Full.").asException()))) {
-            var kind = ErrorProblems.afterWrite(CompletableFuture.failedFuture(failure))
+            var kind = ProduceProblems.afterWrite(CompletableFuture.failedFuture(failure))
                     .handle((none, thrown) -> ((ProblemException) thrown.getCause()).problem().kind());
 
             assertThat(kind).isCompletedWithValue(ProblemKind.TIMED_OUT);
