@@ -317,6 +317,7 @@ public final class TieredLog {
             checkpoints.beforeCut(offset);
             folder.deleteEpochs();
             know(next);
+            reader.forgetManifest();
             LeaderEpochHistory epochs = trailer.epochs().truncateFromStart(logStartOffset);
             store(logStartOffset, epochs, trailer.producers());
             folder.writeLogStart(logStartOffset, true);

@@ -4,6 +4,7 @@ package io.sluice.deploy.command;
 import static io.sluice.deploy.command.TopicsCommand.ordered;
 import static io.sluice.deploy.command.TopicsCommand.plural;
 
+import io.sluice.log.OffsetJumps;
 import java.time.InstantSource;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -123,7 +124,7 @@ final class GroupsCommand {
                 committed.forEach((partition, progress) -> {
                     long offset = progress.offset();
                     Long end = offsets.end().get(partition);
-                    Long lag = end == null ? null : progress.lag().orElse(Math.max(0, end - offset));
+                    Long lag = end == null ? null : progress.lag().orElse(OffsetJumps.between(offset, end));
                     table.row(group, partition.topic(), partition.partition(), offset, end, lag);
                     json.add(ordered(
                             "group",

@@ -3,6 +3,7 @@ package io.sluice.deploy.command;
 
 import static io.sluice.deploy.command.TopicsCommand.plural;
 
+import io.sluice.log.OffsetJumps;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -29,6 +30,22 @@ final class LastRecords {
         }
     }
 
+    /** Where a partition is read from. It starts narrow again before the jump of a restore, or it would take in the whole history. */
+    record Window(long logStart, long end, long offsets) {
+        long from() {
+            return Math.max(logStart, end - Math.min(offsets, end % OffsetJumps.SIZE));
+        }
+
+        Window wider(int count) {
+            if (from() == logStart) {
+                return this;
+            }
+            return offsets < end % OffsetJumps.SIZE
+                    ? new Window(logStart, end, offsets * WIDER)
+                    : new Window(logStart, end - OffsetJumps.SIZE, count);
+        }
+    }
+
     private static final Comparator<Timed> ORDER = Comparator.comparingLong(Timed::timeMs)
             .thenComparingInt(timed -> timed.record().partition())
             .thenComparingLong(timed -> timed.record().offset());
@@ -46,17 +63,19 @@ final class LastRecords {
     /** Moves the consumer, which has these partitions, and leaves it at their ends. */
     static List<ConsumerRecord<byte[], byte[]>> read(
             int count, Consumer<byte[], byte[]> consumer, PartitionOffsets bounds, Duration timeout) {
-        for (long offsets = count; ; offsets *= WIDER) {
+        Map<TopicPartition, Window> windows = new HashMap<>();
+        bounds.end().forEach((partition, end) -> windows.put(partition, new Window(bounds.start().get(partition), end, count)));
+        while (true) {
             LastRecords records = new LastRecords(count);
-            Map<TopicPartition, Long> starts = bounds.beforeEnd(offsets);
-            starts.forEach(consumer::seek);
+            windows.forEach((partition, window) -> consumer.seek(partition, window.from()));
             Reading reading = Reading.upTo(bounds.end(), consumer, timeout);
             while (!reading.isDone()) {
                 reading.next().forEach(records::add);
             }
-            if (starts.entrySet().stream()
-                    .allMatch(start -> start.getValue().equals(bounds.start().get(start.getKey()))
-                            || records.found.getOrDefault(start.getKey().partition(), 0) >= count)) {
+            Map<TopicPartition, Window> searched = Map.copyOf(windows);
+            windows.replaceAll((partition, window) ->
+                    records.found.getOrDefault(partition.partition(), 0) >= count ? window : window.wider(count));
+            if (windows.equals(searched)) {
                 bounds.end().forEach(consumer::seek);
                 return records.inOrder();
             }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.deploy.command;
 
+import io.sluice.log.OffsetJumps;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -60,23 +61,16 @@ record PartitionOffsets(Map<TopicPartition, Long> start, Map<TopicPartition, Lon
         return found;
     }
 
-    /** So many offsets before the ends, or the starts where there are fewer. */
-    Map<TopicPartition, Long> beforeEnd(long offsets) {
-        Map<TopicPartition, Long> before = new HashMap<>(end);
-        before.replaceAll((partition, last) -> Math.max(start.get(partition), last - offsets));
-        return before;
-    }
-
     long records() {
         return end.entrySet().stream()
-                .mapToLong(entry -> entry.getValue() - start.get(entry.getKey()))
+                .mapToLong(entry -> OffsetJumps.between(start.get(entry.getKey()), entry.getValue()))
                 .sum();
     }
 
     long records(String topic) {
         return end.entrySet().stream()
                 .filter(entry -> entry.getKey().topic().equals(topic))
-                .mapToLong(entry -> entry.getValue() - start.get(entry.getKey()))
+                .mapToLong(entry -> OffsetJumps.between(start.get(entry.getKey()), entry.getValue()))
                 .sum();
     }
 

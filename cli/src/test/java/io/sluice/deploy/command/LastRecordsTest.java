@@ -4,6 +4,7 @@ package io.sluice.deploy.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sluice.log.OffsetJumps;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +46,18 @@ class LastRecordsTest {
                 .append(record.offset())
                 .append(' '));
         return places.toString().strip();
+    }
+
+    @Test
+    void theSearchCrossesTheJumpOfARestoreWithoutReadingTheHistory() {
+        LastRecords.Window window = new LastRecords.Window(0, OffsetJumps.SIZE + 5_000, 10);
+
+        for (int round = 0; round < 4; round++) {
+            assertThat(window.from()).isGreaterThanOrEqualTo(OffsetJumps.SIZE);
+            window = window.wider(10);
+        }
+
+        assertThat(window.from()).isEqualTo(4_990);
     }
 
     @Test

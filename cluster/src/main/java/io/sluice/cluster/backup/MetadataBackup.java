@@ -34,17 +34,13 @@ import java.util.TreeSet;
 final class MetadataBackup {
     static final String KEY = "backup/metadata";
 
-    /** A restored cluster skips between one and two times this many producer ids. The backup need not follow each block then. */
-    private static final long PRODUCER_ID_STEP = 1L << 32;
-
     private MetadataBackup() {}
 
     static ByteBuffer encode(ClusterImage image, ConfigRules rules) {
         List<MetadataRecord> records = new ArrayList<>();
         records.add(new MetadataRecord.ClusterCreated(image.clusterId(), image.placementGroupCount()));
         records.add(new MetadataRecord.FeatureLevelSet(MetadataLevels.FEATURE, MetadataLevels.of(image)));
-        records.add(new MetadataRecord.ProducerIdsAllocated(
-                (image.nextProducerId() / PRODUCER_ID_STEP + 2) * PRODUCER_ID_STEP));
+        records.add(new MetadataRecord.ProducerIdsAllocated(Restores.producerIdAfterNext(image)));
         records.add(new MetadataRecord.TierStoreSet(image.tier().storeId()));
         image.tier().ended().forEach(ended -> records.add(new MetadataRecord.TierEnded(ended)));
         for (TopicInfo topic : image.topics().values()) {

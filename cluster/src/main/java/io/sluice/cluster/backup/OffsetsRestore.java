@@ -9,6 +9,8 @@ import io.sluice.actors.replication.ReplicaKey;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.log.ErrorCode;
 import io.sluice.log.LogCorruptException;
+import io.sluice.log.tier.JumpSegment;
+import io.sluice.log.tier.Manifest;
 import io.sluice.log.tier.ObjectStore;
 import io.sluice.log.tier.PartitionObjects;
 import io.sluice.log.tier.Tier;
@@ -26,11 +28,18 @@ final class OffsetsRestore {
     private static final Logger LOG = LoggerFactory.getLogger(OffsetsRestore.class);
     private static final int COMMIT_TIMEOUT_MS = 10_000;
 
+    private record Jump(long from, long to) {
+        /** A group that has read all restored records continues with the first new one. */
+        long move(long offset) {
+            return offset < from ? offset : to;
+        }
+    }
+
     private final Supplier<? extends MetadataImage> images;
     private final MetadataImage image;
     private final Tier tier;
     private final GroupAccess groups;
-    private final Map<ReplicaKey, Long> ends = new HashMap<>();
+    private final Map<ReplicaKey, Jump> jumps = new HashMap<>();
 
     OffsetsRestore(Supplier<? extends MetadataImage> images, Tier tier, GroupAccess groups) {
         this.images = images;
@@ -46,19 +55,19 @@ final class OffsetsRestore {
         for (int partition = 0; partition < partitions; partition++) {
             String key = OffsetsBackup.key(partition);
             OffsetsBackup saved = read(key);
-            List<OffsetsBackup.Group> lowered = new ArrayList<>();
+            List<OffsetsBackup.Group> moved = new ArrayList<>();
             for (OffsetsBackup.Group group : saved.groups()) {
-                OffsetsBackup.Group restored = lowered(group);
+                OffsetsBackup.Group restored = moved(group);
                 if (!images.get().tier().restoring()) {
                     return; // Another controller has finished, and clients may have committed since.
                 } else if (!restored.offsets().isEmpty()) {
                     commit(restored);
-                    lowered.add(restored);
+                    moved.add(restored);
                 }
             }
-            // New records will get the lost offsets. A second restore must not take them for read.
-            if (!lowered.equals(saved.groups())) {
-                tier.store().put(key, ObjectStore.Content.of(new OffsetsBackup(lowered).encode()));
+            // After a second restore, an offset among the lost records would show too small a lag.
+            if (!moved.equals(saved.groups())) {
+                tier.store().put(key, ObjectStore.Content.of(new OffsetsBackup(moved).encode()));
             }
         }
     }
@@ -76,13 +85,13 @@ final class OffsetsRestore {
         }
     }
 
-    private OffsetsBackup.Group lowered(OffsetsBackup.Group group) throws IOException {
+    private OffsetsBackup.Group moved(OffsetsBackup.Group group) throws IOException {
         List<OffsetsBackup.Offset> offsets = new ArrayList<>();
         for (OffsetsBackup.Offset saved : group.offsets()) {
             if (image.topic(saved.topicId())
                     .filter(topic -> saved.partition() < topic.partitions().size())
                     .isPresent()) {
-                long offset = Math.min(saved.offset(), end(new ReplicaKey(saved.topicId(), saved.partition())));
+                long offset = jump(new ReplicaKey(saved.topicId(), saved.partition())).move(saved.offset());
                 offsets.add(new OffsetsBackup.Offset(saved.topicId(), saved.partition(), offset, saved.metadata()));
             }
         }
@@ -90,22 +99,20 @@ final class OffsetsRestore {
     }
 
     /** The restored log ends where the manifest does, because no client can write yet. */
-    private long end(ReplicaKey key) throws IOException {
-        if (!ends.containsKey(key)) {
+    private Jump jump(ReplicaKey key) throws IOException {
+        if (!jumps.containsKey(key)) {
             int generation = image.tier().generation(key.topicId());
             try {
-                ends.put(
-                        key,
-                        new PartitionObjects(tier, key.topicId(), generation, key.partition())
-                                .load()
-                                .manifest()
-                                .endOffset());
+                Manifest manifest = new PartitionObjects(tier, key.topicId(), generation, key.partition())
+                        .load()
+                        .manifest();
+                jumps.put(key, new Jump(JumpSegment.startIn(manifest), manifest.endOffset()));
             } catch (LogCorruptException damaged) {
                 LOG.error("the groups of a partition restart at offset 0: {}", damaged.getMessage());
-                ends.put(key, 0L);
+                jumps.put(key, new Jump(0, 0));
             }
         }
-        return ends.get(key);
+        return jumps.get(key);
     }
 
     private void commit(OffsetsBackup.Group group) throws IOException {

@@ -6,9 +6,11 @@ import io.sluice.cluster.StartupException;
 import io.sluice.cluster.controller.ControllerRequest;
 import io.sluice.cluster.metadata.ClusterImage;
 import io.sluice.cluster.metadata.MetadataLevels;
+import io.sluice.cluster.service.Service;
 import io.sluice.cluster.service.ServiceContext;
 import io.sluice.cluster.tier.StoreLocation;
 import io.sluice.log.ErrorCode;
+import io.sluice.log.OffsetJumps;
 import io.sluice.log.tier.ObjectStore;
 import io.sluice.log.tier.Tier;
 import java.io.IOException;
@@ -26,7 +28,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The steps of a node's start that restore a cluster. The metadata comes back in the cluster's first batch, which also says that a
- * restore is under way. Until the controller has committed the saved offsets and ended it, no node becomes ready. So an interrupted
+ * restore is under way. Until the controller has ended it, no node becomes ready and no tiered partition gets a leader. So an interrupted
  * restore continues at the next start, with or without {@code --restore}.
  */
 public final class Restore {
@@ -40,17 +42,22 @@ public final class Restore {
     private final Supplier<Tier> tier;
     private final GroupAccess groups;
     private final BooleanSupplier isController;
+    private final List<Service.Instance> services;
+
+    /** Null before the first attempt. Only one runs at a time. */
+    private PartitionJumps jumps;
 
     /** Null unless this node was asked to restore, and has no data. */
     private volatile ClusterImage backup;
 
     private volatile String obstacle = "the controller has not finished; see its log";
 
-    public Restore(ServiceContext node, Supplier<Tier> tier, GroupAccess groups, BooleanSupplier isController) {
+    public Restore(ServiceContext node, Supplier<Tier> tier, GroupAccess groups, BooleanSupplier isController, List<Service.Instance> services) {
         this.node = node;
         this.tier = tier;
         this.groups = groups;
         this.isController = isController;
+        this.services = services;
     }
 
     /**
@@ -165,8 +172,15 @@ public final class Restore {
             return;
         }
         try {
+            if (jumps == null) {
+                jumps = new PartitionJumps(image, tier.get());
+            }
+            jumps.run();
+            for (Service.Instance service : services) {
+                service.restore(tier.get().store());
+            }
             new OffsetsRestore(node.images()::image, tier.get(), groups).run();
-            // A second restore must start beyond the producer ids that this cluster is about to give out.
+            // A second restore must start beyond the ids and offsets that this cluster is about to give out.
             tier.get()
                     .store()
                     .put(MetadataBackup.KEY, ObjectStore.Content.of(MetadataBackup.encode(image, node.rules())));
@@ -183,9 +197,13 @@ public final class Restore {
     private void report() {
         ClusterImage image = node.images().image();
         LOG.warn(
-                "restored cluster {} with its tiered topics ({}). Other topics, users, schemas and records that were not uploaded are lost",
+                "restored cluster {} with its tiered topics ({}). Other topics, users and records that were not uploaded are lost. New records get offsets from {} on",
                 image.clusterId(),
-                some(MetadataBackup.topics(image)));
+                some(MetadataBackup.topics(image)),
+                OffsetJumps.target(0, Restores.count(image)));
+        if (Restores.count(image) > OffsetJumps.EXACT_RESTORES_MAX) {
+            LOG.warn("these offsets are too large for JavaScript and the console; mirror the topics to a new cluster");
+        }
         List<String> reduced = backup == null
                 ? List.of()
                 : MetadataBackup.topics(backup).stream()

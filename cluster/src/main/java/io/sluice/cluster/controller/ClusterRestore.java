@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 
 /**
  * Creates a cluster from a backup. The topics are in the cluster's first batch, so they are older than every data directory
@@ -74,6 +75,11 @@ final class ClusterRestore {
         Map<String, String> configs =
                 topic.internal() ? Map.copyOf(rules.configs(InternalTopic.CONSUMER_OFFSETS)) : topic.configs();
         return new MetadataRecord.TopicCreated(topic.id(), topic.name(), topic.internal(), partitions, configs);
+    }
+
+    /** Whether the elections of a topic must wait, because the restore may still move the ends in the store. */
+    static boolean holdsBack(MetadataImage image, UUID topicId) {
+        return image.tier().restoring() && image.tier().generation(topicId) > 0;
     }
 
     static Decision<ErrorCode> finish(MetadataImage image) {

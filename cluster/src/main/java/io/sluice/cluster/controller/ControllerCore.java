@@ -188,6 +188,9 @@ public final class ControllerCore {
     }
 
     private static Decision<ErrorCode> confirm(ClusterImage image, ControllerRequest.ConfirmSet confirm) {
+        if (ClusterRestore.holdsBack(image, confirm.topicId())) {
+            return Decision.nothing(ErrorCode.LEADER_NOT_AVAILABLE);
+        }
         boolean newest = image.topic(confirm.topicId())
                 .filter(topic -> confirm.partition() >= 0
                         && confirm.partition() < topic.partitions().size())

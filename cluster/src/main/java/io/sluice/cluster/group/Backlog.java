@@ -2,6 +2,7 @@
 package io.sluice.cluster.group;
 
 import io.sluice.log.BatchTimes;
+import io.sluice.log.OffsetJumps;
 
 /**
  * What a partition has from an offset on.
@@ -15,6 +16,6 @@ public record Backlog(long start, long highWatermark, long sinceMs) {
 
     /** Committed records from an offset on. What is deleted can't be read any more. */
     public long records(long offset) {
-        return Math.max(0, highWatermark - Math.max(start, offset));
+        return OffsetJumps.between(Math.max(start, offset), highWatermark);
     }
 }

@@ -3,6 +3,7 @@ package io.sluice.cluster.group;
 
 import io.sluice.actors.group.GroupRequest.PartitionKey;
 import io.sluice.cluster.group.Backlogs.Ends;
+import io.sluice.log.OffsetJumps;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -61,13 +62,13 @@ public final class LagReader {
 
     private static GroupLag lag(Position position, Ends of, Map<Spot, Long> since) {
         long from = Math.max(of.start(), position.offset());
-        long behind = Math.max(0, of.highWatermark() - from);
+        long behind = OffsetJumps.between(from, of.highWatermark());
         return new GroupLag(
                 position.group(),
                 position.partition().topic(),
                 position.partition().partition(),
                 behind,
-                Math.max(0, of.lastStable() - from),
+                OffsetJumps.between(from, of.lastStable()),
                 behind == 0 ? Backlog.NOTHING : since.getOrDefault(position.spot(of), GroupLag.UNKNOWN));
     }
 

@@ -45,6 +45,10 @@ final class NodeServices implements LeaderService {
         }
     }
 
+    List<Service.Instance> instances() {
+        return List.copyOf(instances);
+    }
+
     void started(Service.Scheduler scheduler) {
         instances.forEach(instance -> instance.started(scheduler));
     }

@@ -12,6 +12,7 @@ import io.sluice.cluster.security.acl.Resource;
 import io.sluice.http.route.Caller;
 import io.sluice.http.topic.TierSizes;
 import io.sluice.log.LogView;
+import io.sluice.log.OffsetJumps;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -100,7 +101,7 @@ final class Totals {
             if (!InternalTopics.isShownAsInternal(topic.name())) {
                 LogView view = leader.view();
                 counted++;
-                records += view.highWatermark() - view.logStartOffset();
+                records += OffsetJumps.between(view.logStartOffset(), view.highWatermark());
                 written += view.highWatermark();
                 bytes += view.sizeBytes();
                 tier = TierSizes.sum(tier, TierSizes.of(view));

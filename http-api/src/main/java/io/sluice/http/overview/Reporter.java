@@ -9,6 +9,7 @@ import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.http.overview.NodeReport.Topic;
 import io.sluice.http.topic.TierSizes;
 import io.sluice.log.LogView;
+import io.sluice.log.OffsetJumps;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
@@ -60,7 +61,7 @@ final class Reporter {
                     long end = view.highWatermark();
                     topics.merge(
                             topic.id(),
-                            new Topic(1, end - view.logStartOffset(), end, view.sizeBytes(), TierSizes.of(view)),
+                            new Topic(1, OffsetJumps.between(view.logStartOffset(), end), end, view.sizeBytes(), TierSizes.of(view)),
                             Topic::plus);
                 }
             }

@@ -6,6 +6,7 @@ import io.sluice.http.forward.Reports;
 import io.sluice.http.overview.NodeReport.Group;
 import io.sluice.http.overview.NodeReport.Reading;
 import io.sluice.http.overview.NodeReport.Topic;
+import io.sluice.log.OffsetJumps;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -75,7 +76,7 @@ record Snapshot(
         Reading before = old == null ? null : old.topics().get(topic);
         Reading now = group.topics().get(topic);
         return before != null && before.partitions() == now.partitions() && before.counted() == now.counted()
-                ? rate(now.position() - before.position(), earlier)
+                ? rate(OffsetJumps.without(now.position() - before.position()), earlier)
                 : null;
     }
 

@@ -19,6 +19,7 @@ import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemKind;
 import io.sluice.log.ErrorCode;
 import io.sluice.log.LogConfig;
+import io.sluice.log.OffsetJumps;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -137,7 +138,7 @@ final class Purge {
             Map<String, Object> entry = new LinkedHashMap<>();
             entry.put("partition", partition);
             entry.put("start", place.offset());
-            entry.put("deleted", place.offset() - place.start());
+            entry.put("deleted", OffsetJumps.between(place.start(), place.offset()));
             partitions.add(entry);
         });
         Map<String, Object> answer = new LinkedHashMap<>();

@@ -10,6 +10,7 @@ import io.sluice.actors.group.GroupCoordinators;
 import io.sluice.cluster.SluiceNode;
 import io.sluice.cluster.node.NodeStart;
 import io.sluice.kafka.testing.Cluster;
+import io.sluice.log.OffsetJumps;
 import io.sluice.log.tier.FolderStore;
 import io.sluice.log.tier.ObjectStore;
 import io.sluice.testing.node.Nodes;
@@ -98,18 +99,22 @@ class RestoreIT {
             assertThat(second.member(3).node().metadata().clusterId()).isEqualTo(id);
             assertThat(second.member(3).node().metadata().topic("local")).isEmpty();
             assertThat(committed(second, "behind")).isEqualTo(40);
-            assertThat(committed(second, "ahead")).isEqualTo(100);
+            assertThat(committed(second, "ahead")).isEqualTo(OffsetJumps.SIZE + 100);
             assertThat(read(second)).isEqualTo(values(0, 100));
             stopUploads(second, false);
             writeAndUpload(second, 100, 150);
+
+            // And a consumer that keeps its own position skips none of the new records
+            assertThat(read(second, 120)).isEqualTo(values(100, 150));
         }
 
         // When one node restores that, is stopped before it has seen a manifest, and starts again without the option
         interruptRestore("third");
         try (Cluster third = start("third", 1)) {
             // Then
-            assertThat(committed(third, "ahead")).isEqualTo(100);
+            assertThat(committed(third, "ahead")).isEqualTo(OffsetJumps.SIZE + 100);
             write(third, 150, 160);
+            assertThat(read(third, OffsetJumps.SIZE + 155)).isEqualTo(values(150, 160));
             commitAndSave(third, id, Map.of("ahead", 155L));
         }
 
@@ -206,7 +211,7 @@ class RestoreIT {
         UUID id = cluster.member(1).node().metadata().topic(TOPIC).orElseThrow().id();
         await("the upload").until(() -> cluster.nodes().stream()
                 .map(node -> node.leader(id, 0))
-                .anyMatch(leader -> leader != null && leader.view().tier().endOffset() == to));
+                .anyMatch(leader -> leader != null && leader.view().tier().endOffset() % OffsetJumps.SIZE == to));
     }
 
     private static void stopUploads(Cluster cluster, boolean stop) throws Exception {
@@ -249,13 +254,17 @@ class RestoreIT {
     }
 
     private static List<String> read(Cluster cluster) {
+        return read(cluster, 0);
+    }
+
+    private static List<String> read(Cluster cluster, long position) {
         List<String> values = new ArrayList<>();
         try (var consumer = new KafkaConsumer<>(
                 Map.<String, Object>of("bootstrap.servers", cluster.bootstrap(), "fetch.max.wait.ms", 50),
                 new StringDeserializer(),
                 new StringDeserializer())) {
             consumer.assign(List.of(PARTITION));
-            consumer.seek(PARTITION, 0);
+            consumer.seek(PARTITION, position);
             long end = consumer.endOffsets(List.of(PARTITION)).get(PARTITION);
             await("all records").until(() -> {
                 consumer.poll(Duration.ofMillis(50)).forEach(record -> values.add(record.value()));

@@ -39,6 +39,11 @@ public final class TierReader {
         return objects;
     }
 
+    /** After the store was rolled back, the cached manifest would lead to the records that had these offsets before. */
+    public void forgetManifest() {
+        indexes.forget(manifestKey);
+    }
+
     /** A manifest that reaches an offset which this replica knows to be tiered. */
     Manifest manifest(long endOffset) throws IOException {
         while (true) {

@@ -4,6 +4,7 @@ package io.sluice.log.tier;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sluice.log.batch.BatchBuilder;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,6 +51,25 @@ class TieredRestartTest {
         assertThat(follower.readCommitted()).hasSize(end + 1);
         reopen(follower, leader);
         assertThat(follower.readCommitted()).hasSize(end + 1);
+    }
+
+    @Test
+    void aRestartAfterARollbackOfTheStoreForgetsTheCachedManifest() throws IOException {
+        TieredRig rig = evicted(1, 20);
+        Manifest early = rig.objects().load().manifest();
+        TierMark mark = rig.tiered.mark();
+        rig.append(20);
+        rig.tiered.roll();
+        rig.uploadAndEvict();
+        assertThat(rig.readCommitted()).hasSize(40);
+        rig.objects().replace(rig.objects().load(), early);
+
+        rig.tiered.restartAt(0, mark, rig.objects().trailerAt(early, 20));
+        rig.append(BatchBuilder.create().add(7, null, new byte[1]));
+        rig.tiered.roll();
+        rig.uploadAndEvict();
+
+        assertThat(rig.batchesAt(20).get(0).maxTimestampMs()).isEqualTo(7);
     }
 
     @Test

@@ -2,6 +2,7 @@
 package io.sluice.actors.share.core;
 
 import io.sluice.actors.share.core.Runs.Run;
+import io.sluice.log.OffsetJumps;
 import java.util.List;
 
 /**
@@ -24,7 +25,7 @@ public final class Progress {
      */
     public record Summary(long startOffset, long finished, long failed) {
         public long lag(long endOffset) {
-            return startOffset < 0 ? -1 : Math.max(0, endOffset - startOffset - finished);
+            return startOffset < 0 ? -1 : OffsetJumps.between(startOffset + finished, endOffset);
         }
     }
 

@@ -4,6 +4,7 @@ import { call, get, groupPath, topicPath } from './api.js';
 import { announce, dialog, field, h, say, Table } from './dom.js';
 import { confirmed, formOf, problemLine } from './forms.js';
 import { count, plural } from './format.js';
+import { between } from './lag.js';
 import { samples } from './samples.js';
 
 /** @typedef {{ topic: string, partition: number, offset: number, before: number | null }} Move */
@@ -114,5 +115,5 @@ export function resetOffsets(name, topics) {
 function change(/** @type {Move} */ { before, offset }) {
   if (before === null) return 'new';
   if (offset === before) return 'none';
-  return offset < before ? `${count(before - offset)} read again` : `${count(offset - before)} skipped`;
+  return offset < before ? `${count(between(offset, before))} read again` : `${count(between(before, offset))} skipped`;
 }

@@ -5,6 +5,12 @@ import { count } from './format.js';
 /** A group whose oldest unread record is older has fallen behind. */
 export const LATE_SECONDS = 15 * 60;
 
+/** Each restore of the cluster adds this to the offsets of new records (`OffsetJumps`). */
+export const JUMP = 1e14;
+
+/** How many offsets of a range were not jumped over. @param {number} from @param {number} to */
+export const between = (from, to) => Math.max(0, to - from - Math.round((to - from) / JUMP) * JUMP);
+
 /** A share group is shown as a queue. @param {{ group: string, type?: string }} entry */
 export const pageOf = (entry) => `#/${entry.type === 'share' ? 'queues' : 'groups'}/${encodeURIComponent(entry.group)}`;
 

@@ -2,6 +2,7 @@
 import { topicPath } from './api.js';
 import { fromEvent } from './decoded.js';
 import { count } from './format.js';
+import { between, JUMP } from './lag.js';
 
 /**
  * A record as the pages know it: keys, values and the values of headers are bytes. With the id of a schema, they are those of the decoded JSON.
@@ -87,7 +88,7 @@ export class Newest {
       const ranges = this.#ranges(depth);
       for (let i = 0; i < ranges.length && !this.#over; i += PARTITIONS_MAX) {
         this.progress = i ? `${count(i)} of ${count(ranges.length)} partitions` : '';
-        await this.#read(ranges.slice(i, i + PARTITIONS_MAX));
+        for (let some = ranges.slice(i, i + PARTITIONS_MAX); some.length && !this.#over; some = beforeJump(some)) await this.#read(some);
       }
       this.#depth = depth;
       if (!this.#over) onStep();
@@ -106,13 +107,13 @@ export class Newest {
 
   /** @param {number} depth */
   #offsetsWithin(depth) {
-    return Object.entries(this.ends).reduce((sum, [partition, end]) => sum + Math.min(end - (this.#starts[partition] ?? 0), depth), 0);
+    return Object.entries(this.ends).reduce((sum, [partition, end]) => sum + Math.min(between(this.#starts[partition] ?? 0, end), depth), 0);
   }
 
   /** What is between this depth and the one before. @param {number} depth @returns {Range[]} */
   #ranges(depth) {
     return Object.entries(this.ends).map(([partition, end]) => {
-      const start = this.#starts[partition] ?? 0;
+      const start = end - between(this.#starts[partition] ?? 0, end);
       return { partition, from: Math.max(start, end - depth), to: Math.max(start, end - this.#depth) };
     }).filter(({ from, to }) => from < to);
   }
@@ -160,6 +161,11 @@ export class Newest {
     this.#found.push(record);
     if (this.#found.length >= 2 * KEPT_MAX) this.#found = this.records(KEPT_MAX);
   }
+}
+
+/** The records of a range may have been written before a restore, and are then one jump lower. @param {Range[]} ranges @returns {Range[]} */
+function beforeJump(ranges) {
+  return ranges.filter(({ from }) => from >= JUMP).map(({ partition, from, to }) => ({ partition, from: from - JUMP, to: to - JUMP }));
 }
 
 /** Of `orders:0=13,1=7;9Fy0n1dIQYmUzQ2Yt3uWVg:2=0` the offsets. @param {string} id @returns {Record<string, number>} */

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /** What the page knows of the cluster. It asks every two seconds, as long as somebody looks. Where asking takes long it asks less often. */
 import { allPages, get, listPath, userTopics, withQuery } from './api.js';
-import { lagOf } from './lag.js';
+import { between, lagOf } from './lag.js';
 import { KEPT_MS, Series, SHORTEST_MS } from './series.js';
 
 const EVERY_MS = 2_000;
@@ -253,7 +253,7 @@ function sums(topic, at) {
     leaderless: topic.partitions.filter((partition) => partition.leader == null).length,
     bytes: total((partition) => partition.bytes),
     tier: known.some((partition) => partition.tier) && { bytes: total((partition) => partition.tier?.bytes ?? 0), pendingBytes: total((partition) => partition.tier?.pendingBytes ?? 0) },
-    records: total((partition) => partition.offsets.highWatermark - partition.offsets.start),
+    records: total((partition) => between(partition.offsets.start, partition.offsets.highWatermark)),
   };
 }
 

@@ -5,19 +5,23 @@ import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.InternalTopic;
 import io.sluice.cluster.service.Service;
 import io.sluice.cluster.service.ServiceContext;
+import io.sluice.log.tier.ObjectStore;
 import io.sluice.registry.change.Changes;
+import io.sluice.registry.change.SchemasRestore;
 import io.sluice.registry.encoding.SchemaEncoding;
 import io.sluice.registry.store.ImageFollower;
 import io.sluice.registry.store.NodeSchemas;
 import io.sluice.registry.store.RegistryLimits;
+import io.sluice.registry.store.SchemasBackup;
 import io.sluice.registry.store.SchemasTopic;
 import io.sluice.registry.validation.SchemaValidation;
+import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The schema registry on one node. Until it is used, it has no thread, no timer and no subscription. */
+/** The schema registry on one node. Until it is used, it has no thread and no subscription. */
 public record Registry(
-        ImageFollower follower, NodeSchemas schemas, Changes changes, RegistryLimits limits, List<Object> forRecords)
+        ImageFollower follower, NodeSchemas schemas, Changes changes, RegistryLimits limits, SchemasBackup backup, SchemasRestore fromBackup, List<Object> forRecords)
         implements Service.Instance {
     public static final Service SERVICE = new Service() {
         @Override
@@ -36,6 +40,8 @@ public record Registry(
                     schemas,
                     changes,
                     limits,
+                    new SchemasBackup(node, context, follower),
+                    new SchemasRestore(node, context, changes),
                     List.of(new SchemaEncoding(node, context, schemas), new SchemaValidation(node, context, schemas)));
         }
     };
@@ -48,5 +54,11 @@ public record Registry(
     @Override
     public void started(Service.Scheduler scheduler) {
         follower.start();
+        scheduler.every(SchemasBackup.TICK_INTERVAL, backup::tick);
+    }
+
+    @Override
+    public void restore(ObjectStore store) throws IOException {
+        fromBackup.run(store);
     }
 }

@@ -4,6 +4,7 @@ package io.sluice.connect.health;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.sluice.actors.subscription.SubscriptionEvent;
+import io.sluice.log.OffsetJumps;
 import io.sluice.log.batch.Record;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -67,7 +68,7 @@ final class RecentLetters {
     /** Sinks may share a topic. A letter counts for each of them unless it is known to be another's. */
     synchronized List<Refusals> of(String connector) {
         List<Refusals> found = new ArrayList<>();
-        found.add(new Refusals("", null, Map.of(RefusalKind.UNKNOWN, end - start - letters.size())));
+        found.add(new Refusals("", null, Map.of(RefusalKind.UNKNOWN, OffsetJumps.between(start, end) - letters.size())));
         byOrigin.forEach((origin, count) -> {
             if (origin.connector().isEmpty() || origin.connector().equals(oneLine(connector))) {
                 found.add(new Refusals(origin.topic(), count.lastReason(), Map.of(origin.kind(), count.records())));

@@ -5,7 +5,9 @@ import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sluice.registry.store.Setting;
+import io.sluice.registry.store.StoredRecord;
 import io.sluice.schemas.lookup.SchemaSource;
+import java.util.List;
 import java.util.UUID;
 
 /** A request to the leader of {@code _schemas}. It travels as JSON, so the names of types and members must stay. */
@@ -17,7 +19,8 @@ import java.util.UUID;
     @JsonSubTypes.Type(Change.SetConfig.class),
     @JsonSubTypes.Type(Change.SetMode.class),
     @JsonSubTypes.Type(Change.Unset.class),
-    @JsonSubTypes.Type(Change.TakeOver.class)
+    @JsonSubTypes.Type(Change.TakeOver.class),
+    @JsonSubTypes.Type(Change.Restore.class)
 })
 public sealed interface Change {
     /**
@@ -46,4 +49,7 @@ public sealed interface Change {
 
     /** The first write after another registry's. */
     record TakeOver() implements Change {}
+
+    /** A part of a backup, which is written as it is. */
+    record Restore(List<StoredRecord> records) implements Change {}
 }

@@ -54,7 +54,7 @@ public final class Changes {
         var relayLimits = new RelayLimits(limits.value(RegistryLimits.WAITING), MESSAGE_BYTES, "limit");
         this.relay = new RequestRelay<>(
                 new CoordinatorService(
-                        new Coordinator(Coordinator.Replica.of(node, follower), context.background(), limits, clock)),
+                        new Coordinator(Coordinator.Replica.of(node, context, follower), context.background(), limits, clock)),
                 new RelayLink(
                         context.system(),
                         "schemas",

@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.cluster.Node;
+import io.sluice.cluster.backup.Restores;
+import io.sluice.cluster.service.ServiceContext;
 import io.sluice.log.AppendOrigin;
 import io.sluice.log.AppendResult;
 import io.sluice.log.ErrorCode;
@@ -23,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
@@ -40,13 +43,15 @@ final class Coordinator {
             BooleanSupplier isOwned,
             Supplier<Optional<PartitionHandle>> leader,
             LongFunction<CompletableFuture<Boolean>> reach,
-            Supplier<RegistryImage> image) {
-        static Replica of(Node node, ImageFollower follower) {
+            Supplier<RegistryImage> image,
+            IntSupplier restores) {
+        static Replica of(Node node, ServiceContext context, ImageFollower follower) {
             return new Replica(
                     () -> SchemasTopic.TOPIC.isOwned(node.metadata()),
                     () -> node.metadata().topic(SchemasTopic.NAME).map(topic -> node.leader(topic.id(), 0)),
                     follower::reach,
-                    follower::image);
+                    follower::image,
+                    () -> Restores.count(context.images().image()));
         }
     }
 
@@ -99,7 +104,7 @@ final class Coordinator {
                             reached -> {
                                 requireLeader(reached);
                                 RegistryImage before = replica.image().get();
-                                Decision decision = new Decision(before, change);
+                                Decision decision = new Decision(before, replica.restores().getAsInt(), change);
                                 RegistryImage after = decision.after();
                                 if (after.size() > before.size()) {
                                     limits.requireRoom(after);

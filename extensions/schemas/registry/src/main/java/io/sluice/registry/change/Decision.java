@@ -19,12 +19,14 @@ import java.util.stream.Collectors;
 /** Turns one change into records, or refuses it. It has no clock, thread or disk, and parses no schema. */
 final class Decision {
     private final RegistryImage image;
+    private final int restores;
     private final List<StoredRecord> records = new ArrayList<>();
     private final List<Integer> result = new ArrayList<>();
 
     /** @throws RegistryException if the change is refused */
-    Decision(RegistryImage image, Change change) {
+    Decision(RegistryImage image, int restores, Change change) {
         this.image = image;
+        this.restores = restores;
         if (change instanceof Change.Register register) {
             register(register);
         } else if (change instanceof Change.DeleteSubject delete) {
@@ -40,6 +42,8 @@ final class Decision {
                 requireWritable(unset.subject());
             }
             unset(unset.kind(), unset.subject());
+        } else if (change instanceof Change.Restore restore) {
+            records.addAll(restore.records());
         } else {
             records.add(StoredRecord.highestId(image.highestId()));
             setMode(Setting.GLOBAL, "READWRITE", false);
@@ -106,7 +110,7 @@ final class Decision {
                 .filter(version -> isEqual(version, change))
                 .mapToInt(Version::id)
                 .findFirst()
-                .orElseGet(() -> next(image.highestId()));
+                .orElseGet(() -> next(Math.max(image.highestId(), LostIds.highest(restores))));
     }
 
     private int importedId(Change.Register change) {

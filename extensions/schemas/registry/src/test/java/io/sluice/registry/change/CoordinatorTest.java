@@ -45,7 +45,8 @@ class CoordinatorTest {
                     () -> owned,
                     () -> leader,
                     offset -> CompletableFuture.completedFuture(offset <= committed),
-                    () -> RegistryImage.EMPTY),
+                    () -> RegistryImage.EMPTY,
+                    () -> 0),
             Runnable::run,
             new RegistryLimits(
                     BrokerSettings.parse(Map.of(RegistryLimits.TIMEOUT_MS, Integer.toString(TIMEOUT_MS))),

@@ -9,6 +9,7 @@ import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.metrics.Meters;
 import io.sluice.registry.store.RegistryImage;
 import io.sluice.registry.store.RegistryLimits;
+import io.sluice.registry.store.SavedSchemas;
 import io.sluice.registry.store.Setting;
 import io.sluice.registry.store.StoredRecord;
 import io.sluice.registry.store.Version;
@@ -19,6 +20,7 @@ import io.sluice.schemas.lookup.Reference;
 import io.sluice.schemas.lookup.SchemaSource;
 import io.sluice.schemas.lookup.SchemaType;
 import io.sluice.testing.Seed;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -31,7 +33,42 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class DecisionTest {
     private final List<StoredRecord> log = new ArrayList<>();
+    private int restores;
     private RegistryImage image = RegistryImage.EMPTY;
+
+    @Test
+    void eachRestoreWithoutSavedSchemasHasItsOwnIds() {
+        restores = 1;
+        assertThat(carryOut(register("a", "x"))).containsExactly(1, 1_010_000_001);
+        assertThat(carryOut(register("a", "y"))).containsExactly(2, 1_010_000_002);
+
+        image = RegistryImage.EMPTY;
+        restores = 2;
+        assertThat(carryOut(register("a", "z"))).containsExactly(1, 1_020_000_001);
+    }
+
+    @Test
+    void aBackupHasDeletedVersionsReferencesSettingsAndTheHighestId() throws IOException {
+        carryOut(register("a", "x"));
+        carryOut(register("b", "y", new Reference("name", "a", 1)));
+        carryOut(register("gone", "z"));
+        carryOut(new Change.DeleteSubject("b", false));
+        carryOut(new Change.DeleteSubject("gone", false));
+        carryOut(new Change.DeleteSubject("gone", true));
+        carryOut(new Change.SetConfig("a", Json.MAPPER.createObjectNode().put("compatibilityLevel", "FULL")));
+        carryOut(new Change.SetMode("", "READONLY", false));
+        RegistryImage lost = image;
+        SavedSchemas saved = SavedSchemas.decode(SavedSchemas.of(lost, false).encode());
+
+        image = RegistryImage.EMPTY;
+        carryOut(new Change.Restore(saved.records()));
+        carryOut(new Change.Restore(saved.records()));
+
+        assertThat(image.inScope("")).containsExactlyElementsOf(lost.inScope("").toList());
+        assertThat(image.config("a").json()).isEqualTo(lost.config("a").json());
+        assertThat(image.mode("a")).isEqualTo("READONLY");
+        assertThat(saved.highestId()).isEqualTo(3);
+    }
 
     @Test
     void recordsHaveTheFormatOfOtherRegistries() {
@@ -215,7 +252,7 @@ class DecisionTest {
     }
 
     private List<Integer> carryOut(Change change) {
-        Decision decision = new Decision(image, change);
+        Decision decision = new Decision(image, restores, change);
         log.addAll(decision.records());
         image = decision.after();
         return decision.result();

@@ -25,6 +25,9 @@ final class Position {
     private static final String REWOUND = "rewound";
     private static final String MISSED = "missed";
 
+    /** The offsets of a restored source jump further, and that must not hide all later gaps. */
+    private static final long USUAL_GAP_MAX = Integer.MAX_VALUE;
+
     private final Map<String, Object> members;
     private final TopicIds ids;
 
@@ -89,7 +92,7 @@ final class Position {
     void explainGapBefore(long offset, long start) {
         if (start > next()) {
             members.put(MISSED, number(MISSED, 0) + Math.min(start, offset) - next());
-        } else {
+        } else if (offset - next() <= USUAL_GAP_MAX) {
             usualGap = offset - next();
         }
     }

@@ -61,6 +61,17 @@ class PositionTest {
     }
 
     @Test
+    void theJumpOfARestoredSourceHidesNoLaterGap() {
+        var position = new Position(stored, IDS);
+        long first = 100_000_000_000_005L;
+
+        position.explainGapBefore(first, 0);
+
+        assertThat(position.advance(first, first)).doesNotContainKeys("missed", "rewound");
+        assertThat(position.hasUnusualGapBefore(first + 10)).isTrue();
+    }
+
+    @Test
     void theSourceIsAskedOnlyOnceAboutItsMarkers() {
         var position = new Position(stored, IDS);
 

@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.cluster.backup;
+
+import io.sluice.cluster.metadata.ClusterImage;
+
+/**
+ * Counts the restores of a cluster. The count decides which producer ids, offsets and schema ids it gives out, so that
+ * none of them is one that the lost cluster has used.
+ *
+ * <p>Design note: the count is the upper part of the next producer id. Every backup has that, also those of earlier
+ * releases, and a restore raises it in the store before it serves a client.
+ */
+public final class Restores {
+    /** A restored cluster skips between one and two times this many producer ids. The backup need not follow each block then. */
+    private static final long PRODUCER_ID_STEP = 1L << 32;
+
+    private Restores() {}
+
+    /** It includes a restore that is under way. */
+    public static int count(ClusterImage image) {
+        return (int) (image.nextProducerId() / (2 * PRODUCER_ID_STEP));
+    }
+
+    static long producerIdAfterNext(ClusterImage image) {
+        return (image.nextProducerId() / PRODUCER_ID_STEP + 2) * PRODUCER_ID_STEP;
+    }
+}
