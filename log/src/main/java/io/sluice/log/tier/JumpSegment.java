@@ -4,6 +4,7 @@ package io.sluice.log.tier;
 import io.sluice.log.LogCorruptException;
 import io.sluice.log.OffsetJumps;
 import io.sluice.log.batch.BatchBuilder;
+import io.sluice.log.batch.BatchHeader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -49,9 +50,12 @@ public final class JumpSegment {
     /** Where the jump begins with which a manifest ends; otherwise its end. */
     public static long startIn(Manifest manifest) {
         List<Manifest.Entry> entries = manifest.entries();
-        long end = manifest.endOffset();
-        long base = entries.isEmpty() ? end : entries.get(entries.size() - 1).baseOffset();
-        return end - base >= OffsetJumps.SIZE ? base : end;
+        Manifest.Entry last = entries.isEmpty() ? null : entries.get(entries.size() - 1);
+        return last != null && is(last) ? last.baseOffset() : manifest.endOffset();
+    }
+
+    static boolean is(Manifest.Entry segment) {
+        return segment.bytes() == BatchHeader.SIZE && segment.endOffset() - segment.baseOffset() >= OffsetJumps.SIZE;
     }
 
     private static Trailer lastTrailer(PartitionObjects objects, Manifest manifest) throws IOException {

@@ -76,7 +76,7 @@ public record TieredView(
         if (offset < logStartOffset) {
             throw new OffsetOutOfRangeException("offset " + offset + " is below the log start " + logStartOffset);
         }
-        TierReader.Place place = offset < localStartOffset() ? reader.locate(offset, localStartOffset()) : null;
+        TierReader.Place place = offset < localStartOffset() ? locate(offset) : null;
         if (place == null) {
             return ofLocal(() -> local.read(Math.max(offset, localStartOffset()), maxBytes, atLeastOneBatch, bound));
         }
@@ -92,7 +92,7 @@ public record TieredView(
     @Override
     public List<AbortedTransaction> abortedTransactions(long from, LogSlice slice) throws IOException {
         TierReader.Place place =
-                from < localStartOffset() && slice.length() > 0 ? reader.locate(from, localStartOffset()) : null;
+                from < localStartOffset() && slice.length() > 0 ? locate(from) : null;
         return place == null
                 ? ofLocal(() -> local.abortedTransactions(Math.max(from, localStartOffset()), slice))
                 : overlapping(place.trailer(), from, place.chunk().endOffset());
@@ -112,6 +112,15 @@ public record TieredView(
         }
         abortedTransactions(localStartOffset(), to).forEach(one -> byMarker.putIfAbsent(one.lastOffset(), one));
         return List.copyOf(byMarker.values());
+    }
+
+    /** Passes the jump of a restore if a batch follows it. KafkaJS would fetch its empty batch again and again. */
+    private TierReader.Place locate(long offset) throws IOException {
+        TierReader.Place place = reader.locate(offset, localStartOffset());
+        while (place != null && JumpSegment.is(place.object()) && place.object().endOffset() < lastStableOffset()) {
+            place = reader.locate(place.object().endOffset(), localStartOffset());
+        }
+        return place;
     }
 
     private static List<AbortedTransaction> overlapping(Trailer trailer, long from, long to) {

@@ -17,12 +17,14 @@ class JumpSegmentTest {
 
         Manifest manifest = jump(rig, 1);
         rig.tiered.restartAt(0, new TierMark(1, SIZE + 2, manifest.bytes()), rig.objects().trailerAt(manifest, SIZE + 2));
+        assertThat(rig.batchesAt(150).get(0).recordCount()).isZero();
+        assertThat(rig.batchesAt(150).get(0).lastOffset()).isEqualTo(SIZE + 1);
         rig.append(1);
+        assertThat(rig.batchesAt(150).get(0).baseOffset()).isEqualTo(SIZE + 2);
         rig.tiered.roll();
         rig.uploadAndEvict();
 
-        assertThat(rig.readCommitted()).containsExactly(0L, 1L, SIZE + 1, SIZE + 2);
-        assertThat(rig.batchesAt(150).get(0).recordCount()).isZero();
+        assertThat(rig.readCommitted()).containsExactly(0L, 1L, SIZE + 2);
         assertThat(rig.ask(view -> view.offsetForTimestamp(TieredRig.START_MS + 2, LogView.Bound.LOG_END)).offset())
                 .isEqualTo(SIZE + 2);
     }

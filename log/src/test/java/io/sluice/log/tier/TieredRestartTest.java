@@ -4,6 +4,7 @@ package io.sluice.log.tier;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sluice.log.TierMark;
 import io.sluice.log.batch.BatchBuilder;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
