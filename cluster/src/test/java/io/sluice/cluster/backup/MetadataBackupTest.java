@@ -183,7 +183,7 @@ class MetadataBackupTest {
         var options = NodeOptions.of(settings, Path.of("target", "unused"));
         var images = Publishers.of(new MetadataRecord.ClusterCreated("other", 8));
         var node = new ServiceContext(options, null, null, null, images, null, null, null, null, Runnable::run);
-        Restore restore = new Restore(node, () -> null, GroupAccess.NONE, () -> false);
+        Restore restore = new Restore(node, () -> null, GroupAccess.NONE, () -> false, List.of());
         restore.prepare(null).toCompletableFuture().join();
 
         assertThatThrownBy(restore::checkCluster)

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sluice.log.LogView;
 import io.sluice.log.OffsetJumps;
 import io.sluice.log.TierMark;
+import io.sluice.log.batch.BatchBuilder;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
@@ -19,7 +20,7 @@ class JumpSegmentTest {
         rig.tiered.restartAt(0, new TierMark(1, SIZE + 2, manifest.bytes()), rig.objects().trailerAt(manifest, SIZE + 2));
         assertThat(rig.batchesAt(150).get(0).recordCount()).isZero();
         assertThat(rig.batchesAt(150).get(0).lastOffset()).isEqualTo(SIZE + 1);
-        rig.append(1);
+        rig.append(BatchBuilder.create().add(TieredRig.START_MS + 2, null, new byte[1]));
         assertThat(rig.batchesAt(150).get(0).baseOffset()).isEqualTo(SIZE + 2);
         rig.tiered.roll();
         rig.uploadAndEvict();
