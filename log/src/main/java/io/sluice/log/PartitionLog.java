@@ -364,8 +364,7 @@ public final class PartitionLog implements AutoCloseable {
                 deletion.segments(),
                 deletion.reason(),
                 logStartOffset);
-        segments.deleteOldest(deletion.segments());
-        writer.listInBackground(true);
+        writer.deleteOldest(deletion.segments());
     }
 
     /** A changed topic configuration; acts at once. */
@@ -416,12 +415,21 @@ public final class PartitionLog implements AutoCloseable {
                 new Throttle(context.limits().cleanerBytesPerSecond(), System::nanoTime));
         LogView view = view();
         ProducerStates producers = writer.producers();
-        return compaction.plan(
-                settings,
-                logStartOffset,
-                view.lastStableOffset(),
-                () -> new CompactionJob.LogState(
-                        view, producers.snapshot(), producers.firstAbortOffset(), allReplicasInSync));
+        try {
+            return compaction.plan(
+                    settings,
+                    logStartOffset,
+                    view.lastStableOffset(),
+                    () -> new CompactionJob.LogState(
+                            view, producers.snapshot(), producers.firstAbortOffset(), allReplicasInSync));
+        } catch (LogCorruptException missingFile) {
+            if (writer.preparation().pending().isEmpty()) {
+                SegmentCheck check = planCheck(missingFile.offset());
+                check.run(bytes -> {});
+                recordCheck(check);
+            }
+            return null;
+        }
     }
 
     /** The same for a log without other replicas. */

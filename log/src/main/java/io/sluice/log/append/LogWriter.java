@@ -64,7 +64,7 @@ public final class LogWriter {
         }
         continueWith(recovered.replay());
         if (recovered.listed().isEmpty() && segments.damage().isEmpty()) {
-            listInBackground(false);
+            listInBackground();
         }
     }
 
@@ -164,7 +164,7 @@ public final class LogWriter {
                 throw e;
             }
         } else {
-            listInBackground(false);
+            listInBackground();
         }
         rolledOverGap = false;
     }
@@ -312,12 +312,17 @@ public final class LogWriter {
         roll(logEndOffset, logEndOffset);
         storeAborted(logEndOffset);
         rewind();
-        listInBackground(false);
+        listInBackground();
     }
 
-    /** See {@link Durability#listInBackground}. */
-    public void listInBackground(boolean replaces) {
-        durability.listInBackground(segments.array(), logEndOffset, segments.extents(), replaces);
+    private void listInBackground() {
+        durability.listInBackground(segments.array(), logEndOffset, segments.extents());
+    }
+
+    /** Deletes segments that the folder already declares to be below the log start. */
+    public void deleteOldest(int count) throws IOException {
+        segments.deleteOldest(count);
+        durability.deletedBelow(segments.array()[0].baseOffset());
     }
 
     /** Segments were replaced or found damaged. The result forces the folder, and then replaces the list. */
@@ -346,7 +351,7 @@ public final class LogWriter {
         }
         if (config.flushMs() >= LISTING_INTERVAL_MS || nowMs >= nextListingMs) {
             nextListingMs = nowMs + LISTING_INTERVAL_MS;
-            listInBackground(false);
+            listInBackground();
         } else {
             durability.forceInBackground(segments.array(), logEndOffset);
         }

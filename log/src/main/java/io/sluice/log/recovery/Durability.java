@@ -2,6 +2,7 @@
 package io.sluice.log.recovery;
 
 import io.sluice.log.LogContext;
+import io.sluice.log.LogCorruptException;
 import io.sluice.log.OffsetOutOfRangeException;
 import io.sluice.log.segment.Extent;
 import io.sluice.log.segment.Segment;
@@ -51,6 +52,10 @@ public final class Durability {
     /** The number of the list that is in the folder, guarded by {@code list}. An older one never follows it. */
     private long listWritten;
 
+    /** The lists up to this number were planned before the segments below that offset went. Guarded by {@code list}. */
+    private long listsBeforeDeletion;
+
+    private long deletedBelow;
     private volatile boolean listFailed;
 
     /** Forces the segments as they were when it was planned, and then lists them. Any thread may run it. */
@@ -144,12 +149,12 @@ public final class Durability {
     }
 
     /** Forces and lists everything that is written by now, soon. The next call makes up for a failure. */
-    public void listInBackground(Segment[] segments, long logEndOffset, List<Extent> extents, boolean replaces) {
+    public void listInBackground(Segment[] segments, long logEndOffset, List<Extent> extents) {
         if (lists(extents)) {
             forceInBackground(segments, logEndOffset);
             return;
         }
-        Listing listing = planList(segments, logEndOffset, extents, replaces);
+        Listing listing = planList(segments, logEndOffset, extents, false);
         try {
             context.background().execute(() -> {
                 try {
@@ -163,8 +168,9 @@ public final class Durability {
         }
     }
 
-    private void writeList(long number, List<Extent> extents, boolean replaces) throws IOException {
+    private void writeList(long number, List<Extent> planned, boolean replaces) throws IOException {
         synchronized (list) {
+            List<Extent> extents = number > listsBeforeDeletion ? planned : SegmentList.from(deletedBelow, planned);
             if (number > listWritten) {
                 boolean written = false;
                 try {
@@ -181,6 +187,15 @@ public final class Durability {
             } else if (replaces && listWritten != CLOSED) {
                 context.files().forceDirectory(folder);
             }
+        }
+    }
+
+    /** The oldest segments were deleted. The list must say so itself, because a power loss can tear the log start. */
+    public void deletedBelow(long baseOffset) throws IOException {
+        synchronized (list) {
+            listsBeforeDeletion = listsPlanned;
+            deletedBelow = baseOffset;
+            list.dropBelow(baseOffset);
         }
     }
 
@@ -214,6 +229,8 @@ public final class Durability {
                     segment.force();
                 } catch (OffsetOutOfRangeException e) {
                     // Deleted meanwhile, or replaced by compaction, which forces what it writes: nothing to do.
+                } catch (LogCorruptException missingFile) {
+                    // The list will name it, so that a check or the next start finds the damage.
                 }
             }
             if (entriesUnforced) {

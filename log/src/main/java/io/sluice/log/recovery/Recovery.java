@@ -96,6 +96,7 @@ public final class Recovery {
         openAll(clean ? stop : null);
         long forcedUpTo = Math.min(recoveryPoint, endOffset);
         logStart = settleStart(tier.evictedBefore());
+        unlistDeleted(sizes, listed);
         if (!clean) {
             judgeEnd(stop);
             folder.deleteSnapshotsBeyond(endOffset);
@@ -124,6 +125,13 @@ public final class Recovery {
                 tier,
                 listed,
                 mayHaveLostEnd);
+    }
+
+    private void unlistDeleted(NavigableMap<Long, Long> found, List<Extent> listed) throws IOException {
+        long first = segments.isEmpty() ? Long.MAX_VALUE : segments.get(0).baseOffset();
+        if (found.lowerKey(first) != null || (!listed.isEmpty() && listed.get(0).baseOffset() < first)) {
+            new SegmentList(files, path).dropBelow(first);
+        }
     }
 
     private void judgeEnd(LogFolder.CleanStop stop) {

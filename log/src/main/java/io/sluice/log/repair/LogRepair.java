@@ -20,7 +20,6 @@ import io.sluice.log.segment.SegmentIndex;
 import io.sluice.log.segment.SegmentSet;
 import io.sluice.log.segment.SegmentedView;
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -183,7 +182,7 @@ public final class LogRepair {
             int entry = index.floorByOffset((int) (Math.min(offset, segment.endOffset()) - 1 - segment.baseOffset()));
             segment.visit(segment.baseOffset() + index.relativeOffset(entry), (buffer, at, position) -> {});
             return true;
-        } catch (LogCorruptException | NoSuchFileException damaged) {
+        } catch (LogCorruptException damaged) {
             return false;
         }
     }

@@ -64,7 +64,7 @@ public final class Segment {
     private Segment(LogFiles files, OpenSegments pool, Path folder, long baseOffset, Path file) {
         this.files = files;
         this.baseOffset = baseOffset;
-        this.handle = new SegmentHandle(files, pool, file);
+        this.handle = new SegmentHandle(files, pool, file, baseOffset);
         this.reader = new SegmentReader(this, handle);
         this.aborted = new AbortedFile(files, folder.resolve(SegmentFiles.aborted(baseOffset)));
         this.indexFile = new IndexFile(files, folder.resolve(SegmentFiles.index(baseOffset)), baseOffset);
@@ -328,7 +328,11 @@ public final class Segment {
             return NO_TIMESTAMP;
         }
         if (firstTimestampMs == UNKNOWN) {
-            firstTimestampMs = reader.firstTimestampMs();
+            try {
+                firstTimestampMs = reader.firstTimestampMs();
+            } catch (LogCorruptException missingFile) {
+                return NO_TIMESTAMP; // This only decides when to roll or compact. A check reports the damage.
+            }
         }
         return firstTimestampMs;
     }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.log.segment;
 
+import io.sluice.log.LogCorruptException;
 import io.sluice.log.OffsetOutOfRangeException;
 import io.sluice.log.file.LogFile;
 import io.sluice.log.file.LogFiles;
@@ -18,12 +19,14 @@ import java.util.concurrent.atomic.AtomicReference;
 final class SegmentHandle {
     private final LogFiles files;
     private final OpenSegments pool;
+    private final long baseOffset;
     private volatile Path path;
     private final AtomicReference<OpenFile> current = new AtomicReference<>();
     private volatile boolean used;
     private boolean retired;
 
-    SegmentHandle(LogFiles files, OpenSegments pool, Path path) {
+    SegmentHandle(LogFiles files, OpenSegments pool, Path path, long baseOffset) {
+        this.baseOffset = baseOffset;
         this.files = files;
         this.pool = pool;
         this.path = path;
@@ -53,7 +56,11 @@ final class SegmentHandle {
         if (file != null && file.retain()) {
             return file;
         }
-        file = new OpenFile(create ? files.create(path) : files.open(path));
+        try {
+            file = new OpenFile(create ? files.create(path) : files.open(path));
+        } catch (NoSuchFileException missing) {
+            throw new LogCorruptException(path + " is missing", baseOffset);
+        }
         file.retain();
         current.set(file);
         used = true;

@@ -98,6 +98,15 @@ public final class SegmentList {
         }
     }
 
+    /** The segments that begin below an offset were deleted. A power loss brings back neither them nor their entries. */
+    public void dropBelow(long baseOffset) throws IOException {
+        replace(from(baseOffset, read()));
+    }
+
+    public static List<Extent> from(long baseOffset, List<Extent> extents) {
+        return extents.stream().filter(extent -> extent.baseOffset() >= baseOffset).toList();
+    }
+
     /** Recovery is about to put a file in place of the segments that begin in a range. */
     public void swap(long from, long to, long sizeBytes) throws IOException {
         NavigableMap<Long, Extent> all = new TreeMap<>();

@@ -79,12 +79,16 @@ final class SegmentReader {
         if (entry >= 0 && entries.relativeOffset(entry) == relative) {
             return Math.min(size, entries.position(entry));
         }
-        int start = covered ? latest.position(batch - 1) : entries.position(entry);
         SegmentHandle.OpenFile open = handle.acquire(false);
         try {
-            HeaderReader header = new HeaderReader(open.file(), segment, start, size);
+            HeaderReader header = covered
+                    ? new HeaderReader(open.file(), segment, latest.position(batch - 1), size)
+                    : HeaderReader.atEntry(open.file(), segment, entries, entry, size);
             for (; header.load(); header.skip()) {
                 if (header.lastOffset() >= end) {
+                    if (header.baseOffset() < end) {
+                        header.verify(); // A wrong last offset would hide the batches up to the end.
+                    }
                     return header.position();
                 }
                 if (header.lastOffset() + 1 == end) {

@@ -17,7 +17,6 @@ import io.sluice.log.batch.Decompressor;
 import io.sluice.log.epoch.LeaderEpochHistory;
 import io.sluice.log.transaction.OpenTransactions;
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -283,12 +282,7 @@ public final class SegmentedView implements LogView {
         while (true) {
             try {
                 return question.ask(segment, segment == segments[i] ? sizeOf(i) : segment.sizeBytes());
-            } catch (NoSuchFileException e) {
-                if (segment.latest() == segment) {
-                    throw new LogCorruptException(segment.path() + " is missing", segment.baseOffset());
-                }
-                segment = segment.latest();
-            } catch (OffsetOutOfRangeException | DamagedRangeException e) {
+            } catch (OffsetOutOfRangeException | LogCorruptException e) {
                 Segment latest = segment.latest();
                 if (latest == segment) {
                     throw e;

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.log.segment;
 
-import io.sluice.log.LogCorruptException;
 import io.sluice.log.LogView.TimestampedOffset;
 import io.sluice.log.batch.Batch;
 import io.sluice.log.batch.BatchHeader;
@@ -99,7 +98,7 @@ final class TimeSearch {
             }
             return null;
         } catch (CorruptBatchException e) {
-            throw new LogCorruptException(segment.path() + ": " + e.getMessage(), segment.baseOffset());
+            throw new IOException(segment.path() + ": " + e.getMessage(), e); // Its CRC is right, so no repair helps.
         }
     }
 

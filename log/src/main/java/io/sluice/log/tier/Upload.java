@@ -13,7 +13,6 @@ import io.sluice.log.segment.Inspection;
 import io.sluice.log.segment.Segment;
 import io.sluice.log.segment.SegmentScan;
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,7 +33,7 @@ public record Upload(Segment segment, long baseOffset, long endOffset, LogView v
     /** @param manifest ends where this upload begins, and has the epoch of this leader */
     public Result run(PartitionObjects objects, Manifest manifest) throws IOException {
         Tier tier = objects.tier();
-        HeldSegment held = hold();
+        HeldSegment held = segment.hold(endOffset);
         try {
             requireIntact(held);
             Chunks chunks = new Chunks(baseOffset, producersBefore(objects, manifest), tier);
@@ -63,14 +62,6 @@ public record Upload(Segment segment, long baseOffset, long endOffset, LogView v
                     chunks.lastCrc(endOffset));
         } finally {
             held.release();
-        }
-    }
-
-    private HeldSegment hold() throws IOException {
-        try {
-            return segment.hold(endOffset);
-        } catch (NoSuchFileException missing) {
-            throw new LogCorruptException(segment.path() + " is missing", baseOffset);
         }
     }
 

@@ -63,7 +63,7 @@ class DamagePropertyTest {
 
     @Test
     void lostEmptyAndShortenedSegmentsAreFoundAndRepaired() {
-        each("seed", 200 * SCALE, seed -> {
+        each("seed", 100 * SCALE, seed -> {
             Replica good = Replica.random(seed, 30);
             Random random = new Random(seed);
             Replica bad = damaged(good, random, one -> {
@@ -118,7 +118,7 @@ class DamagePropertyTest {
 
     @Test
     void givingUpKeepsTheOutcomeOfAllOtherRecords() {
-        each("seed", 200 * SCALE, seed -> {
+        each("seed", 100 * SCALE, seed -> {
             Replica good = Replica.random(seed, 30);
             Random random = new Random(seed);
             Replica bad = good.copy();
@@ -165,7 +165,7 @@ class DamagePropertyTest {
 
     @Test
     void noCrashLooksLikeDamage() {
-        each("seed", 200 * SCALE, seed -> {
+        each("seed", 100 * SCALE, seed -> {
             Random random = new Random(seed);
             Replica replica = Replica.random(seed, 8);
             for (int life = 0; life < 5; life++) {

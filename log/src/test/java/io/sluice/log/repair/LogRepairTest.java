@@ -9,8 +9,10 @@ import io.sluice.log.AppendOrigin;
 import io.sluice.log.AppendResult;
 import io.sluice.log.Damage;
 import io.sluice.log.DamagedRangeException;
+import io.sluice.log.LogCorruptException;
 import io.sluice.log.LogModel;
 import io.sluice.log.LogView;
+import io.sluice.log.PartitionLog;
 import io.sluice.log.TestConfig;
 import io.sluice.log.VerifiedBatches;
 import io.sluice.log.batch.BatchBuilder;
@@ -261,6 +263,30 @@ class LogRepairTest {
         replica.files.open(segment(0)).truncate(BATCH_BYTES);
 
         assertDamage(replica.copy(), 1, 4);
+    }
+
+    @Test
+    void compactionReportsAFileThatHasVanished() throws IOException {
+        Replica closed = written(new TestConfig().compactEagerly(), 12);
+        closed.log.close();
+        Replica replica = closed.copy();
+        replica.files.delete(segment(4));
+
+        replica.compact();
+
+        assertDamage(replica, 4, 8);
+    }
+
+    @Test
+    void aRaisedLastOffsetDoesNotHideCommittedBatches() throws IOException {
+        Replica closed = written(new TestConfig().indexIntervalBytes(Integer.MAX_VALUE), 4);
+        closed.log.close();
+        closed.files.damage(segment(0), 25);
+        PartitionLog log = closed.copy().log;
+        log.advanceHighWatermark(2);
+
+        assertThatThrownBy(() -> log.view().read(0, 1, true, LogView.Bound.HIGH_WATERMARK))
+                .isInstanceOf(LogCorruptException.class);
     }
 
     private static void assertDamage(Replica replica, long from, long to) {
