@@ -3,6 +3,7 @@ package io.sluice.log.append;
 
 import io.sluice.log.LogConfig;
 import io.sluice.log.LogContext;
+import io.sluice.log.LogCorruptException;
 import io.sluice.log.LogWriteException;
 import io.sluice.log.epoch.LeaderEpochHistory;
 import io.sluice.log.file.DiskFullException;
@@ -442,7 +443,13 @@ public final class LogWriter {
             return;
         }
         durability.closeWith(segments.extents());
-        last.storeIndex();
+        try {
+            last.storeIndex();
+        } catch (LogCorruptException damaged) {
+            LOG.warn("{}; the next start checks the segment", damaged.getMessage());
+            folder.deleteCleanStop();
+            return;
+        }
         storeProducers(last);
         checkpoints.cleanStop(logEndOffset, lastEpoch, last.baseOffset(), last.sizeBytes());
     }

@@ -71,8 +71,9 @@ final class FileWindow {
     private void readPages() throws IOException {
         for (int at = 0; at < buffer.limit(); ) {
             int bytes = Math.min(buffer.limit() - at, PAGE_BYTES - (bufferAt + at) % PAGE_BYTES);
-            if (!read(buffer.slice(at, bytes), bufferAt + at)) {
-                buffer.put(at, new byte[bytes]);
+            ByteBuffer page = buffer.slice(at, bytes);
+            if (!read(page, bufferAt + at)) {
+                page.put(new byte[page.remaining()]); // What was read stays: the file may have been truncated behind it.
             }
             at += bytes;
         }

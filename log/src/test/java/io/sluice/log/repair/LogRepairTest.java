@@ -289,6 +289,16 @@ class LogRepairTest {
                 .isInstanceOf(LogCorruptException.class);
     }
 
+    @Test
+    void aViewFromBeforeATruncationFindsNoDamageBelowIt() throws IOException {
+        Replica replica = written();
+        LogView old = replica.view();
+
+        replica.log.truncateTo(1);
+
+        assertThat(old.offsetForTimestamp(0, LogView.Bound.LOG_END).offset()).isZero();
+    }
+
     private static void assertDamage(Replica replica, long from, long to) {
         assertThat(replica.view().damage()).extracting(Damage::from, Damage::to).containsExactly(tuple(from, to));
     }
