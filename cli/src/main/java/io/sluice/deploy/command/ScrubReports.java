@@ -68,9 +68,10 @@ record ScrubReports(List<ScrubReport> nodes, List<Integer> missing) {
 
     /** Whether something is open that the end of an election or a restart would settle. */
     boolean isWaiting(Set<Integer> started) {
+        List<String> away = missing.stream().map(node -> "node " + node).toList();
         return missing.stream().anyMatch(started::contains)
                 || sum(node -> node.check().remainingReplicas()) > 0
-                || (missing.isEmpty() && damage().anyMatch(range -> range.state().equals(Range.WAITING)));
+                || damage().anyMatch(range -> !away.containsAll(range.awaited()));
     }
 
     boolean isComplete() {

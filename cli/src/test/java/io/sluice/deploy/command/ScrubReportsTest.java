@@ -33,6 +33,15 @@ class ScrubReportsTest {
     }
 
     @Test
+    void aRepairIsWaitedForUnlessAllItsSourcesAreAway() {
+        Range range = new Range("orders", 0, 5, 9, Range.WAITING, "", List.of("node 2", "node 3"), null);
+        List<ScrubReport> nodes = List.of(new ScrubReport(1, DONE, List.of(), 1, 0, List.of(range), List.of()));
+
+        assertThat(new ScrubReports(nodes, List.of(3)).isWaiting(Set.of(1, 2))).isTrue();
+        assertThat(new ScrubReports(nodes, List.of(2, 3)).isWaiting(Set.of(1))).isFalse();
+    }
+
+    @Test
     void aHiddenTopicIsStillTrouble() {
         Range range = new Range("secret", 0, 5, 9, Range.NO_GOOD_COPY, "secret/0.log", List.of(), null);
         var offline = new ScrubReport.Unchecked("secret", 1, "secret/0.log");
