@@ -21,18 +21,18 @@ HERE = pathlib.Path(__file__).resolve().parent
 TOOLS = os.environ.get('BENCH_LIBS', HERE / 'target/tools')
 KAFKA = 20000 + os.getpid() % 2000
 HTTP = KAFKA + 2000
-DEFAULT_RATE = 8 << 20
+DEFAULT_RATE = 4 << 20
 
 
-def call(method, path, body=None):
+def call(method, path, body=None, node=1):
     data = None if body is None else json.dumps(body).encode()
-    request = urllib.request.Request(f'http://127.0.0.1:{HTTP}{path}', data, {'Content-Type': 'application/json'}, method=method)
+    request = urllib.request.Request(f'http://127.0.0.1:{HTTP + node - 1}{path}', data, {'Content-Type': 'application/json'}, method=method)
     with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request) as answer:
         return json.loads(answer.read() or 'null')
 
 
 def wait(what, condition):
-    deadline = time.monotonic() + 120
+    deadline = time.monotonic() + 60
     while not (result := condition()):
         if time.monotonic() > deadline:
             raise SystemExit(f'gave up waiting for {what}')
@@ -112,7 +112,7 @@ def repair_ms(folder, topic):
         ends = [each['time'] for each in report['resolved'] if each['time'] >= began]
         if not ends and not report['damagedRanges']:
             with contextlib.suppress(urllib.error.HTTPError):
-                call('GET', f'/v1/topics/{topic}/partitions/0/records?offset={int(segment.stem)}&limit=1')
+                call('GET', f'/v1/topics/{topic}/partitions/0/records?offset={int(segment.stem)}&limit=1', node=leader)
         return not report['damagedRanges'] and ends
     ended = max(wait('the repair', repaired))
     if segment.read_bytes() != good:

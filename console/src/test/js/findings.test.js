@@ -97,7 +97,7 @@ test('a running connector is a finding if it refuses records, or if its slot is 
 
 /** @param {any} report */
 const scrub = (report) =>
-  ({ time: 100_000_000, missing: [], nodes: [{ node: 1, check: {}, damage: [], resolved: [], ...report }] });
+  ({ time: 1e8, missing: [], nodes: [{ node: 1, check: {}, damage: [], resolved: [], unchecked: [], ...report }] });
 
 test('damage is trouble unless it is being repaired', () => {
   const damage = ['repairing', 'waiting', 'no-good-copy'].map((state) => ({ topic: null, state }));
@@ -116,7 +116,7 @@ test('a repair is shown for a day', () => {
 test('the age of the last complete check', () => {
   const check = { completed: 1, ageSeconds: 7_200, overdue: true };
   assert.deepEqual(found({ scrub: scrub({ check }) }), ['warn Node 1 has not checked all its logs for 2.0 h']);
-  assert.equal(lastCheck(scrub({ check })), '; all logs were checked 2.0 h ago');
+  assert.equal(lastCheck(scrub({ check })), '; the last check of all logs ended 2.0 h ago');
   assert.equal(lastCheck(scrub({})), '');
 });
 

@@ -50,7 +50,7 @@ record ClusterStatus(List<Integer> missing, List<String> leaderless, List<String
 
     /** Every partition is served and has all its replicas. A node that is missing costs nothing then. */
     boolean healthy() {
-        return leaderless.isEmpty() && underReplicated.isEmpty() && disks.ranges() == 0 && disks.full().isEmpty();
+        return leaderless.isEmpty() && underReplicated.isEmpty() && disks.isEmpty();
     }
 
     /** One line for each kind of trouble, the worst first; or one that says that there is none. */
@@ -66,6 +66,7 @@ record ClusterStatus(List<Integer> missing, List<String> leaderless, List<String
             lines.add(plural(disks.ranges(), "damaged range"));
         }
         disks.full().forEach(node -> lines.add("the disk of node " + node + " is full; its replicas take no records"));
+        disks.silent().forEach(node -> lines.add("node " + node + " does not answer"));
         if (!underReplicated.isEmpty()) {
             lines.add(plural(underReplicated.size(), "under-replicated partition") + ": " + some(underReplicated));
         }

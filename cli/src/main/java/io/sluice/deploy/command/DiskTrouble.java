@@ -19,17 +19,19 @@ import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.AuthorizationException;
 
 /**
  * Damage and full disks, for {@code sluice cluster status}. Each node tells them over Kafka's protocol, so the verdict
  * does not depend on HTTP. Only the offsets do.
  *
  * @param full nodes whose disk is full
+ * @param silent running nodes that have not answered, which a hanging disk may cause
  * @param lines the ranges in words, and what could not be asked
  * @param byNode the ranges for scripts
  */
-record DiskTrouble(List<Integer> full, long ranges, List<String> lines, Map<Integer, List<ScrubReport.Range>> byNode) {
-    private static final int TIMEOUT_MS = 5_000;
+record DiskTrouble(List<Integer> full, List<Integer> silent, long ranges, List<String> lines, Map<Integer, List<ScrubReport.Range>> byNode) {
+    private static final int TIMEOUT_MS = 15_000;
     private static final int LINES_MAX = 10;
 
     static DiskTrouble of(Connection connection, HttpAddress http, Admin admin, List<Node> nodes) throws Exception {
@@ -41,6 +43,7 @@ record DiskTrouble(List<Integer> full, long ranges, List<String> lines, Map<Inte
                 admin.describeConfigs(brokers, options).values();
         List<String> lines = new ArrayList<>();
         List<Integer> full = new ArrayList<>();
+        List<Integer> silent = new ArrayList<>();
         Map<Integer, Long> counts = new TreeMap<>();
         for (ConfigResource broker : brokers) {
             try {
@@ -53,6 +56,9 @@ record DiskTrouble(List<Integer> full, long ranges, List<String> lines, Map<Inte
                     counts.put(Integer.valueOf(broker.name()), Long.valueOf(count.value()));
                 }
             } catch (ApiException e) {
+                if (!(e instanceof AuthorizationException)) {
+                    silent.add(Integer.valueOf(broker.name()));
+                }
                 lines.add("not checked on node " + broker.name() + ": " + Failures.line(e));
             }
         }
@@ -72,7 +78,11 @@ record DiskTrouble(List<Integer> full, long ranges, List<String> lines, Map<Inte
         counts.keySet().stream()
                 .filter(node -> !byNode.containsKey(node))
                 .forEach(node -> lines.add("node " + node + " has damage; its log names the offsets"));
-        return new DiskTrouble(full, counts.values().stream().mapToLong(Long::longValue).sum(), lines, byNode);
+        return new DiskTrouble(full, silent, counts.values().stream().mapToLong(Long::longValue).sum(), lines, byNode);
+    }
+
+    boolean isEmpty() {
+        return ranges == 0 && full.isEmpty() && silent.isEmpty();
     }
 
     /** For {@code --json}. */

@@ -81,7 +81,9 @@ record ScrubReports(List<ScrubReport> nodes, List<Integer> missing) {
 
     /** Whether nothing is known to be wrong. A check may still be running. */
     boolean isHealthy() {
-        return missing.isEmpty() && sum(node -> node.damagedRanges() + node.unchecked().size()) == 0;
+        return missing.isEmpty()
+                && nodes.stream().noneMatch(node -> node.check().overdue())
+                && sum(node -> node.damagedRanges() + node.unchecked().size()) == 0;
     }
 
     String progress() {

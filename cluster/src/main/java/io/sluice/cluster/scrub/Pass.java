@@ -2,6 +2,7 @@
 package io.sluice.cluster.scrub;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,7 +20,10 @@ final class Pass {
     long checkedBytes;
 
     private final Deque<Remainder> queue;
+    private final List<Remainder> later = new ArrayList<>();
+    /** A reason stays until its replica advances, so that a retry does not pass for progress. */
     private final Map<Remainder, String> deferred = new LinkedHashMap<>();
+
     private long retryMs = RETRY_FIRST_MS;
 
     Pass(ScrubState state) {
@@ -39,14 +43,15 @@ final class Pass {
     }
 
     void advance(Remainder rest) {
-        queue.removeFirst();
+        deferred.remove(queue.removeFirst());
         if (!rest.isEmpty()) {
             queue.addFirst(rest);
         }
     }
 
     void defer(String reason) {
-        deferred.put(queue.removeFirst(), reason);
+        deferred.put(next(), reason);
+        later.add(queue.removeFirst());
     }
 
     Map<Remainder, String> deferred() {
@@ -58,9 +63,13 @@ final class Pass {
     }
 
     void retry() {
-        queue.addAll(deferred.keySet());
-        deferred.clear();
+        queue.addAll(later);
+        later.clear();
         retryMs = Math.min(2 * retryMs, RETRY_MAX_MS);
+    }
+
+    boolean isAdvancing() {
+        return size() > deferred.size();
     }
 
     boolean isComplete() {
@@ -68,10 +77,10 @@ final class Pass {
     }
 
     int size() {
-        return queue.size() + deferred.size();
+        return queue.size() + later.size();
     }
 
     List<Remainder> remaining() {
-        return Stream.concat(queue.stream(), deferred.keySet().stream()).toList();
+        return Stream.concat(queue.stream(), later.stream()).toList();
     }
 }

@@ -80,7 +80,7 @@ final class Scrubber {
 
     /** Starts a pass that is due, or continues one that a restart has interrupted. */
     synchronized void tick() {
-        if (!pass.hasNext() && isDue()) {
+        if (!pass.isAdvancing() && isDue()) {
             begin(ScrubState.SCHEDULED);
         } else {
             launch();
@@ -242,7 +242,7 @@ final class Scrubber {
     synchronized ScrubReport.Progress progress() {
         long ageMs = Math.max(0, clock.millis() - (completedMs == ScrubState.NEVER ? firstMs : completedMs));
         return new ScrubReport.Progress(
-                hasWork() && pass.hasNext(),
+                hasWork() && pass.isAdvancing(),
                 pass.startedMs == ScrubState.NEVER ? null : pass.startedMs,
                 pass.checkedBytes,
                 Math.max(pass.totalBytes, pass.checkedBytes),

@@ -167,15 +167,25 @@ final class GiveUp {
         return CompletableFuture.completedFuture(same)
                 .thenCompose(sent -> http.others().json(broker, exchange.caller(), sent))
                 .exceptionally(failure -> {
-                    // A 503 would say that nothing has happened, but other replicas may have acted.
-                    throw refused("Node " + broker + " has not confirmed the request, but others may have. "
-                            + Objects.requireNonNullElse(failure.getCause(), failure).getMessage());
+                    throw unconfirmed(broker, Objects.requireNonNullElse(failure.getCause(), failure));
                 })
                 .thenAccept(answer -> answer.path("givenUp")
                         .forEach(range -> lost.add(new Lost(
                                 broker,
                                 range.path("firstOffset").asLong(),
                                 range.path("lastOffset").asLong()))));
+    }
+
+    /** A 503 would say that nothing has happened, but this or an earlier replica may have acted. */
+    private ProblemException unconfirmed(int broker, Throwable cause) {
+        if (cause instanceof ProblemException told && told.problem().kind() == ProblemKind.NOT_GIVEN_UP) {
+            return told;
+        }
+        return Problem.of(
+                        ProblemKind.TIMED_OUT,
+                        "Node " + broker + " has not confirmed the request, so " + offsets + " may be given up or not ("
+                                + cause.getMessage() + ").")
+                .asException();
     }
 
     private HttpResponse answer(Collection<Integer> missing) {

@@ -50,7 +50,7 @@ function partitions({ totals }) {
 
 /** @param {Record<string, any>} facts */
 function damage({ scrub, nodes: all, late }) {
-  /** @type {{ node: number, check: any, damage: any[], resolved: any[] }[]} */
+  /** @type {{ node: number, check: any, damage: any[], resolved: any[], unchecked: any[] }[]} */
   const reports = scrub?.nodes ?? [];
   const ranges = reports.flatMap((each) => each.damage.map((range) => ({ ...range, node: each.node })));
   const ofState = (/** @type {'bad' | 'warn'} */ level, state = '', one = '', many = '', advice = '') => {
@@ -78,8 +78,10 @@ function damage({ scrub, nodes: all, late }) {
     ...reports.map(({ node, check }) => check.overdue && finding('warn',
       `Node ${node} has not checked all its logs for ${seconds(check.ageSeconds)}`,
       'Run sluice cluster scrub. If the node has much data, raise sluice.scrub.bytes.per.second.')),
+    ...reports.map(({ node, unchecked }) => unchecked.length > 0 && finding('warn',
+      `Node ${node} could not check ${plural(unchecked.length, 'replica')}`, 'Run sluice cluster scrub --status.')),
     ...unknown.map((/** @type {any} */ { node }) => finding('warn', `The logs of node ${node} could not be checked`,
-      'It may be starting, or run an older version.')),
+      'It may be starting, serve no HTTP, or run an older version.')),
   ];
 }
 
@@ -87,8 +89,9 @@ function damage({ scrub, nodes: all, late }) {
 export function lastCheck(scrub) {
   /** @type {any[]} */
   const checks = scrub?.nodes.map((/** @type {any} */ { check }) => check) ?? [];
-  if (!checks.length || checks.some(({ completed }) => completed == null)) return '';
-  return `; all logs were checked ${seconds(Math.max(...checks.map(({ ageSeconds }) => ageSeconds)))} ago`;
+  if (!checks.length || scrub.missing.length || checks.some(({ completed }) => completed == null)) return '';
+  const age = Math.max(...checks.map(({ ageSeconds }) => ageSeconds));
+  return `; the last check of all logs ended ${seconds(age)} ago`;
 }
 
 /** @param {Record<string, any>} facts */
