@@ -27,12 +27,7 @@ public final class IntactBatches {
         int previous = bytes.position();
         int end = previous;
         for (Batch batch : Batch.in(bytes)) {
-            if (hasGaps && batch.baseOffset() < next) {
-                // Either of two overlapping batches may be the wrong one.
-                end = previous;
-                break;
-            }
-            boolean fits = (hasGaps || batch.baseOffset() == next)
+            boolean fits = (hasGaps ? batch.baseOffset() >= next : batch.baseOffset() == next)
                     && batch.lastOffset() >= offset
                     && batch.lastOffset() < limit;
             if (!fits || !isIntact(batch)) {
@@ -41,6 +36,10 @@ public final class IntactBatches {
             next = batch.lastOffset() + 1;
             previous = end;
             end += batch.sizeInBytes();
+        }
+        if (hasGaps && bytes.limit() - end >= Long.BYTES && BatchHeader.baseOffset(bytes, end) < next) {
+            // Either of two overlapping batches may be the wrong one.
+            end = previous;
         }
         if (bytes.hasRemaining() && end == bytes.position()) {
             throw new LogCorruptException("the batch at offset " + offset + " is damaged");

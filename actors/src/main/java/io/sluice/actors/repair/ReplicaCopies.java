@@ -4,7 +4,9 @@ package io.sluice.actors.repair;
 import io.sluice.log.Damage;
 import io.sluice.log.LogView;
 import io.sluice.log.VerifiedBatches;
+import io.sluice.log.batch.BatchHeader;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
@@ -18,22 +20,32 @@ record ReplicaCopies(RepairHost host, RepairableLog log, RepairRules rules, Long
         long firstGood = firstGood(view, read.from());
         if (firstGood >= end) {
             reply.accept(new RepairAnswer.Lacks(read.to()));
-        } else if (firstGood > read.from()) {
+        } else if (firstGood > Math.max(read.from(), view.localStartOffset())) {
             reply.accept(new RepairAnswer.Lacks(firstGood));
         } else {
             Background.run(
                     host,
                     host.capacity().pieces(),
                     () -> {
-                        VerifiedBatches piece = rules.read(view, read.from(), end, PIECE_BYTES);
-                        return () -> reply.accept(answer(read, piece));
+                        VerifiedBatches piece = rules.read(view, firstGood, end, PIECE_BYTES);
+                        long start = startOf(piece, firstGood);
+                        return () ->
+                                reply.accept(start > read.from() ? new RepairAnswer.Lacks(start) : answer(read, piece));
                     },
                     failure -> {
                         // The check tells how much is lacking, so the next answer is exact.
-                        suspect.accept(read.from());
+                        suspect.accept(firstGood);
                         reply.accept(RepairAnswer.Unknown.BUSY);
                     });
         }
+    }
+
+    /** This log may start inside a batch, which a replica that has not deleted as much needs whole. */
+    private static long startOf(VerifiedBatches piece, long readOffset) {
+        ByteBuffer batches = piece.batches();
+        return batches.hasRemaining()
+                ? Math.min(readOffset, BatchHeader.baseOffset(batches, batches.position()))
+                : readOffset;
     }
 
     /** The log may have been compacted, or truncated and written again during the read. */

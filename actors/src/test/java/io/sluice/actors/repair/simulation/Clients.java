@@ -89,7 +89,7 @@ final class Clients {
                 ? leader.log.prepare(bytes.duplicate(), AppendOrigin.COORDINATOR, leader.epoch)
                 : leader.log.prepareEnrolled(bytes.duplicate(), leader.epoch);
         if (leader.log.pendingBytes() > 0) {
-            simulation.note(leader.self(), "appends", history.wrote(batch, key));
+            simulation.note(leader.self(), "appends", history.wrote(batch, key, leader.log.view()));
             leader.log.write();
             leader.perform(leader.core.appended(leader.log.view().logEndOffset()));
         } else {

@@ -24,9 +24,13 @@ final class History {
         /** Negative unless the topic is compacted. */
         final int key;
 
+        /** In the log of its leader; null if that had deleted it. */
+        final Written before;
+
         boolean destroyed;
 
-        Written(Batch batch, int key) {
+        Written(Batch batch, int key, Written before) {
+            this.before = before;
             this.batch = batch;
             this.key = key;
         }
@@ -52,8 +56,8 @@ final class History {
         return committed.size();
     }
 
-    Written wrote(Batch batch, int key) {
-        Written one = new Written(batch, key);
+    Written wrote(Batch batch, int key, LogView leader) {
+        Written one = new Written(batch, key, endingAt(leader, batch.baseOffset()));
         for (long offset = batch.baseOffset(); offset <= batch.lastOffset(); offset++) {
             written.put(new Place(batch.leaderEpoch(), offset), one);
         }
@@ -66,11 +70,18 @@ final class History {
         return one != null && one.batch.bytes().equals(batch.bytes()) ? one : null;
     }
 
+    private Written endingAt(LogView log, long end) {
+        return written.get(new Place(log.epochAt(end - 1), end - 1));
+    }
+
+    /** It goes backwards, because a log does not know the epochs inside a gap that it has copied. */
     void commit(LogView leader) {
-        for (long offset = end(); offset < leader.highWatermark(); offset++) {
-            Written one = written.get(new Place(leader.epochAt(offset), offset));
+        int known = committed.size();
+        Written one = endingAt(leader, leader.highWatermark());
+        for (long offset = leader.highWatermark() - 1; offset >= known; offset--) {
             Violation.unless(one != null, "offset %d is committed in an epoch that never wrote it", offset);
-            committed.add(one);
+            committed.add(known, one);
+            one = offset == one.batch.baseOffset() ? one.before : one;
         }
     }
 
