@@ -36,6 +36,7 @@ public record DamagedOffsets(long from, long to, boolean lost) {
         // An intact batch that can't be decoded must not cost a check of its segment for each read.
         if (!(failure instanceof IOException)
                 || failure instanceof CorruptBatchException
+                || failure.getCause() instanceof CorruptBatchException
                 || at < replica.view().localStartOffset()) {
             return null;
         }

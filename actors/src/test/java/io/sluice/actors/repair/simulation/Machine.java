@@ -107,7 +107,7 @@ final class Machine {
             simulation.note("FAULT", id, "loses power");
             boot++;
             simulation.faults.during(() -> {
-                disk.losePower(simulation.random);
+                simulation.faults.losePower(this);
                 start();
             });
         }
