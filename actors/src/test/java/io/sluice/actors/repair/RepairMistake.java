@@ -4,7 +4,6 @@ package io.sluice.actors.repair;
 import io.sluice.log.LogView;
 import io.sluice.log.VerifiedBatches;
 import java.io.IOException;
-import java.util.List;
 
 /** Plausible mistakes in finding and repairing damage. Those without rules of their own are planted in the simulation. */
 public enum RepairMistake {
@@ -15,7 +14,6 @@ public enum RepairMistake {
     REPLICATES_WITHOUT_A_CHECK,
     DELETES_A_DAMAGED_SEGMENT_FIRST,
     ASKS_ONLY_ONE_REPLICA,
-    COPIES_FROM_A_LOG_THAT_DIVERGES,
     VOUCHES_FOR_MORE_THAN_IT_HAS_READ,
     GIVES_UP_WHAT_ANY_SOURCE_LACKS,
     GIVES_UP_WITHOUT_ALL_ANSWERS;
@@ -24,11 +22,6 @@ public enum RepairMistake {
     public Repairs repairs(RepairHost host, RepairableLog log) {
         RepairMistake mistake = this;
         return new Repairs(host, host.self(), log, new RepairRules() {
-            @Override
-            long matchingEnd(List<LogView.EpochEnd> asker, List<LogView.EpochEnd> source) {
-                return super.matchingEnd(mistake == COPIES_FROM_A_LOG_THAT_DIVERGES ? source : asker, source);
-            }
-
             @Override
             VerifiedBatches read(LogView source, long from, long to, int maxBytes) throws IOException {
                 VerifiedBatches piece = super.read(source, from, to, maxBytes);

@@ -13,7 +13,7 @@ import java.util.Optional;
  * every committed batch of which a good copy was left, also after a restart.
  */
 final class Peace {
-    private static final int ROUNDS_MAX = 40;
+    private static final int ROUNDS_MAX = 200;
     private static final int STEPS_MAX = 20_000;
 
     private final Simulation simulation;

@@ -51,6 +51,7 @@ import org.slf4j.LoggerFactory;
 /** One process with the product's log, replication and repair. This class stands in for the actor and the transport. */
 final class SimulatedReplica implements RepairHost {
     private static final Logger LOG = LoggerFactory.getLogger(SimulatedReplica.class);
+    private static final int TIMEOUT_ONE_IN = 20;
     private static final LogLimits LIMITS =
             new LogLimits(1 << 20, 4, () -> Long.MAX_VALUE, 1_000, 1 << 12, Long.MAX_VALUE);
 
@@ -327,6 +328,10 @@ final class SimulatedReplica implements RepairHost {
         SimulatedReplica source = simulation.machines.get(broker).replica;
         if (source == null || simulation.network.isCut(self(), broker)) {
             reply.accept(RepairAnswer.Unknown.AWAY);
+            return;
+        }
+        if (simulation.below(TIMEOUT_ONE_IN) == 0) {
+            reply.accept(RepairAnswer.Unknown.BUSY);
             return;
         }
         source.unanswered.add(reply);
