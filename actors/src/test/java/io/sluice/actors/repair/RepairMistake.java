@@ -9,7 +9,6 @@ import java.io.IOException;
 public enum RepairMistake {
     NONE,
     KEEPS_NO_LIST_OF_SEGMENTS,
-    TRUSTS_A_LOG_THAT_LOST_ITS_END,
     READS_WITHOUT_A_CHECK,
     REPLICATES_WITHOUT_A_CHECK,
     DELETES_A_DAMAGED_SEGMENT_FIRST,

@@ -30,7 +30,10 @@ class RepairSimulationTest {
     private static final long SEARCHED_SEEDS = 20_000;
 
     /** Where the rare mistakes showed last. The search begins there, so a stale entry only costs time. */
-    private static final Map<RepairMistake, Long> FIRST_SEEDS = Map.of();
+    private static final Map<RepairMistake, Long> FIRST_SEEDS = Map.of(
+            RepairMistake.REPLICATES_WITHOUT_A_CHECK, 136L,
+            RepairMistake.GIVES_UP_WHAT_ANY_SOURCE_LACKS, 245L,
+            RepairMistake.GIVES_UP_WITHOUT_ALL_ANSWERS, 939L);
 
     private static final Logger LOGS = (Logger) LoggerFactory.getLogger("io.sluice");
     private static Level usualLevel;

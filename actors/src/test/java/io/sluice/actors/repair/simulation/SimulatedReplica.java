@@ -90,8 +90,7 @@ final class SimulatedReplica implements RepairHost {
         log = FilePartitionStore.opener(LogContext.of(machine.disk, simulation, threads, LIMITS))
                 .open(Machine.FOLDER, simulation.weather.config);
         replicaLog = new StoredReplicaLog(log, null);
-        boolean lostEnd = (log.mayHaveLostEnd() || (log.isNew() && machine.state.synced() >= 0))
-                && simulation.mistake != RepairMistake.TRUSTS_A_LOG_THAT_LOST_ITS_END;
+        boolean lostEnd = log.mayHaveLostEnd() || (log.isNew() && machine.state.synced() >= 0);
         ReplicaSet set = ReplicaSet.first(IntStream.range(0, simulation.weather.replicas).boxed().toList());
         core = new ReplicaCore(
                 new ReplicaCore.Identity(self(), session, set, 1, lostEnd ? origin.withLostLog() : origin),
