@@ -178,7 +178,8 @@ class SluiceNodeTest {
         append(node.leader(topic.id(), 0), "c");
         append(node.leader(topic.id(), 1), "d");
         await(node.stop());
-        Files.writeString(new PartitionFolders(data).folder("orders", topic.id(), 0).resolve("tier"), "damaged");
+        Files.writeString(
+                new PartitionFolders(data).folder("orders", topic.id(), 0).resolve("tier"), "damaged");
 
         // When
         SluiceNode again = start(data);

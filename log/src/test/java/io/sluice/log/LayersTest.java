@@ -70,7 +70,13 @@ class LayersTest {
     static final ArchRule NOTHING_INSIDE_USES_THE_WHOLE = noClasses()
             .that()
             .resideInAnyPackage(
-                    LOG + "batch", LOG + "file", LOG + "segment", LOG + "append", LOG + "recovery", LOG + "compaction", LOG + "repair")
+                    LOG + "batch",
+                    LOG + "file",
+                    LOG + "segment",
+                    LOG + "append",
+                    LOG + "recovery",
+                    LOG + "compaction",
+                    LOG + "repair")
             .should()
             .dependOnClassesThat()
             .haveSimpleName("PartitionLog");

@@ -14,7 +14,8 @@ public final class AppendRefusals {
             "the partition needs a replica whose disk is full: retry when it has free space");
 
     static final AppendResult LEAD_ENDED = new AppendResult.Rejected(
-            ErrorCode.NOT_LEADER_OR_FOLLOWER, "written, but the leader changed before enough replicas had confirmed it");
+            ErrorCode.NOT_LEADER_OR_FOLLOWER,
+            "written, but the leader changed before enough replicas had confirmed it");
 
     private AppendRefusals() {}
 

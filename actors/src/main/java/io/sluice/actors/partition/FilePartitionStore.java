@@ -36,7 +36,8 @@ public final class FilePartitionStore implements PartitionStore {
 
     /** Opens logs that share a context. */
     public static Opener opener(LogContext context) {
-        return (folder, config) -> new FilePartitionStore(Files.notExists(folder), PartitionLog.open(context, folder, config));
+        return (folder, config) ->
+                new FilePartitionStore(Files.notExists(folder), PartitionLog.open(context, folder, config));
     }
 
     @Override

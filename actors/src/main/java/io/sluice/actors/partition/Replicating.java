@@ -157,7 +157,8 @@ final class Replicating extends Phase {
                 replication.passOn();
                 campaignAgain();
             }
-        } else if (replication.role() == ReplicaCore.Role.FOLLOWER && (!replication.isCaughtUp() || repairs.isDamaged())) {
+        } else if (replication.role() == ReplicaCore.Role.FOLLOWER
+                && (!replication.isCaughtUp() || repairs.isDamaged())) {
             // A leader that first needs records costs everybody more than one that is not the preferred one.
             campaignAgain();
         } else {
@@ -315,13 +316,14 @@ final class Replicating extends Phase {
 
     private ReadablePartition handle(int epoch, boolean leads) {
         return new ReadablePartition(
-                spec.partition(),
-                epoch,
-                actor.getSelf(),
-                new MailboxBudget(node.mailboxes(), node.limits().partitionMailboxMaxBytes()),
-                leads,
-                node.meters().traffic(spec.partition().topic()),
-                store.view()).repairedBy(repairs);
+                        spec.partition(),
+                        epoch,
+                        actor.getSelf(),
+                        new MailboxBudget(node.mailboxes(), node.limits().partitionMailboxMaxBytes()),
+                        leads,
+                        node.meters().traffic(spec.partition().topic()),
+                        store.view())
+                .repairedBy(repairs);
     }
 
     private void endTerm(Throwable failure) {

@@ -477,7 +477,8 @@ final class Replication {
     private boolean writeFetched() throws IOException {
         waitsForRoom = answered.records() != null
                 && StoredReplicaLog.hasData(answered.records())
-                && !node.disk().admitsCopy(spec.partition(), answered.records().remaining(), hasVote() && needsFullDisk());
+                && !node.disk()
+                        .admitsCopy(spec.partition(), answered.records().remaining(), hasVote() && needsFullDisk());
         if (waitsForRoom) {
             waitForRoom();
             return false;

@@ -63,7 +63,8 @@ public final class FetchCheck {
 
     private static void require(boolean isInOrder, long offset) throws LogCorruptException {
         if (!isInOrder) {
-            throw new LogCorruptException("the batches from offset " + offset + " on have a wrong offset or epoch", offset);
+            throw new LogCorruptException(
+                    "the batches from offset " + offset + " on have a wrong offset or epoch", offset);
         }
     }
 

@@ -79,7 +79,8 @@ final class RepairRound {
             plan(ask.from());
         }
         LogView view = log.view();
-        RepairRequest.Read read = new RepairRequest.Read(ask.from(), ask.to(), Epochs.of(view, ask.from()), log.compactionMarks());
+        RepairRequest.Read read =
+                new RepairRequest.Read(ask.from(), ask.to(), Epochs.of(view, ask.from()), log.compactionMarks());
         if (ask.source() != RepairCore.STORE) {
             host.ask(ask.source(), read, answer -> host.tell(() -> answered(ask, answer)));
             return;

@@ -100,7 +100,9 @@ public final class SubscriptionException extends RuntimeException {
 
     /** Whether it is about damage that a repair or another replica may get past. */
     static boolean awaitsRepair(Throwable failure) {
-        return unwrapped(failure) instanceof SubscriptionException known && known.damage != null && !known.damage.lost();
+        return unwrapped(failure) instanceof SubscriptionException known
+                && known.damage != null
+                && !known.damage.lost();
     }
 
     private static Throwable unwrapped(Throwable failure) {

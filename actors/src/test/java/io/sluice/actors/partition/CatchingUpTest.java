@@ -133,7 +133,8 @@ class CatchingUpTest {
         replica.tell(new PartitionCommand.FromReplica(LEADER, new ReplicaMessage.Leading(epoch + 1, 0, 0)));
 
         assertThat(append.get()).hasFieldOrPropertyWithValue("error", ErrorCode.NOT_LEADER_OR_FOLLOWER);
-        assertThat(AppendRefusals.unambiguous(append.get())).hasFieldOrPropertyWithValue("error", ErrorCode.REQUEST_TIMED_OUT);
+        assertThat(AppendRefusals.unambiguous(append.get()))
+                .hasFieldOrPropertyWithValue("error", ErrorCode.REQUEST_TIMED_OUT);
     }
 
     private int winElection(long otherLogEnd) throws InterruptedException {

@@ -197,7 +197,8 @@ class PartitionCommandsTest {
                 () -> new PartitionCommand.GiveUp(0, 1, result -> ANSWERS.incrementAndGet()),
                 PartitionCommand.ServeRepair.class,
                 () -> new PartitionCommand.ServeRepair(
-                        new RepairRequest.Read(0, 1, List.of(), CompactionMarks.NONE), answer -> ANSWERS.incrementAndGet()));
+                        new RepairRequest.Read(0, 1, List.of(), CompactionMarks.NONE),
+                        answer -> ANSWERS.incrementAndGet()));
     }
 
     /** A compaction that has run: it must be applied or thrown away, once. */

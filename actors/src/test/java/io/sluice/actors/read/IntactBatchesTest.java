@@ -62,14 +62,20 @@ class IntactBatchesTest {
 
     @Test
     void batchesOfAnOlderNodeEndBeforeAWrongCrc() {
-        ByteBuffer two = ByteBuffer.allocate(2 * batch().remaining()).put(batch()).put(batch()).flip();
+        ByteBuffer two = ByteBuffer.allocate(2 * batch().remaining())
+                .put(batch())
+                .put(batch())
+                .flip();
         two.put(two.limit() - 2, (byte) 1);
 
         assertThat(IntactBatches.copy(two)).isEqualTo(batch());
     }
 
     private static ByteBuffer batch() {
-        return BatchBuilder.create().add(1, null, new byte[1]).add(1, null, new byte[1]).build();
+        return BatchBuilder.create()
+                .add(1, null, new byte[1])
+                .add(1, null, new byte[1])
+                .build();
     }
 
     private static ByteBuffer read(LogView view, long offset) throws IOException {

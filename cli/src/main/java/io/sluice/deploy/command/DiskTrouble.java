@@ -30,7 +30,12 @@ import org.apache.kafka.common.errors.AuthorizationException;
  * @param lines the ranges in words, and what could not be asked
  * @param byNode the ranges for scripts
  */
-record DiskTrouble(List<Integer> full, List<Integer> silent, long ranges, List<String> lines, Map<Integer, List<ScrubReport.Range>> byNode) {
+record DiskTrouble(
+        List<Integer> full,
+        List<Integer> silent,
+        long ranges,
+        List<String> lines,
+        Map<Integer, List<ScrubReport.Range>> byNode) {
     private static final int TIMEOUT_MS = 15_000;
     private static final int LINES_MAX = 10;
 
@@ -78,7 +83,12 @@ record DiskTrouble(List<Integer> full, List<Integer> silent, long ranges, List<S
         counts.keySet().stream()
                 .filter(node -> !byNode.containsKey(node))
                 .forEach(node -> lines.add("node " + node + " has damage; its log names the offsets"));
-        return new DiskTrouble(full, silent, counts.values().stream().mapToLong(Long::longValue).sum(), lines, byNode);
+        return new DiskTrouble(
+                full,
+                silent,
+                counts.values().stream().mapToLong(Long::longValue).sum(),
+                lines,
+                byNode);
     }
 
     boolean isEmpty() {

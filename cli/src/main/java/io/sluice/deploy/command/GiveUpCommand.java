@@ -71,7 +71,8 @@ final class GiveUpCommand implements Callable<Integer> {
         output.printedJson(answer);
         answer.path("givenUp")
                 .valueStream()
-                .map(lost -> "gave up offsets " + lost.path("firstOffset") + "-" + lost.path("lastOffset") + " of " + name)
+                .map(lost ->
+                        "gave up offsets " + lost.path("firstOffset") + "-" + lost.path("lastOffset") + " of " + name)
                 .distinct()
                 .forEach(output::say);
         if (answer.path("givenUp").isEmpty()) {

@@ -64,7 +64,9 @@ final class LastRecords {
     static List<ConsumerRecord<byte[], byte[]>> read(
             int count, Consumer<byte[], byte[]> consumer, PartitionOffsets bounds, Duration timeout) {
         Map<TopicPartition, Window> windows = new HashMap<>();
-        bounds.end().forEach((partition, end) -> windows.put(partition, new Window(bounds.start().get(partition), end, count)));
+        bounds.end()
+                .forEach((partition, end) ->
+                        windows.put(partition, new Window(bounds.start().get(partition), end, count)));
         while (true) {
             LastRecords records = new LastRecords(count);
             windows.forEach((partition, window) -> consumer.seek(partition, window.from()));

@@ -64,7 +64,8 @@ final class ScrubCommand implements Callable<Integer> {
         client.call("POST", ScrubReports.PATH, Map.of("bytesPerSecond", rate << 20))
                 .path("started")
                 .properties()
-                .forEach(node -> started.put(Integer.valueOf(node.getKey()), node.getValue().asLong()));
+                .forEach(node -> started.put(
+                        Integer.valueOf(node.getKey()), node.getValue().asLong()));
         return started;
     }
 

@@ -76,7 +76,9 @@ record ScrubReports(List<ScrubReport> nodes, List<Integer> missing) {
 
     boolean isComplete() {
         return missing.isEmpty()
-                && nodes.stream().allMatch(node -> node.check().completed() != null && node.check().remainingReplicas() == 0);
+                && nodes.stream()
+                        .allMatch(node ->
+                                node.check().completed() != null && node.check().remainingReplicas() == 0);
     }
 
     /** Whether nothing is known to be wrong. A check may still be running. */
@@ -135,7 +137,8 @@ record ScrubReports(List<ScrubReport> nodes, List<Integer> missing) {
     private static String describe(ScrubReport.Progress check) {
         String last = check.completed() == null
                 ? "no complete check yet"
-                : "last complete check at " + Instant.ofEpochMilli(check.completed()).truncatedTo(ChronoUnit.SECONDS);
+                : "last complete check at "
+                        + Instant.ofEpochMilli(check.completed()).truncatedTo(ChronoUnit.SECONDS);
         return "checked " + Table.bytes(check.checkedBytes())
                 + (check.remainingReplicas() == 0 ? "" : ", " + plural(check.remainingReplicas(), "replica") + " to go")
                 + "; " + last + (check.overdue() ? " (overdue)" : "");
@@ -155,7 +158,8 @@ record ScrubReports(List<ScrubReport> nodes, List<Integer> missing) {
     }
 
     private static String replica(String topic, int partition, ScrubReport node) {
-        return (topic == null ? "a topic that you may not describe" : topic + "-" + partition) + " on node " + node.node();
+        return (topic == null ? "a topic that you may not describe" : topic + "-" + partition) + " on node "
+                + node.node();
     }
 
     private static String because(String cause) {

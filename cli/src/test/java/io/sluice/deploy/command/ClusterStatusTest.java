@@ -45,7 +45,8 @@ class ClusterStatusTest {
                 List.of(
                         new TopicDescription("b", false, List.of(partition(0, ONE, ONE), partition(1, null, TWO))),
                         new TopicDescription(
-                                "a", false, List.of(partition(0, null, TWO), partition(1, ONE, ONE, TWO)))), GOOD_DISKS);
+                                "a", false, List.of(partition(0, null, TWO), partition(1, ONE, ONE, TWO)))),
+                GOOD_DISKS);
 
         assertThat(status.healthy()).isFalse();
         assertThat(status.lines())
@@ -69,7 +70,8 @@ class ClusterStatusTest {
                 .mapToObj(number -> partition(number, null, ONE, TWO))
                 .toList();
 
-        ClusterStatus status = ClusterStatus.of(List.of(), List.of(new TopicDescription("t", false, partitions)), GOOD_DISKS);
+        ClusterStatus status =
+                ClusterStatus.of(List.of(), List.of(new TopicDescription("t", false, partitions)), GOOD_DISKS);
 
         assertThat(status.lines())
                 .containsExactly(

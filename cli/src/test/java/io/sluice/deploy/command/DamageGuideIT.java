@@ -105,7 +105,8 @@ class DamageGuideIT {
         damage("orders", "order-50;", 1, 2);
 
         assertThat(run("cluster scrub").out()).contains("offsets 0-99: waiting for node 3");
-        await().until(() -> brokers.stream().noneMatch(one -> one.broker().node().liveBrokers().contains(3)));
+        await().until(() -> brokers.stream()
+                .noneMatch(one -> one.broker().node().liveBrokers().contains(3)));
         assertThat(run(GIVE_UP + "0-599").err()).contains("no answer from node 3");
         assertThat(Cli.succeeded(run(GIVE_UP + "0-599 --force")).out()).isEqualTo("gave up offsets 0-99 of orders-0\n");
     }
@@ -122,7 +123,8 @@ class DamageGuideIT {
             } else {
                 Cli.Said last = said.get(said.size() - 1);
                 block.group(2).lines().forEach(line -> assertThat(last.out() + last.err())
-                        .containsPattern(Pattern.quote(line.replaceFirst("^state +", "")).replace("...", "\\E.*\\Q")));
+                        .containsPattern(
+                                Pattern.quote(line.replaceFirst("^state +", "")).replace("...", "\\E.*\\Q")));
             }
         }
         assertThat(said).as("%s", said).extracting(Cli.Said::exitCode).containsExactly(exitCodes);
@@ -150,7 +152,8 @@ class DamageGuideIT {
 
     private void damage(String topic, String text, int... nodes) throws IOException {
         for (int node : nodes) {
-            try (RandomAccessFile file = new RandomAccessFile(segment(topic, node).toFile(), "rw")) {
+            try (RandomAccessFile file =
+                    new RandomAccessFile(segment(topic, node).toFile(), "rw")) {
                 file.seek(content(topic, node).indexOf(text));
                 file.write('X');
             }
@@ -168,7 +171,8 @@ class DamageGuideIT {
     }
 
     private double metric(int node, String name, String... tags) {
-        var meter = brokers.get(node - 1).broker().metrics().get(name).tags(tags).meter();
+        var meter =
+                brokers.get(node - 1).broker().metrics().get(name).tags(tags).meter();
         return meter.measure().iterator().next().getValue();
     }
 

@@ -91,7 +91,8 @@ final class OffsetsRestore {
             if (image.topic(saved.topicId())
                     .filter(topic -> saved.partition() < topic.partitions().size())
                     .isPresent()) {
-                long offset = jump(new ReplicaKey(saved.topicId(), saved.partition())).move(saved.offset());
+                long offset =
+                        jump(new ReplicaKey(saved.topicId(), saved.partition())).move(saved.offset());
                 offsets.add(new OffsetsBackup.Offset(saved.topicId(), saved.partition(), offset, saved.metadata()));
             }
         }

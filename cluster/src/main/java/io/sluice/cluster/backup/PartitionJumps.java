@@ -39,8 +39,8 @@ final class PartitionJumps {
 
     /** This blocks. */
     void run() throws IOException {
-        CompletableFuture<?>[] workers = Stream.generate(
-                        () -> CompletableFuture.runAsync(this::work, tier.threads().downloads()))
+        CompletableFuture<?>[] workers = Stream.generate(() ->
+                        CompletableFuture.runAsync(this::work, tier.threads().downloads()))
                 .limit(PARTITIONS_AT_ONCE)
                 .toArray(CompletableFuture<?>[]::new);
         try {

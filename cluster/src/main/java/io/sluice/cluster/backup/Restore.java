@@ -52,7 +52,12 @@ public final class Restore {
 
     private volatile String obstacle = "the controller has not finished; see its log";
 
-    public Restore(ServiceContext node, Supplier<Tier> tier, GroupAccess groups, BooleanSupplier isController, List<Service.Instance> services) {
+    public Restore(
+            ServiceContext node,
+            Supplier<Tier> tier,
+            GroupAccess groups,
+            BooleanSupplier isController,
+            List<Service.Instance> services) {
         this.node = node;
         this.tier = tier;
         this.groups = groups;

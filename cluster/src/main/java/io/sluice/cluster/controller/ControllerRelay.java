@@ -168,7 +168,9 @@ public final class ControllerRelay extends AbstractOnMessageBehavior<ControllerR
     @Override
     public Behavior<Command> onSignal(Signal signal) {
         if (signal == PostStop.instance()) {
-            pending.values().forEach(one -> one.refuse(ErrorCode.REQUEST_TIMED_OUT, "the node stopped before the controller answered"));
+            pending.values()
+                    .forEach(one ->
+                            one.refuse(ErrorCode.REQUEST_TIMED_OUT, "the node stopped before the controller answered"));
             pending.clear();
         }
         return this;

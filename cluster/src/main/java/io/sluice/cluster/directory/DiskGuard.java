@@ -99,8 +99,7 @@ public final class DiskGuard implements DiskRoom {
         untilCheck.set(
                 found.map(disk -> Math.max(1, disk.total() / CHECK_PARTS)).orElse(Long.MAX_VALUE));
         space = found.filter(relief).isPresent() ? measure.get() : found;
-        long left = space.map(disk -> disk.free() - keptFree(disk))
-                .orElse(Long.MAX_VALUE);
+        long left = space.map(disk -> disk.free() - keptFree(disk)).orElse(Long.MAX_VALUE);
         if (left > 0 || !wasFull) {
             space.ifPresent(disk -> forNeededCopies.set(Math.min(disk.free(), keptFree(disk)) / 2));
         }

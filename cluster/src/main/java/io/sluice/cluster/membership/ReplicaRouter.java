@@ -53,7 +53,8 @@ public final class ReplicaRouter extends AbstractOnMessageBehavior<ReplicaRouter
     private static final int LEADS_MAX = 4_000;
 
     /** What the router is told. */
-    public sealed interface Command permits RouterMessage, Send, Announce, Listen, Serve, DiskChanged, MemberChanged, Own {}
+    public sealed interface Command
+            permits RouterMessage, Send, Announce, Listen, Serve, DiskChanged, MemberChanged, Own {}
 
     /** A message of this node's replica to that of another broker; dropped if that one is not there. */
     public record Send(int broker, ReplicaKey key, ReplicaMessage message) implements Command {}
@@ -284,7 +285,8 @@ public final class ReplicaRouter extends AbstractOnMessageBehavior<ReplicaRouter
     private void tellDigest() {
         if (!routers.isEmpty()) {
             Leaderships.Digest own = leaderships.digest(peers.self());
-            LeadershipDigest digest = new LeadershipDigest(peers.self(), own.count(), own.hash(), peers.hasFullDisk(peers.self()));
+            LeadershipDigest digest =
+                    new LeadershipDigest(peers.self(), own.count(), own.hash(), peers.hasFullDisk(peers.self()));
             routers.forEach((broker, router) -> {
                 router.tell(digest);
                 tellAddresses(broker, router);

@@ -110,7 +110,8 @@ public final class RouterCodec {
                 case ENVELOPE -> new ReplicaEnvelope(from, items(in));
                 case NEWS -> new LeadershipNews(from, leads(in));
                 case TABLE -> new LeadershipTable(from, in.getInt(), in.getInt(), leads(in));
-                case DIGEST -> new LeadershipDigest(from, in.getInt(), in.getLong(), in.hasRemaining() && in.get() != 0);
+                case DIGEST ->
+                    new LeadershipDigest(from, in.getInt(), in.getLong(), in.hasRemaining() && in.get() != 0);
                 case PULL -> new LeadershipPull(from);
                 case LISTENS -> {
                     int port = in.getInt();

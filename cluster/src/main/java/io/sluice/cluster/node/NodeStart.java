@@ -55,7 +55,12 @@ public final class NodeStart {
     private NodeStart(RunningNode node) {
         this.parts = node.parts;
         this.node = node;
-        this.restore = new Restore(parts.context, parts.tier::get, parts.groups.access, parts.controllers::isHere, parts.services.instances());
+        this.restore = new Restore(
+                parts.context,
+                parts.tier::get,
+                parts.groups.access,
+                parts.controllers::isHere,
+                parts.services.instances());
     }
 
     /** Opens a node, and has it enter its cluster under the address in the options. */

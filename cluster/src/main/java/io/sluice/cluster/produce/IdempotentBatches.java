@@ -93,7 +93,8 @@ public final class IdempotentBatches {
         return log.apply(batch.duplicate()).thenCompose(result -> {
             AppendOutcome one = AppendOutcome.of(result);
             if (one.failure() != null) {
-                boolean inPart = one.failure().isRetriable() && !written.stream().allMatch(AppendOutcome.Batch::duplicate);
+                boolean inPart =
+                        one.failure().isRetriable() && !written.stream().allMatch(AppendOutcome.Batch::duplicate);
                 return CompletableFuture.completedFuture(inPart ? writtenInPart(one.failure()) : one);
             }
             written.add(new AppendOutcome.Batch(records, one.baseOffset(), one.duplicate()));
@@ -103,6 +104,7 @@ public final class IdempotentBatches {
 
     private static AppendOutcome writtenInPart(ProduceException failure) {
         return AppendOutcome.refused(new ProduceException(
-                ErrorCode.REQUEST_TIMED_OUT, "The first records are written. The rest failed: " + failure.getMessage()));
+                ErrorCode.REQUEST_TIMED_OUT,
+                "The first records are written. The rest failed: " + failure.getMessage()));
     }
 }

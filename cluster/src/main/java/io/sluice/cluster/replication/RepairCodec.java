@@ -45,7 +45,8 @@ final class RepairCodec {
             return out.i8(READ)
                     .i64(read.from())
                     .i64(read.to())
-                    .list(read.epochs(), (each, epoch) -> each.i32(epoch.leaderEpoch()).i64(epoch.endOffset()))
+                    .list(read.epochs(), (each, epoch) -> each.i32(epoch.leaderEpoch())
+                            .i64(epoch.endOffset()))
                     .i64(read.marks().cleanedBefore())
                     .i64(read.marks().purgedBefore())
                     .toBytes();
@@ -61,7 +62,9 @@ final class RepairCodec {
         return switch (in.i8()) {
             case READ ->
                 new RepairRequest.Read(
-                        in.i64(), in.i64(), in.list(each -> new LogView.EpochEnd(each.i32(), each.i64())),
+                        in.i64(),
+                        in.i64(),
+                        in.list(each -> new LogView.EpochEnd(each.i32(), each.i64())),
                         new CompactionMarks(in.i64(), in.i64()));
             case CHECK -> new RepairRequest.Check(in.i64());
             default -> throw new IllegalArgumentException("unknown type of repair request");
@@ -81,11 +84,12 @@ final class RepairCodec {
         } else if (answer instanceof RepairAnswer.Lacks lacks) {
             return out.i8(LACKS).i64(lacks.endOffset()).toBytes();
         }
-        byte type = switch ((RepairAnswer.Unknown) answer) {
-            case AWAY -> AWAY;
-            case BUSY -> BUSY;
-            case UNFIT -> UNFIT;
-        };
+        byte type =
+                switch ((RepairAnswer.Unknown) answer) {
+                    case AWAY -> AWAY;
+                    case BUSY -> BUSY;
+                    case UNFIT -> UNFIT;
+                };
         return out.i8(type).toBytes();
     }
 

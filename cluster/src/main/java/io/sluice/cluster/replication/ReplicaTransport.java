@@ -58,7 +58,12 @@ public final class ReplicaTransport implements ReplicaLink, ReplicaSource {
     private ReplicaFetches fetches;
 
     public ReplicaTransport(
-            LocalPartitions partitions, Peers peers, NodePorts ports, Leaderships leaderships, Seeker seeker, Supplier<ClusterImage> image) {
+            LocalPartitions partitions,
+            Peers peers,
+            NodePorts ports,
+            Leaderships leaderships,
+            Seeker seeker,
+            Supplier<ClusterImage> image) {
         this.partitions = partitions;
         this.peers = peers;
         this.ports = ports;

@@ -37,7 +37,8 @@ record LocalLogs(int nodeId, LocalPartitions partitions, Supplier<MetadataImage>
         List<Remainder> all = new ArrayList<>(List.of(whole(EntityIds.METADATA_TOPIC_ID, 0)));
         for (TopicInfo topic : metadata.get().topics().values()) {
             for (PartitionInfo partition : topic.partitions()) {
-                if (partition.expected().contains(nodeId) || partitions.replica(topic.id(), partition.partition()) != null) {
+                if (partition.expected().contains(nodeId)
+                        || partitions.replica(topic.id(), partition.partition()) != null) {
                     all.add(whole(topic.id(), partition.partition()));
                 }
             }
@@ -95,7 +96,10 @@ record LocalLogs(int nodeId, LocalPartitions partitions, Supplier<MetadataImage>
         return replica.topicId().equals(EntityIds.METADATA_TOPIC_ID)
                 || metadata.get()
                         .topic(replica.topicId())
-                        .filter(topic -> topic.partitions().get(replica.partition()).expected().contains(nodeId))
+                        .filter(topic -> topic.partitions()
+                                .get(replica.partition())
+                                .expected()
+                                .contains(nodeId))
                         .isPresent();
     }
 

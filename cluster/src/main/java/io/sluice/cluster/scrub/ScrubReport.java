@@ -96,7 +96,8 @@ public record ScrubReport(
     }
 
     public ScrubReport resolvedSince(long timeMs) {
-        List<Range> later = resolved.stream().filter(range -> range.time() >= timeMs).toList();
+        List<Range> later =
+                resolved.stream().filter(range -> range.time() >= timeMs).toList();
         return new ScrubReport(node, check, unchecked, damagedRanges, repairingRanges, damage, later);
     }
 

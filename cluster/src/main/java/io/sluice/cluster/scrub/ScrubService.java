@@ -62,7 +62,8 @@ public final class ScrubService implements Service.Instance {
         this.history = new DamageHistory(clock);
         this.scrubber = new Scrubber(
                 logs,
-                new Scrubber.Schedule(settings.longValue(INTERVAL), settings.longValue("sluice.scrub.bytes.per.second")),
+                new Scrubber.Schedule(
+                        settings.longValue(INTERVAL), settings.longValue("sluice.scrub.bytes.per.second")),
                 clock,
                 ScrubState.read(file, clock.millis()),
                 state -> state.write(file),
@@ -155,18 +156,19 @@ public final class ScrubService implements Service.Instance {
     }
 
     private List<Range> worstFirst(Map<TopicPartition, RepairStatus> damaged) {
-        Comparator<TopicPartition> byState = Comparator.comparing(replica -> damaged.get(replica).state());
+        Comparator<TopicPartition> byState =
+                Comparator.comparing(replica -> damaged.get(replica).state());
         return damaged.keySet().stream()
-                .sorted(byState.reversed().thenComparing(TopicPartition::topic).thenComparing(TopicPartition::partition))
+                .sorted(byState.reversed()
+                        .thenComparing(TopicPartition::topic)
+                        .thenComparing(TopicPartition::partition))
                 .flatMap(replica -> ranges(replica, damaged.get(replica)))
                 .limit(ScrubReport.LISTED_MAX)
                 .toList();
     }
 
     private Stream<Range> ranges(TopicPartition replica, RepairStatus status) {
-        List<String> awaited = status.awaited().stream()
-                .map(this::describe)
-                .toList();
+        List<String> awaited = status.awaited().stream().map(this::describe).toList();
         return status.damage().stream().map(damage -> Range.of(replica, damage, status.state(), awaited, null));
     }
 

@@ -67,7 +67,11 @@ class IdempotentBatchesTest {
 
     @Test
     void aRefusalAfterAWrittenBatchDoesNotSayThatNothingWasWritten() {
-        AppendOutcome outcome = append(duplicate(10, 10), duplicate(10, 10), new AppendResult.Appended(20, 20, -1, 0), rejected(ErrorCode.NOT_ENOUGH_REPLICAS));
+        AppendOutcome outcome = append(
+                duplicate(10, 10),
+                duplicate(10, 10),
+                new AppendResult.Appended(20, 20, -1, 0),
+                rejected(ErrorCode.NOT_ENOUGH_REPLICAS));
 
         assertThat(outcome.failure().error()).isEqualTo(ErrorCode.REQUEST_TIMED_OUT);
     }

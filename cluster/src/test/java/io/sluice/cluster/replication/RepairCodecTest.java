@@ -36,7 +36,8 @@ class RepairCodecTest {
         answers.add(new RepairAnswer.Copy(new VerifiedBatches(ByteBuffer.wrap(new byte[] {1, 2, 3}), 5), true));
 
         for (RepairAnswer answer : answers) {
-            assertThat(RepairCodec.decodeAnswer(RepairCodec.encodeAnswer(answer))).isEqualTo(answer);
+            assertThat(RepairCodec.decodeAnswer(RepairCodec.encodeAnswer(answer)))
+                    .isEqualTo(answer);
         }
     }
 }

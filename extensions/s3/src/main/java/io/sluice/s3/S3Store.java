@@ -45,7 +45,10 @@ public final class S3Store implements ObjectStore {
         return call("write", key, () -> {
             try {
                 return version == null
-                        ? upload(key, Content.of(bytes), PutObjectRequest.builder().ifNoneMatch("*"))
+                        ? upload(
+                                key,
+                                Content.of(bytes),
+                                PutObjectRequest.builder().ifNoneMatch("*"))
                         : overwrite(key, Content.of(bytes), version);
             } catch (S3Exception e) {
                 // Amazon answers 409 during another write, and NoSuchKey if the object to match is gone.

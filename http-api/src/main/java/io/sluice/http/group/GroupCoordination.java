@@ -50,7 +50,8 @@ final class GroupCoordination {
         return send(request, GroupCoordination::checkChange);
     }
 
-    private <R extends GroupResponse> CompletionStage<R> send(GroupRequest<R> request, BiConsumer<String, ErrorCode> check) {
+    private <R extends GroupResponse> CompletionStage<R> send(
+            GroupRequest<R> request, BiConsumer<String, ErrorCode> check) {
         if (node.metadata().topic(GroupCoordinators.TOPIC).isEmpty()) {
             throw unknown(request.groupId());
         }

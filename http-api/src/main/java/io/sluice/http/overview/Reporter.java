@@ -61,7 +61,12 @@ final class Reporter {
                     long end = view.highWatermark();
                     topics.merge(
                             topic.id(),
-                            new Topic(1, OffsetJumps.between(view.logStartOffset(), end), end, view.sizeBytes(), TierSizes.of(view)),
+                            new Topic(
+                                    1,
+                                    OffsetJumps.between(view.logStartOffset(), end),
+                                    end,
+                                    view.sizeBytes(),
+                                    TierSizes.of(view)),
                             Topic::plus);
                 }
             }

@@ -3,7 +3,6 @@ package io.sluice.http.queue;
 
 import akka.http.javadsl.model.HttpResponse;
 import akka.util.ByteString;
-import io.sluice.http.record.ProduceProblems;
 import io.sluice.actors.subscription.PartitionName;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
@@ -17,9 +16,9 @@ import io.sluice.cluster.security.acl.Operation;
 import io.sluice.cluster.security.acl.Resource;
 import io.sluice.cluster.share.queue.Queues;
 import io.sluice.http.record.PartitionFinder;
+import io.sluice.http.record.ProduceProblems;
 import io.sluice.http.route.Answers;
 import io.sluice.http.route.Caller;
-import io.sluice.http.route.ErrorProblems;
 import io.sluice.http.route.Exchange;
 import io.sluice.http.route.Json;
 import io.sluice.http.route.JsonBody;
@@ -97,19 +96,20 @@ final class Redrive {
                 new ProducerRecord(partition, ProducerRecord.NOW, bytes(record.key()), bytes(record.value()), headers);
         caller.charge(QuotaType.PRODUCE, copy.sizeMax());
         ProduceRequest production = producer.prepare(topic, List.of(copy), null);
-        return ProduceProblems.afterWrite(production.send(Acks.ALL, Queues.TIMEOUT_MS)).thenApply(nothing -> {
-            RecordResult placed = production.results().get(0);
-            if (placed.failure() != null) {
-                throw placed.failure();
-            }
-            caller.changed(
-                    "sent a dead letter back to " + topic.name() + "-" + partition + " at offset " + placed.offset());
-            return Answers.json(Json.MAPPER
-                    .createObjectNode()
-                    .put("topic", topic.name())
-                    .put("partition", partition)
-                    .put("offset", placed.offset()));
-        });
+        return ProduceProblems.afterWrite(production.send(Acks.ALL, Queues.TIMEOUT_MS))
+                .thenApply(nothing -> {
+                    RecordResult placed = production.results().get(0);
+                    if (placed.failure() != null) {
+                        throw placed.failure();
+                    }
+                    caller.changed("sent a dead letter back to " + topic.name() + "-" + partition + " at offset "
+                            + placed.offset());
+                    return Answers.json(Json.MAPPER
+                            .createObjectNode()
+                            .put("topic", topic.name())
+                            .put("partition", partition)
+                            .put("offset", placed.offset()));
+                });
     }
 
     private CompletionStage<Record> read(TopicInfo topic, int partition, long offset) {

@@ -70,8 +70,9 @@ public final class PartitionEnds {
         PartitionHandle handle = finder.readable(topic, partition);
         LogView view = handle.view();
         ReadQuery query = ReadQuery.one(offset, BYTES_MAX, Bound.HIGH_WATERMARK);
-        long wanted =
-                query.timestampMs() == ReadQuery.NO_TIMESTAMP ? query.resolved(view) : reader.offsetOf(handle, view, query);
+        long wanted = query.timestampMs() == ReadQuery.NO_TIMESTAMP
+                ? query.resolved(view)
+                : reader.offsetOf(handle, view, query);
         long from = Math.max(view.logStartOffset(), Math.min(wanted, view.highWatermark()));
         ReadPage page = reader.read(handle, view, query.at(from));
         return new Place(

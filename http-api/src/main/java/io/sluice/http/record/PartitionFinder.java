@@ -51,7 +51,8 @@ public final class PartitionFinder {
     int readElsewhere(Exchange exchange, TopicInfo topic, int partition, boolean followerWillDo) {
         info(topic, partition);
         int broker = node.leadership(topic.id(), partition).brokerId();
-        boolean here = node.leader(topic.id(), partition) != null || (followerWillDo && node.follower(topic.id(), partition) != null);
+        boolean here = node.leader(topic.id(), partition) != null
+                || (followerWillDo && node.follower(topic.id(), partition) != null);
         return !here && broker >= 0 && others.mayAsk(exchange, broker) ? broker : -1;
     }
 

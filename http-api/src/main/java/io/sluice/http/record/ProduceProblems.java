@@ -44,12 +44,15 @@ public final class ProduceProblems {
 
     static <T> CompletionStage<T> afterWrite(CompletionStage<T> step, BooleanSupplier mayHaveWritten) {
         return ErrorProblems.afterWrite(
-                step.exceptionallyCompose(failure -> CompletableFuture.failedFuture(asProblem(failure))), mayHaveWritten);
+                step.exceptionallyCompose(failure -> CompletableFuture.failedFuture(asProblem(failure))),
+                mayHaveWritten);
     }
 
     private static Throwable asProblem(Throwable failure) {
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-        return cause instanceof ProduceException refused && refused.isRetriable() ? of(refused).asException() : failure;
+        return cause instanceof ProduceException refused && refused.isRetriable()
+                ? of(refused).asException()
+                : failure;
     }
 
     /** Call it after all partitions have answered. */

@@ -22,7 +22,6 @@ import io.sluice.cluster.security.acl.Resource;
 import io.sluice.http.route.Answers;
 import io.sluice.http.route.Bodies;
 import io.sluice.http.route.Endpoint;
-import io.sluice.http.route.ErrorProblems;
 import io.sluice.http.route.Exchange;
 import io.sluice.http.route.Json;
 import io.sluice.http.route.JsonBody;
@@ -165,7 +164,8 @@ public final class ProduceRoutes implements Routes {
                 .via(StreamGuard.throttled(exchange.caller(), QuotaType.PRODUCE))
                 .via(StreamGuard.requiring(exchange.caller(), Operation.WRITE, List.of(Resource.topic(topic.name()))));
         if (query.results() == Results.SUMMARY) {
-            return ProduceProblems.afterWrite(production.summary(bytes, bodies.materializer()), production::mayHaveWritten)
+            return ProduceProblems.afterWrite(
+                            production.summary(bytes, bodies.materializer()), production::mayHaveWritten)
                     .whenComplete((summary, failure) -> release.run())
                     .thenApply(Answers::json);
         }

@@ -118,12 +118,10 @@ public final class ReadRoutes implements Routes {
         } else if (query.timestampMs() == ReadQuery.NO_TIMESTAMP) {
             return read(exchange, topic, partition, query);
         }
-        return reader.retrying(
-                        exchange.caller().timed(blocking),
-                        () -> {
-                            PartitionHandle handle = finder.readable(topic, partition);
-                            return query.at(reader.offsetOf(handle, handle.view(), query));
-                        })
+        return reader.retrying(exchange.caller().timed(blocking), () -> {
+                    PartitionHandle handle = finder.readable(topic, partition);
+                    return query.at(reader.offsetOf(handle, handle.view(), query));
+                })
                 .thenCompose(found -> read(exchange, topic, partition, found));
     }
 

@@ -87,7 +87,9 @@ public final class ErrorProblems {
         } else if (failure instanceof ProblemException told) {
             return told.problem().afterWrite().asException();
         } else if (failure instanceof RejectedExecutionException) {
-            return Problem.of(ProblemKind.BUSY, "The node is too busy to finish it.").afterWrite().asException();
+            return Problem.of(ProblemKind.BUSY, "The node is too busy to finish it.")
+                    .afterWrite()
+                    .asException();
         }
         return failure;
     }

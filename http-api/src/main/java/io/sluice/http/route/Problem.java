@@ -57,7 +57,8 @@ public record Problem(ProblemKind kind, String detail, Map<String, Object> more)
     /** The problem of a request that may have changed something. Status 503 promises that nothing was written. */
     public Problem afterWrite() {
         return kind.status() == 503
-                ? new Problem(ProblemKind.TIMED_OUT, "The request may have taken effect, or a part of it. " + detail, more)
+                ? new Problem(
+                        ProblemKind.TIMED_OUT, "The request may have taken effect, or a part of it. " + detail, more)
                 : this;
     }
 

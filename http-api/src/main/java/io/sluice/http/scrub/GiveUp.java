@@ -61,7 +61,8 @@ final class GiveUp {
         this.http = http;
         this.node = http.node();
         this.exchange = exchange;
-        this.request = parse(JsonBody.parse(exchange, bytes, "topic", "partition", "firstOffset", "lastOffset", "force"));
+        this.request =
+                parse(JsonBody.parse(exchange, bytes, "topic", "partition", "firstOffset", "lastOffset", "force"));
         exchange.caller().require(Operation.DELETE, Resource.topic(request.topic()));
         if (request.topic().equals(TopicNames.METADATA)) {
             throw refused("The cluster's metadata can't be given up. Replace the node, or restore a backup.");
@@ -70,7 +71,8 @@ final class GiveUp {
         if (request.partition() >= topic.partitions().size()) {
             throw Problem.of(
                             ProblemKind.UNKNOWN_PARTITION,
-                            "The topic " + Problem.quoted(topic.name()) + " has no partition " + request.partition() + ".")
+                            "The topic " + Problem.quoted(topic.name()) + " has no partition " + request.partition()
+                                    + ".")
                     .asException();
         }
         this.offsets = describe(request.firstOffset(), request.lastOffset());

@@ -91,7 +91,10 @@ final class ScrubRoutes implements Routes {
                 .toList();
         return Answers.json(Map.of(
                 "time", http.clock().millis(),
-                "nodes", reports.stream().map(report -> report.knowing(givenUp).showing(visible)).toList(),
+                "nodes",
+                        reports.stream()
+                                .map(report -> report.knowing(givenUp).showing(visible))
+                                .toList(),
                 "missing", allBut(reports.stream().map(ScrubReport::node).toList())));
     }
 
@@ -110,12 +113,14 @@ final class ScrubRoutes implements Routes {
                 starts.add(CompletableFuture.completedFuture(request)
                         .thenCompose(same -> http.others().json(broker, caller, same))
                         .orTimeout(START_TIMEOUT_SECONDS, TimeUnit.SECONDS)
-                        .thenAccept(answer -> started.put(broker, answer.at("/started/" + broker).asLong()))
+                        .thenAccept(answer -> started.put(
+                                broker, answer.at("/started/" + broker).asLong()))
                         .exceptionally(listedAsMissing -> null));
             }
         }
         return CompletableFuture.allOf(starts.toArray(CompletableFuture[]::new))
-                .thenApply(all -> Answers.json(ACCEPTED, Map.of("started", started, "missing", allBut(started.keySet()))));
+                .thenApply(
+                        all -> Answers.json(ACCEPTED, Map.of("started", started, "missing", allBut(started.keySet()))));
     }
 
     private List<Integer> allBut(Collection<Integer> answered) {

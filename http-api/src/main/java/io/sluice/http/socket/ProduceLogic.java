@@ -16,7 +16,6 @@ import io.sluice.cluster.quota.QuotaType;
 import io.sluice.http.record.ProduceProblems;
 import io.sluice.http.record.SchemaRecords;
 import io.sluice.http.route.Caller;
-import io.sluice.http.route.ErrorProblems;
 import io.sluice.http.route.MemoryBudget;
 import io.sluice.http.route.Peer;
 import io.sluice.http.route.Problem;

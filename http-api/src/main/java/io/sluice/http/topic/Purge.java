@@ -104,9 +104,11 @@ final class Purge {
         });
         List<CompletableFuture<?>> deletions = new ArrayList<>();
         here.forEach((leader, offset) -> deletions.add(delete(leader, offset)));
-        elsewhere.forEach((broker, some) -> deletions.add(
-                CompletableFuture.completedFuture(request(topic, some)).thenCompose(post -> others.json(broker, exchange.caller(), post))));
-        return ErrorProblems.afterWrite(CompletableFuture.allOf(deletions.toArray(CompletableFuture[]::new)), () -> deletions.size() > 1)
+        elsewhere.forEach((broker, some) -> deletions.add(CompletableFuture.completedFuture(request(topic, some))
+                .thenCompose(post -> others.json(broker, exchange.caller(), post))));
+        return ErrorProblems.afterWrite(
+                        CompletableFuture.allOf(deletions.toArray(CompletableFuture[]::new)),
+                        () -> deletions.size() > 1)
                 .toCompletableFuture()
                 .thenRun(() ->
                         exchange.caller().changed("deleted records of topic " + topic.name() + " before " + offsets));

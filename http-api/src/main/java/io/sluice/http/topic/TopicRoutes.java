@@ -222,8 +222,9 @@ public final class TopicRoutes implements Routes {
         // Both are tried before either is done.
         CompletionStage<Void> changed = grow(topic, partitions, true, timeoutMs)
                 .thenCompose(fits -> configure(topic, ops, validate))
-                .thenCompose(set ->
-                        validate ? CompletableFuture.completedFuture(null) : ErrorProblems.afterWrite(grow(topic, partitions, false, timeoutMs), () -> !ops.isEmpty()));
+                .thenCompose(set -> validate
+                        ? CompletableFuture.completedFuture(null)
+                        : ErrorProblems.afterWrite(grow(topic, partitions, false, timeoutMs), () -> !ops.isEmpty()));
         return changed.thenApply(all -> {
             if (!validate) {
                 caller.charge(

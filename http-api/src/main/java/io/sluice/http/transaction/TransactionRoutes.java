@@ -5,7 +5,6 @@ import akka.http.javadsl.model.HttpMethods;
 import akka.http.javadsl.model.HttpResponse;
 import akka.util.ByteString;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.sluice.http.record.ProduceProblems;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.produce.TransactionOutcome;
 import io.sluice.cluster.produce.Transactions;
@@ -13,13 +12,13 @@ import io.sluice.cluster.quota.QuotaType;
 import io.sluice.cluster.security.acl.Operation;
 import io.sluice.cluster.security.acl.Resource;
 import io.sluice.http.record.BodyForm;
+import io.sluice.http.record.ProduceProblems;
 import io.sluice.http.record.SchemaEncoder;
 import io.sluice.http.record.SchemaRecords;
 import io.sluice.http.route.Answers;
 import io.sluice.http.route.Bodies;
 import io.sluice.http.route.Caller;
 import io.sluice.http.route.Endpoint;
-import io.sluice.http.route.ErrorProblems;
 import io.sluice.http.route.Exchange;
 import io.sluice.http.route.JsonBody;
 import io.sluice.http.route.MemoryBudget;
@@ -100,7 +99,9 @@ public final class TransactionRoutes implements Routes {
         if (name.startsWith(RESERVED_PREFIX)) {
             throw JsonBody.bad("Names that start with " + RESERVED_PREFIX + " are reserved for the nodes.");
         }
-        return slots.run(slot -> ProduceProblems.afterWrite(transactions.open(caller.access(), caller.action(), name, group, timeoutMs)).toCompletableFuture())
+        return slots.run(slot -> ProduceProblems.afterWrite(
+                                transactions.open(caller.access(), caller.action(), name, group, timeoutMs))
+                        .toCompletableFuture())
                 .thenApply(TransactionRoutes::opened);
     }
 

@@ -3,8 +3,8 @@ package io.sluice.http.route;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.http.record.ProduceProblems;
 import io.sluice.cluster.produce.ProduceException;
+import io.sluice.http.record.ProduceProblems;
 import io.sluice.log.ErrorCode;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -35,7 +35,8 @@ class ErrorProblemsTest {
                 new ProduceException(ErrorCode.NOT_COORDINATOR, null),
                 new CompletionException(Problem.of(ProblemKind.BUSY, "Full.").asException()))) {
             var kind = ProduceProblems.afterWrite(CompletableFuture.failedFuture(failure))
-                    .handle((none, thrown) -> ((ProblemException) thrown.getCause()).problem().kind());
+                    .handle((none, thrown) ->
+                            ((ProblemException) thrown.getCause()).problem().kind());
 
             assertThat(kind).isCompletedWithValue(ProblemKind.TIMED_OUT);
         }

@@ -137,7 +137,8 @@ class QueuesIT {
         NODE.produce("damaged", 1);
         NODE.damage("damaged", "job 2");
         var read = NODE.request("root", "/v1/topics/damaged/partitions/0/records?offset=1");
-        await().untilAsserted(() -> assertThat(Web.problem(NODE.web.send(read), 500, "internal").toString())
+        await().untilAsserted(() -> assertThat(
+                        Web.problem(NODE.web.send(read), 500, "internal").toString())
                 .contains("damaged-0 is damaged at the offsets 1 to 3, and no good copy exists"));
 
         try (TestSocket socket = worker("damaged", "damaged", 10)) {

@@ -66,7 +66,10 @@ final class ForwardedCalls extends ForwardedRequests<CallRequest.Entry, CallAnsw
     @Override
     public boolean interrupted(String reason, boolean outageBegins) {
         if (outageBegins) {
-            LOG.warn("sending requests of transactions and repairs to broker {} was interrupted: {}", link.broker(), reason);
+            LOG.warn(
+                    "sending requests of transactions and repairs to broker {} was interrupted: {}",
+                    link.broker(),
+                    reason);
         }
         failAll();
         return false;

@@ -185,7 +185,8 @@ final class ServedFetches implements ConnectionStates.State, ServedLink.Answers 
             return null;
         }
         try {
-            int bytes = FetchCheck.bytesToSend(fetch.view(), offset, fetch.answer().epoch(), slice);
+            int bytes =
+                    FetchCheck.bytesToSend(fetch.view(), offset, fetch.answer().epoch(), slice);
             return bytes < slice.length() ? slice.prefix(bytes) : slice;
         } catch (IOException | RuntimeException failure) {
             slice.release();

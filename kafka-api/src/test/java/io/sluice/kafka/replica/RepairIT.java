@@ -79,7 +79,8 @@ class RepairIT {
         await().until(() -> replica(1, "tiered").view().tier().endOffset() > 2_000);
         await().until(() -> replica(1, "compacted").view().sizeBytes() < RECORDS * 900L);
         IDS.put(TopicNames.METADATA, EntityIds.METADATA_TOPIC_ID);
-        MetadataImage.TopicInfo offsets = cluster.member(1).node().metadata().topic(OFFSETS).orElseThrow();
+        MetadataImage.TopicInfo offsets =
+                cluster.member(1).node().metadata().topic(OFFSETS).orElseThrow();
         IDS.put(OFFSETS, offsets.id());
         coordinator = offsets.partitions().get(0).replicas().get(0);
         cluster.close();
@@ -152,7 +153,9 @@ class RepairIT {
         awaitRepair(coordinator, OFFSETS);
 
         try (Admin admin = cluster.admin()) {
-            assertThat(admin.listConsumerGroupOffsets("readers").partitionsToOffsetAndMetadata().get())
+            assertThat(admin.listConsumerGroupOffsets("readers")
+                            .partitionsToOffsetAndMetadata()
+                            .get())
                     .containsEntry(new TopicPartition("deleted", 0), new OffsetAndMetadata(42));
         }
     }
@@ -207,7 +210,8 @@ class RepairIT {
         Service observer = (node, context) -> {
             PARTITIONS.put(node.id(), context.partitions());
             context.partitions()
-                    .onRepair((partition, event) -> EVENTS.add(node.id() + " " + partition.topic() + " " + event.kind()));
+                    .onRepair(
+                            (partition, event) -> EVENTS.add(node.id() + " " + partition.topic() + " " + event.kind()));
             return new Service.Instance() {};
         };
         Map<String, String> settings = Map.of(
@@ -216,8 +220,9 @@ class RepairIT {
                 "log.cleaner.backoff.ms", "200",
                 "offsets.topic.num.partitions", "1");
         cluster = new Cluster(folder, 3, id -> settings)
-                .withNodes(options -> options.withServices(
-                        Stream.concat(options.services().stream(), Stream.of(observer)).toList()))
+                .withNodes(
+                        options -> options.withServices(Stream.concat(options.services().stream(), Stream.of(observer))
+                                .toList()))
                 .start();
     }
 
@@ -237,9 +242,17 @@ class RepairIT {
             admin.createTopics(topics).all().get();
             for (NewTopic topic : topics) {
                 Readiness.awaitTopic(cluster.nodes(), topic.name());
-                IDS.put(topic.name(), cluster.member(1).node().metadata().topic(topic.name()).orElseThrow().id());
+                IDS.put(
+                        topic.name(),
+                        cluster.member(1)
+                                .node()
+                                .metadata()
+                                .topic(topic.name())
+                                .orElseThrow()
+                                .id());
             }
-            admin.alterConsumerGroupOffsets("readers", Map.of(new TopicPartition("deleted", 0), new OffsetAndMetadata(42)))
+            admin.alterConsumerGroupOffsets(
+                            "readers", Map.of(new TopicPartition("deleted", 0), new OffsetAndMetadata(42)))
                     .all()
                     .get();
         }

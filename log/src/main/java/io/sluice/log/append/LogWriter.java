@@ -52,7 +52,8 @@ public final class LogWriter {
     private IOException broken;
 
     public LogWriter(
-            LogContext context, LogFolder folder, SegmentSet segments, Checkpoints checkpoints, Recovered recovered) throws IOException {
+            LogContext context, LogFolder folder, SegmentSet segments, Checkpoints checkpoints, Recovered recovered)
+            throws IOException {
         this.context = context;
         this.folder = folder;
         this.segments = segments;
@@ -277,7 +278,8 @@ public final class LogWriter {
 
     /** Nothing is prepared: the next append goes to the log's end. */
     private void rewind() {
-        preparation.rewind(logEndOffset, Math.min(lastEpoch, checkpoints.epochs().lastEpoch()), segments.active());
+        preparation.rewind(
+                logEndOffset, Math.min(lastEpoch, checkpoints.epochs().lastEpoch()), segments.active());
     }
 
     /** @throws IOException if the state on disk is unknown after an earlier failure */

@@ -97,7 +97,9 @@ final class BatchReader {
     }
 
     private LogCorruptException corrupt(long at, String what) {
-        return new LogCorruptException(String.format(
-                "segment %020d.log, position %d: %s", source.summary().baseOffset(), at, what), source.summary().baseOffset());
+        return new LogCorruptException(
+                String.format(
+                        "segment %020d.log, position %d: %s", source.summary().baseOffset(), at, what),
+                source.summary().baseOffset());
     }
 }

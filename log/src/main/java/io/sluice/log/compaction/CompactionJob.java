@@ -384,7 +384,8 @@ public final class CompactionJob {
 
     private static LogCorruptException corrupt(HeldSegment source, CorruptBatchException cause) {
         return new LogCorruptException(
-                String.format("segment %020d.log: %s", source.summary().baseOffset(), cause.getMessage()), source.summary().baseOffset());
+                String.format("segment %020d.log: %s", source.summary().baseOffset(), cause.getMessage()),
+                source.summary().baseOffset());
     }
 
     /** What was done; complete once {@link #run} has ended. */

@@ -64,7 +64,12 @@ public final class LogCompaction {
     /** The step after which the background has forced the folder. */
     private volatile int forcedStep = -1;
 
-    private LogCompaction(LogContext context, Path folder, SegmentSet segments, Supplier<Durability.Listing> lister, long firstDirtyOffset) {
+    private LogCompaction(
+            LogContext context,
+            Path folder,
+            SegmentSet segments,
+            Supplier<Durability.Listing> lister,
+            long firstDirtyOffset) {
         this.lister = lister;
         this.context = context;
         this.folder = folder;
@@ -78,7 +83,9 @@ public final class LogCompaction {
     }
 
     /** Reads the checkpoint; without one, or if it is damaged, all is dirty. */
-    public static LogCompaction open(LogContext context, Path folder, SegmentSet segments, Supplier<Durability.Listing> lister) throws IOException {
+    public static LogCompaction open(
+            LogContext context, Path folder, SegmentSet segments, Supplier<Durability.Listing> lister)
+            throws IOException {
         Path file = folder.resolve(CleanerCheckpoint.FILE);
         ByteBuffer content = context.files().readWhole(file);
         long firstDirty = 0;
@@ -128,7 +135,10 @@ public final class LogCompaction {
             long committedOffset,
             Supplier<CompactionJob.LogState> state)
             throws IOException {
-        if (running != null || step != Step.IDLE || !settings.config().compact() || !segments.damage().isEmpty()) {
+        if (running != null
+                || step != Step.IDLE
+                || !settings.config().compact()
+                || !segments.damage().isEmpty()) {
             return null;
         }
         CompactionPlan plan = decide(settings.config(), logStartOffset, committedOffset);

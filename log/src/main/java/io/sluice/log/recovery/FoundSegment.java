@@ -21,7 +21,8 @@ import java.util.TreeMap;
  */
 record FoundSegment(int fileBytes, Extent listed, boolean mayHaveGrown) {
     /** Lists a folder, after it has completed an interrupted repair and deleted temporary files. */
-    static NavigableMap<Long, Long> sizes(LogFiles files, Path folder, List<LogFiles.Entry> entries) throws IOException {
+    static NavigableMap<Long, Long> sizes(LogFiles files, Path folder, List<LogFiles.Entry> entries)
+            throws IOException {
         NavigableMap<Long, Long> sizes = new TreeMap<>();
         for (LogFiles.Entry entry : entries) {
             Path file = folder.resolve(entry.name());
@@ -47,7 +48,8 @@ record FoundSegment(int fileBytes, Extent listed, boolean mayHaveGrown) {
         Map<Long, Extent> all = new TreeMap<>();
         sizes.keySet().forEach(base -> all.put(base, Extent.empty(base)));
         for (Extent extent : list) {
-            if (sizes.containsKey(extent.baseOffset()) || (extent.endOffset() > deletedBelow && extent.sizeBytes() > 0)) {
+            if (sizes.containsKey(extent.baseOffset())
+                    || (extent.endOffset() > deletedBelow && extent.sizeBytes() > 0)) {
                 all.put(extent.baseOffset(), extent);
             }
         }

@@ -85,7 +85,8 @@ public final class Recovery {
         long localStart = Math.max(logStart, tier.evictedBefore());
         // Without the log start, the oldest segments count as deleted if they are gone.
         boolean startIsLost = storedStart < 0 && !sizes.isEmpty();
-        logs.addAll(FoundSegment.match(sizes, listed, startIsLost ? Math.max(localStart, sizes.firstKey()) : localStart));
+        logs.addAll(
+                FoundSegment.match(sizes, listed, startIsLost ? Math.max(localStart, sizes.firstKey()) : localStart));
         dropBelow(localStart);
         LeaderEpochHistory stored = folder.readEpochs();
         epochs = stored == null ? LeaderEpochHistory.EMPTY : stored;
@@ -120,7 +121,9 @@ public final class Recovery {
                 forcedUpTo,
                 stop != null,
                 epochs,
-                stored == null ? epochs.lastEpoch() >= 0 : (!clean || rebuilds || epochs.lastEpoch() < stored.lastEpoch()),
+                stored == null
+                        ? epochs.lastEpoch() >= 0
+                        : (!clean || rebuilds || epochs.lastEpoch() < stored.lastEpoch()),
                 Replay.run(context, folder, segments, logStart, endOffset, epochs),
                 tier,
                 listed,
@@ -182,7 +185,9 @@ public final class Recovery {
             return false;
         }
         FoundSegment last = logs.get(logs.size() - 1);
-        return !last.isSuspicious() && last.fileBytes() == stop.activeBytes() && last.baseOffset() == stop.activeBaseOffset();
+        return !last.isSuspicious()
+                && last.fileBytes() == stop.activeBytes()
+                && last.baseOffset() == stop.activeBaseOffset();
     }
 
     /** @param stop null unless it can be trusted */
@@ -219,7 +224,10 @@ public final class Recovery {
         boolean last = i == logs.size() - 1;
         Findings found = inspect(log, limit, log.isSuspicious() ? 0 : recoveryPoint);
         List<Hole> holes = new ArrayList<>(found.holes());
-        Hole tail = holes.stream().filter(hole -> hole.end() == log.sizeBytes()).findAny().orElse(null);
+        Hole tail = holes.stream()
+                .filter(hole -> hole.end() == log.sizeBytes())
+                .findAny()
+                .orElse(null);
         if (log.mayHaveGrown() && isTorn(log, found, tail, limit)) {
             cut(i, found, tail);
             scan(i, Long.MAX_VALUE);
@@ -234,7 +242,8 @@ public final class Recovery {
         found.epochs().forEach(this::learn);
         lastEpoch = tail == null ? lastEpoch : -1;
         long fingerprint = found.agreesWith(epochs::epochAt) ? found.fingerprint() : Extent.UNKNOWN;
-        add(new Extent(log.baseOffset(), end, log.sizeBytes(), fingerprint, false)).adopt(found, holes);
+        add(new Extent(log.baseOffset(), end, log.sizeBytes(), fingerprint, false))
+                .adopt(found, holes);
     }
 
     private Findings inspect(FoundSegment log, long limit, long quickBelow) throws IOException {
@@ -264,7 +273,8 @@ public final class Recovery {
     private boolean isTorn(FoundSegment log, Findings found, Hole tail, long limit) {
         boolean unforced = found.endOffset() >= recoveryPoint;
         if (tail != null) {
-            return tail.start() >= log.listed().sizeBytes() && (limit == Long.MAX_VALUE || (unforced && found.cutShort()));
+            return tail.start() >= log.listed().sizeBytes()
+                    && (limit == Long.MAX_VALUE || (unforced && found.cutShort()));
         }
         // No segment holds more offsets. A larger gap is the jump of a restore, or there is no next segment.
         long gap = limit - Math.max(found.endOffset(), log.listed().endOffset());
@@ -322,7 +332,8 @@ public final class Recovery {
     private void rebuildEpochs() throws IOException {
         epochs = LeaderEpochHistory.EMPTY;
         for (Segment segment : segments) {
-            Findings found = segment.inspect(new Inspection(segment.extent(), storedEpochsBelow(0)).quickBelow(Long.MAX_VALUE));
+            Findings found =
+                    segment.inspect(new Inspection(segment.extent(), storedEpochsBelow(0)).quickBelow(Long.MAX_VALUE));
             if (!found.holes().isEmpty()) {
                 found = segment.inspect(new Inspection(segment.extent(), storedEpochsBelow(0)));
                 segment.adopt(found, found.holes());

@@ -71,14 +71,22 @@ public final class Replay {
     }
 
     /** Returns the producers as of the log's end, and gives each segment its aborted transactions. */
-    public static Result run(LogContext context, LogFolder folder, List<Segment> segments, long logStartOffset, long endOffset, LeaderEpochHistory epochs)
+    public static Result run(
+            LogContext context,
+            LogFolder folder,
+            List<Segment> segments,
+            long logStartOffset,
+            long endOffset,
+            LeaderEpochHistory epochs)
             throws IOException {
         ProducerSnapshot first =
                 first(folder, segments.isEmpty() ? endOffset : segments.get(0).baseOffset());
         for (long upTo = endOffset; ; ) {
             ProducerSnapshot snapshot = segments.isEmpty() ? null : folder.readSnapshot(upTo);
             Replay replay = new Replay(
-                    context, snapshot == null || snapshot.logEndOffset() <= first.logEndOffset() ? first : snapshot, logStartOffset);
+                    context,
+                    snapshot == null || snapshot.logEndOffset() <= first.logEndOffset() ? first : snapshot,
+                    logStartOffset);
             try {
                 if (replay.read(segments, endOffset)) {
                     if (!replay.undecided.isEmpty()) {
@@ -156,15 +164,21 @@ public final class Replay {
     }
 
     private void passHoles(Segment segment, int position) {
-        for (Hole hole = segment.holeFrom(nextOffset); hole != null && hole.start() < position; hole = segment.holeFrom(nextOffset)) {
+        for (Hole hole = segment.holeFrom(nextOffset);
+                hole != null && hole.start() < position;
+                hole = segment.holeFrom(nextOffset)) {
             continueAt(hole.from());
             if (hole.to() <= logStartOffset) {
                 forgetTransactions();
             } else {
                 long open = states.transactions().firstOpenOffset();
-                undecided.add(open < hole.from()
-                        ? new Damage(open, hole.to(), "the end of a transaction may be lost, because " + hole.cause())
-                        : hole.damage());
+                undecided.add(
+                        open < hole.from()
+                                ? new Damage(
+                                        open,
+                                        hole.to(),
+                                        "the end of a transaction may be lost, because " + hole.cause())
+                                : hole.damage());
                 completeUpTo = Math.min(completeUpTo, Math.max(nextOffset, hole.from()));
             }
             nextOffset = hole.to();

@@ -73,7 +73,8 @@ public final class LogRepair {
     public void report() throws IOException {
         Set<Damage> known = Set.copyOf(reported);
         reported = segments.damage();
-        List<Damage> found = reported.stream().filter(damage -> !known.contains(damage)).toList();
+        List<Damage> found =
+                reported.stream().filter(damage -> !known.contains(damage)).toList();
         if (found.isEmpty()) {
             return;
         }
@@ -96,7 +97,11 @@ public final class LogRepair {
         return offset >= writer.logEndOffset()
                 ? null
                 : new SegmentCheck(
-                        segments, segments.holding(offset), checkpoints.epochs(), writer.producers().firstAbortOffset(), generation);
+                        segments,
+                        segments.holding(offset),
+                        checkpoints.epochs(),
+                        writer.producers().firstAbortOffset(),
+                        generation);
     }
 
     /** See {@link io.sluice.log.PartitionLog#recordCheck}. */
@@ -175,7 +180,8 @@ public final class LogRepair {
 
     private boolean isSafeToCut(Segment segment, long offset) throws IOException {
         if (!segment.extent().isDense()) {
-            return segment.inspect(inspection(segment).quickBelow(Long.MAX_VALUE)).confirms(segment.holes());
+            return segment.inspect(inspection(segment).quickBelow(Long.MAX_VALUE))
+                    .confirms(segment.holes());
         }
         try {
             SegmentIndex.Snapshot index = segment.index();
@@ -207,7 +213,8 @@ public final class LogRepair {
         boolean outcomesKnown = segments.undecided().stream().allMatch(range -> range.to() > hole.to());
         LostMarkers markers = new LostMarkers(view, writer.producers().snapshot(), outcomesKnown);
         context.files().delete(draft());
-        running = new SegmentRepair(segment, from, view, markers, context.files().create(draft()));
+        running =
+                new SegmentRepair(segment, from, view, markers, context.files().create(draft()));
         return running;
     }
 

@@ -84,7 +84,8 @@ final class LostMarkers {
                 }
                 if (free >= firstAborts.getOrDefault(id, to)) {
                     throw new IOException("offsets " + from + " to " + (to - 1)
-                            + " have no room to end all open transactions; delete the records before offset " + to + " instead");
+                            + " have no room to end all open transactions; delete the records before offset " + to
+                            + " instead");
                 }
                 markers.put(free, marker(id, commit));
             }
@@ -96,7 +97,9 @@ final class LostMarkers {
         ProducerState now = producers.get(batch.producerId());
         boolean stillOpen = now != null && now.inTransaction() && now.transactionFirstOffset() <= batch.offset();
         return !stillOpen
-                && aborted.stream().noneMatch(one -> one.producerId() == batch.producerId() && one.firstOffset() <= batch.offset());
+                && aborted.stream()
+                        .noneMatch(
+                                one -> one.producerId() == batch.producerId() && one.firstOffset() <= batch.offset());
     }
 
     private EndMarker marker(long producerId, boolean commit) {

@@ -32,7 +32,8 @@ public final class SegmentCheck {
     boolean indexDamaged;
     boolean abortedDamaged;
 
-    SegmentCheck(SegmentSet segments, Segment segment, LeaderEpochHistory epochs, long firstAbortOffset, int generation) {
+    SegmentCheck(
+            SegmentSet segments, Segment segment, LeaderEpochHistory epochs, long firstAbortOffset, int generation) {
         this.segment = segment;
         this.extent = segment.extent();
         this.endOffset = segments.endOf(segment);
@@ -72,6 +73,8 @@ public final class SegmentCheck {
 
     /** What it has found. This counts only if the writer records it: the segment may have been truncated meanwhile. */
     public List<Damage> damage() {
-        return findings == null ? List.of() : findings.holes().stream().map(Hole::damage).toList();
+        return findings == null
+                ? List.of()
+                : findings.holes().stream().map(Hole::damage).toList();
     }
 }

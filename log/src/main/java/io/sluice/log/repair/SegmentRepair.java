@@ -87,7 +87,9 @@ public final class SegmentRepair {
         long bytes = 0;
         for (Batch batch : batches) {
             require(batch.magic() == BatchHeader.MAGIC_V2 && batch.isCrcValid(), "a wrong CRC");
-            require(batch.baseOffset() >= lowest && batch.baseOffset() < end && batch.lastOffset() < end, "other offsets");
+            require(
+                    batch.baseOffset() >= lowest && batch.baseOffset() < end && batch.lastOffset() < end,
+                    "other offsets");
             require(batch.leaderEpoch() >= Math.max(epoch, view.epochAt(batch.lastOffset())), "an older leader epoch");
             require(highestEpoch < 0 || batch.leaderEpoch() <= highestEpoch, "a newer leader epoch");
             lowest = batch.lastOffset() + 1;
@@ -116,7 +118,8 @@ public final class SegmentRepair {
             return;
         }
         gaveUp = true;
-        for (Map.Entry<Long, EndMarker> marker : markers.of(from, nextOffset, end).entrySet()) {
+        for (Map.Entry<Long, EndMarker> marker :
+                markers.of(from, nextOffset, end).entrySet()) {
             appendAt(marker.getKey(), marker.getValue().toBatch(BatchHeader.NO_TIMESTAMP));
         }
         if (nextOffset < end) {
@@ -224,7 +227,8 @@ public final class SegmentRepair {
 
     private void write(ByteBuffer bytes) throws IOException {
         if (bytes.remaining() > Integer.MAX_VALUE - sizeBytes) {
-            throw new IOException(segment.path() + ": the repaired segment would exceed 2 GiB; the source must compact first");
+            throw new IOException(
+                    segment.path() + ": the repaired segment would exceed 2 GiB; the source must compact first");
         }
         sizeBytes += bytes.remaining();
         while (bytes.hasRemaining()) {
@@ -235,7 +239,9 @@ public final class SegmentRepair {
     /** Of the new file. Holes count as batches, so a segment without gaps stays one. */
     long fingerprint() {
         return findings.intactFingerprint()
-                + holes.stream().mapToLong(left -> Extent.fingerprintOf(left.from(), left.to())).sum();
+                + holes.stream()
+                        .mapToLong(left -> Extent.fingerprintOf(left.from(), left.to()))
+                        .sum();
     }
 
     void close() throws IOException {

@@ -44,7 +44,9 @@ public final class AbortedFile {
             try {
                 known = read().transactions();
             } catch (LogCorruptException damaged) {
-                throw new LogCorruptException(damaged.getMessage(), SegmentFiles.segmentOf(path.getFileName().toString()));
+                throw new LogCorruptException(
+                        damaged.getMessage(),
+                        SegmentFiles.segmentOf(path.getFileName().toString()));
             }
             cache(known);
         }

@@ -57,8 +57,10 @@ final class FileSlice implements LogSlice {
     public ByteBuffer copy(int bytesMax) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(Math.min(length, bytesMax));
         if (!open.file().readFully(bytes, position)) {
-            throw new LogCorruptException("segment ends at " + (position + bytes.position()) + ", expected " + bytes.capacity()
-                    + " bytes from " + position, segment.baseOffset());
+            throw new LogCorruptException(
+                    "segment ends at " + (position + bytes.position()) + ", expected " + bytes.capacity()
+                            + " bytes from " + position,
+                    segment.baseOffset());
         }
         return bytes.flip();
     }

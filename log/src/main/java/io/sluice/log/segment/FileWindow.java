@@ -73,7 +73,8 @@ final class FileWindow {
             int bytes = Math.min(buffer.limit() - at, PAGE_BYTES - (bufferAt + at) % PAGE_BYTES);
             ByteBuffer page = buffer.slice(at, bytes);
             if (!read(page, bufferAt + at)) {
-                page.put(new byte[page.remaining()]); // What was read stays: the file may have been truncated behind it.
+                page.put(
+                        new byte[page.remaining()]); // What was read stays: the file may have been truncated behind it.
             }
             at += bytes;
         }

@@ -62,7 +62,8 @@ final class HeaderReader {
         at = position - windowAt;
         if (at < 0 || at + Math.min(EndMarker.MAX_BYTES, end - position) > window.limit()) {
             window.clear();
-            int readable = nextHole < holes.size() ? Math.min(end, holes.get(nextHole).start()) : end;
+            int readable =
+                    nextHole < holes.size() ? Math.min(end, holes.get(nextHole).start()) : end;
             window.limit(Math.min(WINDOW_BYTES, readable - position));
             file.readFully(window, position);
             window.flip();

@@ -91,7 +91,8 @@ public final class Inspection {
      * @param throttle is told the size of each read
      */
     public Findings run(LogFile file, LongConsumer throttle) throws IOException {
-        window = new FileWindow(file, file == null ? 0 : (int) Math.min(size, file.size()), expected.sizeBytes(), throttle);
+        window = new FileWindow(
+                file, file == null ? 0 : (int) Math.min(size, file.size()), expected.sizeBytes(), throttle);
         for (int position = 0; position < size; ) {
             Fault fault = take(position);
             if (fault == null) {
@@ -109,10 +110,19 @@ public final class Inspection {
         closeHole(offsetLimit, size);
         if (fingerprintDiffers) {
             // A batch has moved within a gap, and nothing tells which.
-            holes.add(0, new Hole(expected.baseOffset(), expected.endOffset(), 0, expected.sizeBytes(), Fault.OFFSET.cause));
+            holes.add(
+                    0,
+                    new Hole(expected.baseOffset(), expected.endOffset(), 0, expected.sizeBytes(), Fault.OFFSET.cause));
         }
         return new Findings(
-                List.copyOf(holes), cutShort, accepted.to(), intactFingerprint, fingerprint, epochs, index, maxTimestampMs);
+                List.copyOf(holes),
+                cutShort,
+                accepted.to(),
+                intactFingerprint,
+                fingerprint,
+                epochs,
+                index,
+                maxTimestampMs);
     }
 
     /** Makes the batch at a position the pending one, or tells why not. */
@@ -170,7 +180,8 @@ public final class Inspection {
             }
             return Fault.OFFSET;
         }
-        int epoch = listed && (expected.hasFingerprint() || expected.damaged()) ? epochAt.applyAsInt(batch.to() - 1) : -1;
+        int epoch =
+                listed && (expected.hasFingerprint() || expected.damaged()) ? epochAt.applyAsInt(batch.to() - 1) : -1;
         if ((epoch >= 0 && batch.epoch() != epoch) || epochFalls(accepted, batch)) {
             return Fault.EPOCH;
         }
@@ -190,7 +201,9 @@ public final class Inspection {
     private int resumeAfter(int damaged) throws IOException {
         boolean torn = looksTorn(damaged);
         // If the length is right, the records are not searched: a value may look like a batch.
-        long first = isFollowed(damaged, true) ? damaged + window.header(damaged, true).sizeInBytes() : damaged + 1L;
+        long first = isFollowed(damaged, true)
+                ? damaged + window.header(damaged, true).sizeInBytes()
+                : damaged + 1L;
         for (long position = first; position <= window.size() - BatchHeader.SIZE; position++) {
             Batch header = window.header(position, true);
             if (isPlausible(header)
@@ -252,7 +265,8 @@ public final class Inspection {
         Seen batch = pending;
         closeHole(batch.from(), batch.start());
         int relative = (int) (batch.from() - expected.baseOffset());
-        index.add(relative, batch.start(), batch.end() - batch.start(), maxTimestampMs, IndexFile.REBUILD_INTERVAL_BYTES);
+        index.add(
+                relative, batch.start(), batch.end() - batch.start(), maxTimestampMs, IndexFile.REBUILD_INTERVAL_BYTES);
         maxTimestampMs = Math.max(maxTimestampMs, batch.maxTimestampMs());
         long runStart = epochs.isEmpty() || batch.epoch() != accepted.epoch()
                 ? batch.from()

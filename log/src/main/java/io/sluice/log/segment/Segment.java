@@ -487,7 +487,9 @@ public final class Segment {
         } else if (offset > baseOffset) {
             SegmentHandle.OpenFile open = handle.acquire(false);
             try {
-                end = Math.min(offset, reader.headerAt(open.file(), position, sizeBytes).baseOffset());
+                end = Math.min(
+                        offset,
+                        reader.headerAt(open.file(), position, sizeBytes).baseOffset());
             } finally {
                 open.release();
             }
@@ -504,8 +506,10 @@ public final class Segment {
             return Extent.UNKNOWN;
         }
         long[] left = {fingerprint};
-        visit(end, (buffer, at, position) ->
-                left[0] -= Extent.fingerprintOf(BatchHeader.baseOffset(buffer, at), BatchHeader.lastOffset(buffer, at) + 1));
+        visit(
+                end,
+                (buffer, at, position) -> left[0] -= Extent.fingerprintOf(
+                        BatchHeader.baseOffset(buffer, at), BatchHeader.lastOffset(buffer, at) + 1));
         return left[0];
     }
 

@@ -104,7 +104,9 @@ public final class SegmentList {
     }
 
     public static List<Extent> from(long baseOffset, List<Extent> extents) {
-        return extents.stream().filter(extent -> extent.baseOffset() >= baseOffset).toList();
+        return extents.stream()
+                .filter(extent -> extent.baseOffset() >= baseOffset)
+                .toList();
     }
 
     /** Recovery is about to put a file in place of the segments that begin in a range. */
@@ -115,7 +117,9 @@ public final class SegmentList {
         if (!gone.isEmpty()) {
             Extent last = gone.lastEntry().getValue();
             gone.clear();
-            all.put(from, new Extent(from, Math.max(to, last.endOffset()), (int) sizeBytes, Extent.UNKNOWN, last.damaged()));
+            all.put(
+                    from,
+                    new Extent(from, Math.max(to, last.endOffset()), (int) sizeBytes, Extent.UNKNOWN, last.damaged()));
             replace(List.copyOf(all.values()));
         }
     }

@@ -165,7 +165,9 @@ public final class SegmentedView implements LogView {
     public boolean mayHaveGaps(long offset) {
         int i = segmentOf(offset);
         Segment segment = segments[i].latest();
-        return !segment.isDense() || offset < segment.baseOffset() || offset >= extentOf(i, segment).endOffset();
+        return !segment.isDense()
+                || offset < segment.baseOffset()
+                || offset >= extentOf(i, segment).endOffset();
     }
 
     private Extent extentOf(int i, Segment segment) {
@@ -219,7 +221,8 @@ public final class SegmentedView implements LogView {
         }
         for (int i = segmentOf(offset); i < segments.length && segments[i].baseOffset() < readable; i++) {
             int at = i;
-            LogSlice slice = in(i, (segment, size) -> slice(at, segment, size, offset, readable, maxBytes, atLeastOneBatch));
+            LogSlice slice =
+                    in(i, (segment, size) -> slice(at, segment, size, offset, readable, maxBytes, atLeastOneBatch));
             if (slice != null) {
                 return slice;
             }
@@ -231,7 +234,8 @@ public final class SegmentedView implements LogView {
     }
 
     /** Null if the segment has nothing in the range. Its holes count even if they were found after this view was taken. */
-    private LogSlice slice(int i, Segment segment, int size, long offset, long end, int maxBytes, boolean atLeastOneBatch)
+    private LogSlice slice(
+            int i, Segment segment, int size, long offset, long end, int maxBytes, boolean atLeastOneBatch)
             throws IOException {
         int start = segment.reader().locate(offset, size);
         int stop = endPosition(i, segment, size, end);

@@ -39,7 +39,11 @@ public final class JumpSegment {
         ByteBuffer trailer = chunks.trailer(end, List.of(), before.epochs()).encode();
         ByteBuffer content = ByteBuffer.allocate(batch.remaining() + trailer.remaining());
         ObjectName name = new ObjectName(manifest.endOffset(), end, Math.max(0, manifest.epoch()), false);
-        objects.tier().store().put(objects.key(name), ObjectStore.Content.of(content.put(batch).put(trailer).flip()));
+        objects.tier()
+                .store()
+                .put(
+                        objects.key(name),
+                        ObjectStore.Content.of(content.put(batch).put(trailer).flip()));
 
         // Old positions stay in range for as long as retention keeps a record of this moment.
         long nowMs = objects.tier().logs().clock().millis();

@@ -91,8 +91,7 @@ public record TieredView(
 
     @Override
     public List<AbortedTransaction> abortedTransactions(long from, LogSlice slice) throws IOException {
-        TierReader.Place place =
-                from < localStartOffset() && slice.length() > 0 ? locate(from) : null;
+        TierReader.Place place = from < localStartOffset() && slice.length() > 0 ? locate(from) : null;
         return place == null
                 ? ofLocal(() -> local.abortedTransactions(Math.max(from, localStartOffset()), slice))
                 : overlapping(place.trailer(), from, place.chunk().endOffset());

@@ -41,8 +41,10 @@ public record Upload(Segment segment, long baseOffset, long endOffset, LogView v
                             held.file(), held.summary().sizeBytes())
                     .scan(segment.positionOf(baseOffset), segment.baseOffset(), baseOffset, chunks);
             if (scan.damage() != null) {
-                throw new LogCorruptException(segment.path() + ": position " + scan.sizeBytes() + ", offset "
-                        + scan.endOffset() + ": " + scan.damage().cause(), baseOffset);
+                throw new LogCorruptException(
+                        segment.path() + ": position " + scan.sizeBytes() + ", offset " + scan.endOffset() + ": "
+                                + scan.damage().cause(),
+                        baseOffset);
             }
             Trailer trailer = chunks.trailer(
                     endOffset, view.abortedTransactions(baseOffset, endOffset), epochs.truncateFromEnd(endOffset));

@@ -127,7 +127,9 @@ class DamagePropertyTest {
 
             bad.giveUp();
 
-            List<Long> expected = good.committed().stream().filter(offset -> !lost.overlaps(offset, offset + 1)).toList();
+            List<Long> expected = good.committed().stream()
+                    .filter(offset -> !lost.overlaps(offset, offset + 1))
+                    .toList();
             assertThat(bad.committed()).isEqualTo(expected);
             new LogFolder(bad.files, Replica.FOLDER).deleteSnapshotsBeyond(-1);
             Replica replayed = bad.copy();
@@ -179,7 +181,9 @@ class DamagePropertyTest {
                 } catch (MemoryFiles.Crash crash) {
                     replica = afterCrash(replica, random);
                 }
-                assertThat(replica.log.view().damage()).as("opened in life %d", life).isEmpty();
+                assertThat(replica.log.view().damage())
+                        .as("opened in life %d", life)
+                        .isEmpty();
                 assertThat(replica.scrub()).as("checked in life %d", life).isEmpty();
             }
         });
@@ -187,7 +191,8 @@ class DamagePropertyTest {
 
     private static void work(Replica replica, Random random) throws IOException {
         LogView view = replica.log.view();
-        List<Long> offsets = new ArrayList<>(replica.served().tailMap(view.logStartOffset()).keySet());
+        List<Long> offsets =
+                new ArrayList<>(replica.served().tailMap(view.logStartOffset()).keySet());
         offsets.add(view.logEndOffset());
         switch (random.nextInt(24)) {
             case 0 -> replica.log.truncateTo(pick(offsets, random));
@@ -211,7 +216,8 @@ class DamagePropertyTest {
 
     /** The process dies or the power fails, and perhaps again during the start. */
     private static Replica afterCrash(Replica replica, Random random) throws IOException {
-        MemoryFiles left = random.nextBoolean() ? replica.files.afterPowerLoss(random) : replica.files.afterProcessDeath();
+        MemoryFiles left =
+                random.nextBoolean() ? replica.files.afterPowerLoss(random) : replica.files.afterProcessDeath();
         left.crashAfter(random.nextInt(30));
         try {
             Replica again = new Replica(left, replica.config);
@@ -240,9 +246,15 @@ class DamagePropertyTest {
         List<Batch> batches = Batch.in(replica.files.readWhole(file));
         int kind = random.nextInt(3);
         if (kind == 0 || batches.isEmpty()) {
-            SegmentFiles.delete(replica.files, Replica.FOLDER, SegmentFiles.segmentOf(file.getFileName().toString()), "");
+            SegmentFiles.delete(
+                    replica.files,
+                    Replica.FOLDER,
+                    SegmentFiles.segmentOf(file.getFileName().toString()),
+                    "");
         } else {
-            replica.files.open(file).truncate(kind == 1 ? pick(batches, random).at() : random.nextInt(replica.sizeOf(file)));
+            replica.files
+                    .open(file)
+                    .truncate(kind == 1 ? pick(batches, random).at() : random.nextInt(replica.sizeOf(file)));
         }
     }
 
@@ -256,7 +268,8 @@ class DamagePropertyTest {
             try {
                 VerifiedBatches piece = bad.log.view().readVerified(from, Long.MAX_VALUE, 10_000);
                 assertThat(Batch.in(piece.batches()).stream().map(Batch::bytes).toList())
-                        .isEqualTo(List.copyOf(truth.subMap(from, piece.endOffset()).values()));
+                        .isEqualTo(List.copyOf(
+                                truth.subMap(from, piece.endOffset()).values()));
             } catch (LogCorruptException refused) {
                 assertThat(refused.offset()).isNotNegative();
             }

@@ -44,7 +44,8 @@ class LogRepairTest {
         assertThat(again.log.mayHaveLostEnd()).isFalse();
         assertThatThrownBy(() -> again.view().offsetForTimestamp(Long.MAX_VALUE, LogView.Bound.LOG_END))
                 .isInstanceOf(DamagedRangeException.class);
-        assertThat(again.view().offsetForTimestamp(0, LogView.Bound.LOG_END).offset()).isZero();
+        assertThat(again.view().offsetForTimestamp(0, LogView.Bound.LOG_END).offset())
+                .isZero();
     }
 
     @Test
@@ -88,7 +89,9 @@ class LogRepairTest {
         repair.finish();
         replica.log.applyRepair(repair);
 
-        assertThat(replica.copy().scrub()).extracting(Damage::from, Damage::to).containsExactly(tuple(4L, 5L), tuple(6L, 8L));
+        assertThat(replica.copy().scrub())
+                .extracting(Damage::from, Damage::to)
+                .containsExactly(tuple(4L, 5L), tuple(6L, 8L));
     }
 
     @Test
@@ -212,7 +215,8 @@ class LogRepairTest {
         ByteBuffer batch = batch(-1).build();
         BatchHeader.stampPlace(batch, 0, 12, 0);
 
-        assertThat(written().log.prepare(batch, AppendOrigin.REPLICATION, -1)).isInstanceOf(AppendResult.Rejected.class);
+        assertThat(written().log.prepare(batch, AppendOrigin.REPLICATION, -1))
+                .isInstanceOf(AppendResult.Rejected.class);
     }
 
     @Test
@@ -308,7 +312,8 @@ class LogRepairTest {
     }
 
     private static Replica written(TestConfig config, int batches) throws IOException {
-        Replica replica = new Replica(new MemoryFiles(), config.segmentBytes(4 * BATCH_BYTES).build());
+        Replica replica = new Replica(
+                new MemoryFiles(), config.segmentBytes(4 * BATCH_BYTES).build());
         for (int i = 0; i < batches; i++) {
             replica.append(batch(-1), 1);
         }

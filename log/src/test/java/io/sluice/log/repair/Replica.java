@@ -48,13 +48,18 @@ final class Replica {
         this.files = files;
         this.config = config;
         this.log = PartitionLog.open(
-                LogContext.of(files, () -> Instant.ofEpochMilli(nowMs), tasks::add, LogLimits.DEFAULTS), FOLDER, config);
+                LogContext.of(files, () -> Instant.ofEpochMilli(nowMs), tasks::add, LogLimits.DEFAULTS),
+                FOLDER,
+                config);
     }
 
     /** A log with transactions and several epochs, forced and listed. Odd seeds are compacted. */
     static Replica random(long seed, int batches) throws IOException {
         Random random = new Random(seed);
-        TestConfig config = new TestConfig().segmentBytes(300 + random.nextInt(400)).indexIntervalBytes(100).retentionMs(-1);
+        TestConfig config = new TestConfig()
+                .segmentBytes(300 + random.nextInt(400))
+                .indexIntervalBytes(100)
+                .retentionMs(-1);
         Replica replica = new Replica(new MemoryFiles(), (seed % 2 == 0 ? config : config.compactEagerly()).build());
         for (int i = 0; i < batches; i++) {
             replica.append(random);
@@ -87,7 +92,9 @@ final class Replica {
     }
 
     static BatchBuilder batchOf(long producer) {
-        return producer < 0 ? BatchBuilder.create() : BatchBuilder.create().producer(producer, (short) 0, 0).transactional();
+        return producer < 0
+                ? BatchBuilder.create()
+                : BatchBuilder.create().producer(producer, (short) 0, 0).transactional();
     }
 
     private int epoch() {
@@ -95,7 +102,8 @@ final class Replica {
     }
 
     void append(BatchBuilder batch, int epoch) throws IOException {
-        assertThat(log.prepare(batch.build(), AppendOrigin.COORDINATOR, epoch)).isInstanceOf(AppendResult.Appended.class);
+        assertThat(log.prepare(batch.build(), AppendOrigin.COORDINATOR, epoch))
+                .isInstanceOf(AppendResult.Appended.class);
         log.write();
     }
 

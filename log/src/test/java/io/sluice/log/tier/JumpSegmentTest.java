@@ -17,7 +17,8 @@ class JumpSegmentTest {
         TieredRig rig = uploaded(2);
 
         Manifest manifest = jump(rig, 1);
-        rig.tiered.restartAt(0, new TierMark(1, SIZE + 2, manifest.bytes()), rig.objects().trailerAt(manifest, SIZE + 2));
+        rig.tiered.restartAt(
+                0, new TierMark(1, SIZE + 2, manifest.bytes()), rig.objects().trailerAt(manifest, SIZE + 2));
         assertThat(rig.batchesAt(150).get(0).recordCount()).isZero();
         assertThat(rig.batchesAt(150).get(0).lastOffset()).isEqualTo(SIZE + 1);
         rig.append(BatchBuilder.create().add(TieredRig.START_MS + 2, null, new byte[1]));
@@ -26,7 +27,8 @@ class JumpSegmentTest {
         rig.uploadAndEvict();
 
         assertThat(rig.readCommitted()).containsExactly(0L, 1L, SIZE + 2);
-        assertThat(rig.ask(view -> view.offsetForTimestamp(TieredRig.START_MS + 2, LogView.Bound.LOG_END)).offset())
+        assertThat(rig.ask(view -> view.offsetForTimestamp(TieredRig.START_MS + 2, LogView.Bound.LOG_END))
+                        .offset())
                 .isEqualTo(SIZE + 2);
     }
 

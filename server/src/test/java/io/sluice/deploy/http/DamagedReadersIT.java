@@ -55,8 +55,9 @@ class DamagedReadersIT {
 
     @BeforeAll
     static void start() throws Exception {
-        brokers = ThreeBrokers.start(data, (builder, index) -> builder.config("group.share.heartbeat.interval.ms", "200")
-                .config("group.share.min.heartbeat.interval.ms", "200"));
+        brokers =
+                ThreeBrokers.start(data, (builder, index) -> builder.config("group.share.heartbeat.interval.ms", "200")
+                        .config("group.share.min.heartbeat.interval.ms", "200"));
         admin = Admin.create(Map.of("bootstrap.servers", node(1).bootstrap()));
     }
 
@@ -93,8 +94,9 @@ class DamagedReadersIT {
         Set<String> leased = new HashSet<>();
 
         while (!leased.contains("third")) {
-            leased.addAll(REST.ask(node(3), "POST", "/v1/queues/jobs/lease", "{\"topics\":[\"jobs\"],\"wait\":1000}", 200)
-                    .findValuesAsText("value"));
+            leased.addAll(
+                    REST.ask(node(3), "POST", "/v1/queues/jobs/lease", "{\"topics\":[\"jobs\"],\"wait\":1000}", 200)
+                            .findValuesAsText("value"));
         }
 
         assertThat(leased).containsExactlyInAnyOrderElementsOf(VALUES);
@@ -108,7 +110,10 @@ class DamagedReadersIT {
         TopicPartition partition = new TopicPartition(topic, 0);
 
         try (var consumer = consumer()) {
-            assertThat(consumer.offsetsForTimes(Map.of(partition, 1_001L)).get(partition).offset()).isOne();
+            assertThat(consumer.offsetsForTimes(Map.of(partition, 1_001L))
+                            .get(partition)
+                            .offset())
+                    .isOne();
         }
         awaitRepair(topic, 1, good);
     }
@@ -147,7 +152,8 @@ class DamagedReadersIT {
             assertThat(consumer.position(partition)).isOne();
             assertThat(log.containing("fetch failed")).isEmpty();
         }
-        assertThat(REST.get(node(3), "/v1/topics/single/partitions/0/records?offset=2").findValuesAsText("value"))
+        assertThat(REST.get(node(3), "/v1/topics/single/partitions/0/records?offset=2")
+                        .findValuesAsText("value"))
                 .containsExactly("third");
     }
 
@@ -175,7 +181,9 @@ class DamagedReadersIT {
 
     /** Each value has a batch of its own. */
     private static String topic(String name, Integer... replicas) throws Exception {
-        admin.createTopics(List.of(new NewTopic(name, Map.of(0, List.of(replicas))))).all().get();
+        admin.createTopics(List.of(new NewTopic(name, Map.of(0, List.of(replicas)))))
+                .all()
+                .get();
         Readiness.awaitTopic(brokers.stream().map(each -> each.broker().node()).toList(), name);
         for (int i = 0; i < VALUES.size(); i++) {
             int sequence = i;
@@ -201,7 +209,8 @@ class DamagedReadersIT {
     }
 
     private static void awaitRepair(String topic, int node, byte[] good) {
-        await().ignoreExceptions().untilAsserted(() -> assertThat(segment(topic, node)).hasBinaryContent(good));
+        await().ignoreExceptions()
+                .untilAsserted(() -> assertThat(segment(topic, node)).hasBinaryContent(good));
     }
 
     private static Path segment(String topic, int node) {

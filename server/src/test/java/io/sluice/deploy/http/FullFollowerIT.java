@@ -62,7 +62,11 @@ class FullFollowerIT {
                     .get();
         }
         await().ignoreExceptions().until(() -> Stream.of(1, 2, 3)
-                .map(id -> node(id).metadata().topic("t").orElseThrow().partitions().get(NEEDED))
+                .map(id -> node(id).metadata()
+                        .topic("t")
+                        .orElseThrow()
+                        .partitions()
+                        .get(NEEDED))
                 .allMatch(partition -> !partition.isOn(2)));
         Readiness.awaitTopic(List.of(node(1), node(2), node(3)), "t");
         Readiness.awaitTopic(List.of(node(1), node(2), node(3)), "ballast");
@@ -70,7 +74,8 @@ class FullFollowerIT {
         aTransactionEndsAfterTheDiskHasFilled(bootstrap);
         onlyARequestThatWroteNothingGets503();
         assertThat(log(3, SPARE).logEndOffset()).as("copied without need").isZero();
-        assertThat(REST.get(brokers.get(0), "/v1/nodes").findValuesAsText("diskFull")).containsExactly("false", "false", "true");
+        assertThat(REST.get(brokers.get(0), "/v1/nodes").findValuesAsText("diskFull"))
+                .containsExactly("false", "false", "true");
 
         // The election needs the full replica, which then copies the little that it lacks.
         brokers.get(0).close();
@@ -108,12 +113,15 @@ class FullFollowerIT {
     }
 
     private int postLines(String lines) throws Exception {
-        HttpRequest request = HttpRequest.newBuilder(brokers.get(0).http().orElseThrow().resolve(RECORDS))
+        HttpRequest request = HttpRequest.newBuilder(
+                        brokers.get(0).http().orElseThrow().resolve(RECORDS))
                 .version(HttpClient.Version.HTTP_1_1)
                 .header("Content-Type", "application/x-ndjson")
                 .POST(HttpRequest.BodyPublishers.ofString(lines))
                 .build();
-        return HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
+        return HttpClient.newHttpClient()
+                .send(request, HttpResponse.BodyHandlers.discarding())
+                .statusCode();
     }
 
     private static String record(int partition) {

@@ -38,7 +38,8 @@ class RestoredDataIT {
     void itOpensWholeAndAScrubIsClean() throws Exception {
         try (SluiceBroker broker = builder(data).start()) {
             assertThat(read(broker, "pay", "&value=schema")).isEqualTo(PAYMENTS);
-            assertThat(read(broker, "keys", "")).containsExactly("0 \"kept\"", "4 \"new\"", "5 \"later\"", "6 \"last\"");
+            assertThat(read(broker, "keys", ""))
+                    .containsExactly("0 \"kept\"", "4 \"new\"", "5 \"later\"", "6 \"last\"");
 
             ScrubService scrub = broker.broker().node().service(ScrubService.class);
             Long stored = scrub.report().check().completed();
@@ -53,25 +54,30 @@ class RestoredDataIT {
     @Test
     void aDeletedSegmentIsNotTakenForCompaction() throws Exception {
         try (Stream<Path> files = Files.walk(data.resolve("topics/keys"))) {
-            for (Path file : files.filter(one -> one.getFileName().toString().matches("0{20}\\..*")).toList()) {
+            for (Path file : files.filter(one -> one.getFileName().toString().matches("0{20}\\..*"))
+                    .toList()) {
                 Files.delete(file);
             }
         }
 
         try (SluiceBroker broker = builder(data).start()) {
             ScrubService scrub = broker.broker().node().service(ScrubService.class);
-            await("the damage is reported").untilAsserted(() -> assertThat(scrub.report().damage())
-                    .map(range -> range.topic() + "@" + range.firstOffset())
-                    .containsExactly("keys@0"));
+            await("the damage is reported")
+                    .untilAsserted(() -> assertThat(scrub.report().damage())
+                            .map(range -> range.topic() + "@" + range.firstOffset())
+                            .containsExactly("keys@0"));
         }
     }
 
     @Test
     void itsStoreRestoresWithTheSchemas(@TempDir Path empty) throws Exception {
-        try (SluiceBroker broker = builder(empty).config("sluice.tier.restore", "true").start()) {
+        try (SluiceBroker broker =
+                builder(empty).config("sluice.tier.restore", "true").start()) {
             assertThat(read(broker, "pay", "&value=schema")).isEqualTo(PAYMENTS);
-            assertThat(REST.get(broker, "/subjects/other/versions/1").path("id").asInt()).isEqualTo(1_010_000_001);
-            assertThat(REST.get(broker, "/v1/topics/pay").findValuesAsText("end")).containsExactly("200000000000003");
+            assertThat(REST.get(broker, "/subjects/other/versions/1").path("id").asInt())
+                    .isEqualTo(1_010_000_001);
+            assertThat(REST.get(broker, "/v1/topics/pay").findValuesAsText("end"))
+                    .containsExactly("200000000000003");
         }
     }
 

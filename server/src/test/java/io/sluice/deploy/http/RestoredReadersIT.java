@@ -45,8 +45,11 @@ class RestoredReadersIT {
             ask("POST", "/v1/topics", "{'name':'pay','partitions':1,'configs':{'remote.storage.enable':'true'}}", 201);
             assertThat(register("amount", "")).isOne();
             write("a", "b");
-            UUID id = first.broker().node().metadata().topic("pay").orElseThrow().id();
-            await("the upload").until(() -> first.broker().node().leader(id, 0).view().tier().endOffset() == 2);
+            UUID id =
+                    first.broker().node().metadata().topic("pay").orElseThrow().id();
+            await("the upload")
+                    .until(() ->
+                            first.broker().node().leader(id, 0).view().tier().endOffset() == 2);
             ask("PATCH", "/v1/topics/pay", "{'configs':{'remote.log.copy.disable':'true'}}", 200);
             awaitSaved("metadata", "copy.disable");
             awaitSaved("schemas", "amount");
@@ -54,11 +57,19 @@ class RestoredReadersIT {
         }
 
         // When three nodes restore it, then
-        List<SluiceBroker> second = ThreeBrokers.start(folder.resolve("second"), (builder, index) -> configure(builder, true));
+        List<SluiceBroker> second =
+                ThreeBrokers.start(folder.resolve("second"), (builder, index) -> configure(builder, true));
         try {
             broker = second.get(1);
             assertThat(REST.get(broker, "/schemas/ids/1").toString()).contains("amount");
-            assertThat(broker.broker().node().metadata().topic("_schemas").orElseThrow().partitions().get(0).replicas())
+            assertThat(broker.broker()
+                            .node()
+                            .metadata()
+                            .topic("_schemas")
+                            .orElseThrow()
+                            .partitions()
+                            .get(0)
+                            .replicas())
                     .hasSize(3);
             assertThat(register("age", "")).isEqualTo(1_010_000_001);
             write("c", "d");
@@ -67,7 +78,9 @@ class RestoredReadersIT {
             register("imported", ",'id':" + IMPORTED);
             ask("PATCH", "/v1/topics/_schemas", "{'configs':{'sluice.schemas.owner':'other'}}", 200);
             awaitSaved("schemas", "imported");
-            await("the owner is saved").until(() -> SavedSchemas.decode(ByteBuffer.wrap(Files.readAllBytes(saved("schemas")))).isForeign());
+            await("the owner is saved")
+                    .until(() -> SavedSchemas.decode(ByteBuffer.wrap(Files.readAllBytes(saved("schemas"))))
+                            .isForeign());
         } finally {
             ThreeBrokers.stop(second);
         }
@@ -88,7 +101,8 @@ class RestoredReadersIT {
         assertThat(firstEventFrom(4)).contains("\"value\":\"c\"");
         assertThat(new Readers(REST, broker, "pay", Isolation.READ_COMMITTED).all(all.size()))
                 .allSatisfy((way, read) -> assertThat(read).as(way).isEqualTo(all));
-        assertThat(broker.broker().node().backlogs().from("pay", 0, 1).get().records(1)).isEqualTo(3);
+        assertThat(broker.broker().node().backlogs().from("pay", 0, 1).get().records(1))
+                .isEqualTo(3);
 
         ask("PATCH", "/v1/queues/work", "{'configs':{'share.auto.offset.reset':'earliest'}}", 200);
         List<String> shared = new ArrayList<>();
@@ -130,7 +144,9 @@ class RestoredReadersIT {
     private int register(String field, String members) throws Exception {
         String schema = "{'type':'record','name':'R','fields':[{'name':'" + field + "','type':'int'}]}";
         String body = "{'schema':'" + schema.replace("'", "\\'") + "'" + members + "}";
-        return ask("POST", "/subjects/" + field + "/versions", body, 200).get("id").asInt();
+        return ask("POST", "/subjects/" + field + "/versions", body, 200)
+                .get("id")
+                .asInt();
     }
 
     private void write(String one, String other) throws Exception {
@@ -138,7 +154,8 @@ class RestoredReadersIT {
     }
 
     private String firstEventFrom(long position) throws Exception {
-        return REST.send(broker, "GET", "/v1/topics/pay/stream?limit=1&positions=pay:0%3D" + position, null).body();
+        return REST.send(broker, "GET", "/v1/topics/pay/stream?limit=1&positions=pay:0%3D" + position, null)
+                .body();
     }
 
     private Path saved(String object) {
@@ -148,6 +165,7 @@ class RestoredReadersIT {
     private void awaitSaved(String object, String text) {
         Path file = saved(object);
         await(text + " is saved")
-                .until(() -> Files.exists(file) && Files.readString(file, StandardCharsets.ISO_8859_1).contains(text));
+                .until(() -> Files.exists(file)
+                        && Files.readString(file, StandardCharsets.ISO_8859_1).contains(text));
     }
 }

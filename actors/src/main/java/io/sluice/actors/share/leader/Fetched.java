@@ -14,7 +14,8 @@ import java.util.List;
  * @param slices in the order of the log. The receiver releases them
  * @param lasting unlike other storage errors, this one does not pass by itself
  */
-public record Fetched(ErrorCode error, String message, List<AcquiredRange> ranges, List<LogSlice> slices, boolean lasting) {
+public record Fetched(
+        ErrorCode error, String message, List<AcquiredRange> ranges, List<LogSlice> slices, boolean lasting) {
     public static final Fetched NOTHING = failed(ErrorCode.NONE, null);
 
     static final Fetched DAMAGED =

@@ -77,9 +77,7 @@ public final class ShareHandle {
 
     /** Acquires what is available now. The reply runs on any thread. */
     public void fetch(Demand demand, Consumer<Fetched> reply) {
-        submit(new Call(
-                share -> reply.accept(share.fetch(demand)),
-                (error, message) -> reply.accept(refusal)));
+        submit(new Call(share -> reply.accept(share.fetch(demand)), (error, message) -> reply.accept(refusal)));
     }
 
     /** Counts bytes that go to a Kafka client. */

@@ -57,7 +57,12 @@ final class Clients {
 
     private void writeKey(SimulatedReplica leader) throws IOException {
         int key = simulation.below(KEYS);
-        write(leader, BatchBuilder.create().add(simulation.millis(), new byte[] {(byte) key}, value()).build(), key);
+        write(
+                leader,
+                BatchBuilder.create()
+                        .add(simulation.millis(), new byte[] {(byte) key}, value())
+                        .build(),
+                key);
     }
 
     private void writeMarker(SimulatedReplica leader, long producer) throws IOException {
@@ -130,7 +135,8 @@ final class Clients {
         LogView view = replica.log.view();
         LogView.Bound bound = committedOnly ? LogView.Bound.LAST_STABLE_OFFSET : LogView.Bound.HIGH_WATERMARK;
         StoredBatches stored = simulation.mistake == RepairMistake.READS_WITHOUT_A_CHECK && !committedOnly
-                ? new StoredBatches(view.read(offset, Integer.MAX_VALUE, true, bound).copy(), new AbortedBatches(List.of()))
+                ? new StoredBatches(
+                        view.read(offset, Integer.MAX_VALUE, true, bound).copy(), new AbortedBatches(List.of()))
                 : StoredBatches.read(view, offset, simulation.below(1_000), bound);
         long next = offset;
         for (Batch batch : Batch.in(stored.bytes())) {

@@ -68,7 +68,8 @@ final class DiskFaults {
         }
     }
 
-    private boolean strike(Machine machine, Path file, byte[] damaged, Occurrence kind, String where) throws IOException {
+    private boolean strike(Machine machine, Path file, byte[] damaged, Occurrence kind, String where)
+            throws IOException {
         List<History.Written> hit = written(content(machine, file));
         hit.removeAll(written(damaged));
         Map<History.Written, Integer> others = copies(machine);
@@ -94,7 +95,8 @@ final class DiskFaults {
     void losePower(Machine machine) {
         try {
             List<Path> files = segments(machine);
-            if (simulation.weather.compacted || new SegmentList(machine.disk, Machine.FOLDER).read().isEmpty()) {
+            if (simulation.weather.compacted
+                    || new SegmentList(machine.disk, Machine.FOLDER).read().isEmpty()) {
                 for (int i = 0; i < files.size() - 1; i++) {
                     machine.disk.writeBack(files.get(i));
                 }
@@ -117,13 +119,15 @@ final class DiskFaults {
 
     /** Also finds what readers do not look at, such as a changed epoch. */
     void requireIntact(Machine machine) {
-        if (machine.disk.list(Machine.FOLDER).stream().anyMatch(file -> file.name().endsWith(".swap"))) {
+        if (machine.disk.list(Machine.FOLDER).stream()
+                .anyMatch(file -> file.name().endsWith(".swap"))) {
             return; // Compaction has replaced files that it has not deleted yet.
         }
         History history = simulation.history;
         for (Path file : segments(machine)) {
             for (Batch batch : Batch.in(ByteBuffer.wrap(content(machine, file)))) {
-                boolean mayBeDeleted = SegmentFiles.baseOffset(file.toString(), SegmentFiles.LOG_ENDING) < history.start;
+                boolean mayBeDeleted =
+                        SegmentFiles.baseOffset(file.toString(), SegmentFiles.LOG_ENDING) < history.start;
                 Violation.unless(
                         history.find(batch) != null || History.isSubstitute(batch) || mayBeDeleted,
                         "damage is left: %s has %s",

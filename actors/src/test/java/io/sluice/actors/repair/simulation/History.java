@@ -38,7 +38,8 @@ final class History {
         @Override
         public String toString() {
             EndMarker marker = EndMarker.read(batch);
-            return describe(batch) + " key " + key + " producer " + batch.producerId() + (marker == null ? "" : " " + marker);
+            return describe(batch) + " key " + key + " producer " + batch.producerId()
+                    + (marker == null ? "" : " " + marker);
         }
     }
 
@@ -97,8 +98,8 @@ final class History {
     void requireDispensable(long from, long to, Object where) {
         for (long offset = Math.max(from, start); offset < Math.min(to, end()); offset++) {
             Written one = at(offset);
-            boolean replaced = one.key >= 0
-                    && committed.stream().skip(offset + 1).anyMatch(later -> later.key == one.key);
+            boolean replaced =
+                    one.key >= 0 && committed.stream().skip(offset + 1).anyMatch(later -> later.key == one.key);
             Violation.unless(one.destroyed || replaced, "skipped: %s lacks %s", where, one);
         }
     }
@@ -118,7 +119,9 @@ final class History {
             Violation.unless(
                     expected != null
                             && expected.baseOffset() == offset
-                            && expected.bytes().position(MAGIC_AT).equals(batch.bytes().position(MAGIC_AT)),
+                            && expected.bytes()
+                                    .position(MAGIC_AT)
+                                    .equals(batch.bytes().position(MAGIC_AT)),
                     "wrong batch: %s delivers %s",
                     where,
                     describe(batch));

@@ -91,7 +91,8 @@ final class SimulatedReplica implements RepairHost {
                 .open(Machine.FOLDER, simulation.weather.config);
         replicaLog = new StoredReplicaLog(log, null);
         boolean lostEnd = log.mayHaveLostEnd() || (log.isNew() && machine.state.synced() >= 0);
-        ReplicaSet set = ReplicaSet.first(IntStream.range(0, simulation.weather.replicas).boxed().toList());
+        ReplicaSet set = ReplicaSet.first(
+                IntStream.range(0, simulation.weather.replicas).boxed().toList());
         core = new ReplicaCore(
                 new ReplicaCore.Identity(self(), session, set, 1, lostEnd ? origin.withLostLog() : origin),
                 machine.state,
@@ -398,7 +399,8 @@ final class SimulatedReplica implements RepairHost {
     @Override
     public String toString() {
         LogView view = log.view();
-        return "replica " + self() + " (" + core.role() + " " + epoch + (core.isSuspect() ? ", suspect" : "") + ", start "
+        return "replica " + self() + " (" + core.role() + " " + epoch + (core.isSuspect() ? ", suspect" : "")
+                + ", start "
                 + view.logStartOffset() + ", stable " + view.lastStableOffset() + ", committed " + view.highWatermark()
                 + ", end " + view.logEndOffset() + ", " + repairs.status().state() + " " + view.damage() + ")";
     }

@@ -31,10 +31,12 @@ class TopicCopiesIT {
 
             copies.prepare();
 
-            assertThat(here.copies(mirror, sources.keySet()).values()).hasSize(2).allSatisfy(copy -> {
-                assertThat(copy.partitions()).isEqualTo(2);
-                assertThat(copy.settings()).containsAllEntriesOf(settings);
-            });
+            assertThat(here.copies(mirror, sources.keySet()).values())
+                    .hasSize(2)
+                    .allSatisfy(copy -> {
+                        assertThat(copy.partitions()).isEqualTo(2);
+                        assertThat(copy.settings()).containsAllEntriesOf(settings);
+                    });
         }
     }
 

@@ -13,9 +13,10 @@ import org.apache.kafka.connect.sink.SinkRecord;
  */
 public record Flattening(boolean inSink) {
     public static Flattening of(Map<String, ?> settings) {
-        return new Flattening(Stream.of(String.valueOf(settings.get("transforms")).split(",", -1))
-                .map(alias -> String.valueOf(settings.get("transforms." + alias.strip() + ".type")))
-                .anyMatch(type -> type.strip().endsWith("ExtractNewRecordState")));
+        return new Flattening(
+                Stream.of(String.valueOf(settings.get("transforms")).split(",", -1))
+                        .map(alias -> String.valueOf(settings.get("transforms." + alias.strip() + ".type")))
+                        .anyMatch(type -> type.strip().endsWith("ExtractNewRecordState")));
     }
 
     /** This header outlasts the transformation. */

@@ -15,7 +15,8 @@ class FlatteningTest {
 
         assertThat(flattening.hidesUpdates(keyless)).isTrue();
         assertThat(flattening.hidesUpdates(Records.change("1", "{'n':1}"))).isFalse();
-        assertThat(flattening.hidesUpdates(Records.envelope("mysql", "c", null, "{'n':1}"))).isFalse();
+        assertThat(flattening.hidesUpdates(Records.envelope("mysql", "c", null, "{'n':1}")))
+                .isFalse();
     }
 
     @Test

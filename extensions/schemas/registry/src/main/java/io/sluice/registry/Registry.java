@@ -21,7 +21,13 @@ import java.util.stream.Stream;
 
 /** The schema registry on one node. Until it is used, it has no thread and no subscription. */
 public record Registry(
-        ImageFollower follower, NodeSchemas schemas, Changes changes, RegistryLimits limits, SchemasBackup backup, SchemasRestore fromBackup, List<Object> forRecords)
+        ImageFollower follower,
+        NodeSchemas schemas,
+        Changes changes,
+        RegistryLimits limits,
+        SchemasBackup backup,
+        SchemasRestore fromBackup,
+        List<Object> forRecords)
         implements Service.Instance {
     public static final Service SERVICE = new Service() {
         @Override

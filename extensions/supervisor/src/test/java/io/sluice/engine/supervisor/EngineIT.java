@@ -209,7 +209,9 @@ class EngineIT {
     void aChangeThatEndsInACrashMayHaveBeenCarriedOut() {
         open(LONG, LONG);
 
-        assertThat(problemOf(proxy.call(HttpRequest.POST("/fail"), ALICE, START)).kind()).isEqualTo(ProblemKind.TIMED_OUT);
+        assertThat(problemOf(proxy.call(HttpRequest.POST("/fail"), ALICE, START))
+                        .kind())
+                .isEqualTo(ProblemKind.TIMED_OUT);
     }
 
     @Test

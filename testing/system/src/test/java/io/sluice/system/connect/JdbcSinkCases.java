@@ -41,7 +41,12 @@ abstract class JdbcSinkCases {
         String keyless = "shop." + schema() + ".loose";
         sluice.createTopics(changes, keyless, "stock", "events", "retried");
         sluice.create(
-                "copy", "--to", url("copy"), "--topics", changes + "," + keyless + ",stock,events,retried", "table.mismatch=refuse");
+                "copy",
+                "--to",
+                url("copy"),
+                "--topics",
+                changes + "," + keyless + ",stock,events,retried",
+                "table.mismatch=refuse");
     }
 
     @Test

@@ -288,7 +288,10 @@ class MongoConnectorsIT {
             Command.Result result = sluice.run("connect", "redeliver", sink.name());
 
             assertThat(documents(collection("copy", "exact"))).as("%s", result).hasSize(2);
-            assertThat(sluice.deadLetters(sink.name(), 1)).singleElement().asString().contains("lax-0@0", "spelling");
+            assertThat(sluice.deadLetters(sink.name(), 1))
+                    .singleElement()
+                    .asString()
+                    .contains("lax-0@0", "spelling");
         }
     }
 

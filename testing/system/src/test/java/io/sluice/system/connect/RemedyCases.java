@@ -32,7 +32,8 @@ import org.junit.jupiter.api.io.TempDir;
 abstract class RemedyCases {
     private static final String SOURCE = "frail";
     private static final String AVRO = "io.sluice.connect.worker.converter.SchemaConverter";
-    private static final String FILL_LOG = "SELECT pg_create_restore_point('filler'); SELECT pg_switch_wal();".repeat(5);
+    private static final String FILL_LOG =
+            "SELECT pg_create_restore_point('filler'); SELECT pg_switch_wal();".repeat(5);
 
     private final OwnConnectors sluice;
     private SharedPostgres server;
@@ -61,8 +62,13 @@ abstract class RemedyCases {
                 INSERT INTO renamed VALUES (1, 'apples');
                 INSERT INTO patient VALUES (1, 'it''s')""");
         Command.Result created = sluice.tryCreate(
-                OwnConnectors.PASSWORD, SOURCE, "--from", server.url("postgres"), "--format=avro",
-                "sluice.check.interval.ms=500", "poll.interval.ms=50");
+                OwnConnectors.PASSWORD,
+                SOURCE,
+                "--from",
+                server.url("postgres"),
+                "--format=avro",
+                "sluice.check.interval.ms=500",
+                "poll.interval.ms=50");
         assertThat(created.exitCode()).as("%s", created).isZero();
         announced = created.errors();
         // A topic that a sink creates has the default limit of size.
@@ -156,10 +162,14 @@ abstract class RemedyCases {
         var settings = new HashMap<>(server.sink("copy", topics));
         settings.keySet().removeIf(key -> key.startsWith("errors."));
         settings.putAll(Map.of(
-                "key.converter", AVRO,
-                "value.converter", AVRO,
-                "transforms", "row",
-                "transforms.row.type", "io.debezium.transforms.ExtractNewRecordState"));
+                "key.converter",
+                AVRO,
+                "value.converter",
+                AVRO,
+                "transforms",
+                "row",
+                "transforms.row.type",
+                "io.debezium.transforms.ExtractNewRecordState"));
         sluice.node.create(name, settings);
     }
 
@@ -201,13 +211,18 @@ abstract class RemedyCases {
     }
 
     private String awaitText(String connector, String member, String... words) {
-        return await().until(() -> overview(connector), entry -> Stream.of(words).allMatch(entry.at(member).toString()::contains))
+        return await().until(() -> overview(connector), entry -> Stream.of(words)
+                        .allMatch(entry.at(member).toString()::contains))
                 .at(member)
                 .asText();
     }
 
     private JsonNode overview(String connector) {
-        return sluice.node.get("/v1/connectors").json().path("connectors").valueStream()
+        return sluice.node
+                .get("/v1/connectors")
+                .json()
+                .path("connectors")
+                .valueStream()
                 .filter(entry -> entry.path("name").asText().equals(connector))
                 .findFirst()
                 .orElseGet(ConnectNode.JSON::missingNode);
@@ -219,7 +234,9 @@ abstract class RemedyCases {
     }
 
     private void send(String method, String path, Object body) {
-        await().until(() -> sluice.node.send(method, "/connect/connectors/" + path, body), answer -> answer.status() != 409)
+        await().until(
+                        () -> sluice.node.send(method, "/connect/connectors/" + path, body),
+                        answer -> answer.status() != 409)
                 .ok();
     }
 

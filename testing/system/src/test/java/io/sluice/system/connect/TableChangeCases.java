@@ -323,7 +323,9 @@ abstract class TableChangeCases extends JdbcSinkCases {
         Command.Result result = sluice.run("connect", "redeliver", "towns");
 
         // Then
-        assertThat(sql("copy", "SELECT n FROM towns ORDER BY n")).as("%s", result).containsExactly("1", "12", "13");
+        assertThat(sql("copy", "SELECT n FROM towns ORDER BY n"))
+                .as("%s", result)
+                .containsExactly("1", "12", "13");
         assertThat(sluice.deadLetters("towns", 2).get(0)).contains("towns-0@0", "another spelling", "--force");
     }
 

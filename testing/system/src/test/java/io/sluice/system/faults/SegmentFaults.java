@@ -84,10 +84,9 @@ record SegmentFaults(TestNode node, Random random) {
 
     /** Has all nodes check their logs, and waits until none has damage. */
     static void awaitRepairs(TestNode asked) {
-        await("all nodes scrub")
-                .atMost(WITHIN)
-                .ignoreExceptions()
-                .until(() -> asked.post(SCRUB, "{}").required("missing").isEmpty());
+        await("all nodes scrub").atMost(WITHIN).ignoreExceptions().until(() -> asked.post(SCRUB, "{}")
+                .required("missing")
+                .isEmpty());
         await("all damage is repaired").atMost(WITHIN).ignoreExceptions().untilAsserted(() -> {
             JsonNode report = asked.get(SCRUB);
             assertThat(report.required("missing")).isEmpty();
@@ -101,7 +100,8 @@ record SegmentFaults(TestNode node, Random random) {
 
     private void damage(int count, Change change) {
         List<Path> segments = LiveFiles.below(node.data()).stream()
-                .filter(file -> file.getFileName().toString().matches("[0-9]+[.]log") && file.toFile().length() > 0)
+                .filter(file -> file.getFileName().toString().matches("[0-9]+[.]log")
+                        && file.toFile().length() > 0)
                 .sorted()
                 .collect(Collectors.toCollection(ArrayList::new));
         assertThat(segments).as("segments of %s", node).isNotEmpty();

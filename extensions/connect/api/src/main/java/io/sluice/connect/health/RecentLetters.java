@@ -68,7 +68,8 @@ final class RecentLetters {
     /** Sinks may share a topic. A letter counts for each of them unless it is known to be another's. */
     synchronized List<Refusals> of(String connector) {
         List<Refusals> found = new ArrayList<>();
-        found.add(new Refusals("", null, Map.of(RefusalKind.UNKNOWN, OffsetJumps.between(start, end) - letters.size())));
+        found.add(
+                new Refusals("", null, Map.of(RefusalKind.UNKNOWN, OffsetJumps.between(start, end) - letters.size())));
         byOrigin.forEach((origin, count) -> {
             if (origin.connector().isEmpty() || origin.connector().equals(oneLine(connector))) {
                 found.add(new Refusals(origin.topic(), count.lastReason(), Map.of(origin.kind(), count.records())));

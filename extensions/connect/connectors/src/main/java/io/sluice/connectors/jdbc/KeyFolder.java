@@ -32,7 +32,8 @@ final class KeyFolder {
 
         private boolean needsDatabase() {
             Column.Kind kind = place.column().kind();
-            return value != null && !(value instanceof Number && (kind == Column.Kind.INTEGER || kind == Column.Kind.BITS));
+            return value != null
+                    && !(value instanceof Number && (kind == Column.Kind.INTEGER || kind == Column.Kind.BITS));
         }
 
         private String text() {
@@ -64,7 +65,9 @@ final class KeyFolder {
         }
         database.connection().rollback();
         return rows.stream()
-                .map(row -> Json.write(parts(row).map(part -> folder.folded.getOrDefault(part, part.text())).toList()))
+                .map(row -> Json.write(parts(row)
+                        .map(part -> folder.folded.getOrDefault(part, part.text()))
+                        .toList()))
                 .toList();
     }
 
@@ -93,7 +96,12 @@ final class KeyFolder {
         String sql = "SELECT " + String.join(", ", Collections.nCopies(parts.size(), expression + " AS k"));
         try (PreparedStatement query = database.connection().prepareStatement(sql)) {
             for (int i = 0; i < parts.size(); i++) {
-                database.dialect().bind(query, i + 1, parts.get(i).place().column(), parts.get(i).value());
+                database.dialect()
+                        .bind(
+                                query,
+                                i + 1,
+                                parts.get(i).place().column(),
+                                parts.get(i).value());
             }
             try (ResultSet result = query.executeQuery()) {
                 result.next();

@@ -173,10 +173,13 @@ final class MySqlDialect implements Dialect {
         if (rows.size() != 1) {
             return null;
         }
-        String rest = " USING " + quote(rows.get(0).get(0)) + ") COLLATE " + quote(rows.get(0).get(1)) + ")";
+        String rest = " USING " + quote(rows.get(0).get(0)) + ") COLLATE "
+                + quote(rows.get(0).get(1)) + ")";
         // These collations do not pad, but a CHAR column stores no spaces at the end.
-        boolean keepsSpaces = rows.get(0).get(1).contains("_0900_") && !column.type().startsWith("char");
-        return "HEX(TRIM(TRAILING WEIGHT_STRING(CONVERT(' '" + rest + " FROM WEIGHT_STRING(CONVERT(" + (keepsSpaces ? "?" : "RTRIM(?)") + rest + "))";
+        boolean keepsSpaces =
+                rows.get(0).get(1).contains("_0900_") && !column.type().startsWith("char");
+        return "HEX(TRIM(TRAILING WEIGHT_STRING(CONVERT(' '" + rest + " FROM WEIGHT_STRING(CONVERT("
+                + (keepsSpaces ? "?" : "RTRIM(?)") + rest + "))";
     }
 
     @Override

@@ -27,7 +27,8 @@ final class Ids {
                 var value = id.asDecimal128().getValue();
                 yield value.isNaN() || value.isInfinite() ? value.toString() : number(new BigDecimal(value.toString()));
             }
-            case ARRAY -> id.asArray().stream().map(item -> fold(item, hasCollation)).collect(joining(",", "[", "]"));
+            case ARRAY ->
+                id.asArray().stream().map(item -> fold(item, hasCollation)).collect(joining(",", "[", "]"));
             case DOCUMENT ->
                 id.asDocument().entrySet().stream()
                         .map(field -> field.getKey() + ":" + fold(field.getValue(), hasCollation))

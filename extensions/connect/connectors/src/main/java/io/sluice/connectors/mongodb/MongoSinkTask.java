@@ -97,7 +97,8 @@ public final class MongoSinkTask extends DocumentSinkTask {
     protected List<String> foldKeys(List<Row> rows) {
         return rows.stream()
                 .map(row -> Ids.fold(
-                        (BsonValue) row.keyParts().get(0), collated.computeIfAbsent(row.table(), this::mayHaveCollation)))
+                        (BsonValue) row.keyParts().get(0),
+                        collated.computeIfAbsent(row.table(), this::mayHaveCollation)))
                 .toList();
     }
 

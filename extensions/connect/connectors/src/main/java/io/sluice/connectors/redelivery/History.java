@@ -200,7 +200,10 @@ final class History {
             return "a newer row, because a later record of its key can't be read";
         } else if (mayFollow(new Effect.SkipsTruncate(writes.source()), letter)) {
             return "been emptied since, for a TRUNCATE that the sink has not applied";
-        } else if (spellings.ambiguity(row).filter(similar -> mayFollow(similar, letter)).isPresent()) {
+        } else if (spellings
+                .ambiguity(row)
+                .filter(similar -> mayFollow(similar, letter))
+                .isPresent()) {
             return "a newer row, because the key of a later record may be another spelling of its own";
         } else if (row.key() == null && mayFollow(new Keyed(row.table()), letter)) {
             return "a newer row, because this record has no key, and later ones have";

@@ -51,7 +51,8 @@ final class Spellings {
     }
 
     void flush() {
-        List<String> folded = foldKeys.apply(questions.stream().map(Question::row).toList());
+        List<String> folded =
+                foldKeys.apply(questions.stream().map(Question::row).toList());
         for (int i = 0; i < questions.size(); i++) {
             Row row = questions.get(i).row();
             var similar = new Similar(row.table(), folded.get(i));

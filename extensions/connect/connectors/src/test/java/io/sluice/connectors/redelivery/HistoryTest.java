@@ -103,8 +103,13 @@ class HistoryTest {
     @Test
     void anotherRecordAtItsOffsetDoesNotVouchForALetter() {
         Letter letter = new Letter(0, record(0, 0, "1:*"), Letter.BY_TASK);
-        History history =
-                new History(List.of(letter), HistoryTest::effect, HistoryTest::fold, id -> unwritten, Map.of(FIRST, position), spareBytes);
+        History history = new History(
+                List.of(letter),
+                HistoryTest::effect,
+                HistoryTest::fold,
+                id -> unwritten,
+                Map.of(FIRST, position),
+                spareBytes);
 
         history.add(record(0, 0, "2:*"));
 
@@ -125,7 +130,12 @@ class HistoryTest {
             }
         }
         var history = new History(
-                letters, HistoryTest::effect, HistoryTest::fold, id -> unwritten, Map.of(FIRST, position, SECOND, position), spareBytes);
+                letters,
+                HistoryTest::effect,
+                HistoryTest::fold,
+                id -> unwritten,
+                Map.of(FIRST, position, SECOND, position),
+                spareBytes);
         topic.forEach(history::add);
         history.end();
         return letters.stream()

@@ -53,8 +53,8 @@ public final class Changes {
         this.later = CompletableFuture.delayedExecutor(RETRY_DELAY_MS, TimeUnit.MILLISECONDS, context.background());
         var relayLimits = new RelayLimits(limits.value(RegistryLimits.WAITING), MESSAGE_BYTES, "limit");
         this.relay = new RequestRelay<>(
-                new CoordinatorService(
-                        new Coordinator(Coordinator.Replica.of(node, context, follower), context.background(), limits, clock)),
+                new CoordinatorService(new Coordinator(
+                        Coordinator.Replica.of(node, context, follower), context.background(), limits, clock)),
                 new RelayLink(
                         context.system(),
                         "schemas",

@@ -104,7 +104,8 @@ final class Coordinator {
                             reached -> {
                                 requireLeader(reached);
                                 RegistryImage before = replica.image().get();
-                                Decision decision = new Decision(before, replica.restores().getAsInt(), change);
+                                Decision decision =
+                                        new Decision(before, replica.restores().getAsInt(), change);
                                 RegistryImage after = decision.after();
                                 if (after.size() > before.size()) {
                                     limits.requireRoom(after);

@@ -36,12 +36,14 @@ public record SchemasRestore(Node node, ServiceContext context, Changes changes)
         } catch (LogCorruptException damaged) {
             LOG.error("The schemas are not restored, so import them with their ids: {}", damaged.getMessage());
         } catch (CompletionException refused) {
-            throw new IOException("the schemas can't be written: " + refused.getCause().getMessage(), refused);
+            throw new IOException(
+                    "the schemas can't be written: " + refused.getCause().getMessage(), refused);
         }
     }
 
     private void restore(SavedSchemas saved) throws IOException {
-        int highestId = LostIds.highestAfter(saved.highestId(), Restores.count(context.images().image()));
+        int highestId = LostIds.highestAfter(
+                saved.highestId(), Restores.count(context.images().image()));
         List<StoredRecord> part = new ArrayList<>(List.of(StoredRecord.highestId(highestId)));
         int characters = 0;
         for (StoredRecord record : saved.records()) {

@@ -121,7 +121,9 @@ record Dispatch(HttpServices http, Registry registry) {
     private CompletionStage<HttpResponse> run(Call call, Handler handler, Executor executor) {
         return CompletableFuture.completedFuture(call)
                 .thenComposeAsync(
-                        same -> ErrorProblems.afterWrite(handler.handle(call).thenApply(result -> response(call.exchange, result)), call::mayHaveWritten),
+                        same -> ErrorProblems.afterWrite(
+                                handler.handle(call).thenApply(result -> response(call.exchange, result)),
+                                call::mayHaveWritten),
                         call.exchange.caller().timed(executor))
                 .exceptionally(failure -> {
                     RegistryException refusal = refusal(failure);

@@ -74,8 +74,11 @@ record TakeOver(Dispatch dispatch, Registry registry, Node node) implements Rout
 
     /** The owner may have changed, whichever step has failed. */
     private static Throwable unconfirmed(Throwable failure) {
-        return RegistryException.unwrap(failure) instanceof RegistryException refusal && refusal.error().code() / 100 == 500
-                ? Problem.of(ProblemKind.NO_LEADER, refusal.getMessage()).afterWrite().asException()
+        return RegistryException.unwrap(failure) instanceof RegistryException refusal
+                        && refusal.error().code() / 100 == 500
+                ? Problem.of(ProblemKind.NO_LEADER, refusal.getMessage())
+                        .afterWrite()
+                        .asException()
                 : failure;
     }
 

@@ -31,7 +31,10 @@ public record SavedSchemas(boolean isForeign, int highestId, List<StoredRecord> 
                 .forEach(version -> records.add(StoredRecord.schema(version.json(), version.deleted())));
         for (Setting.Kind kind : Setting.Kind.values()) {
             for (String subject : image.subjectsWith(kind)) {
-                records.add(StoredRecord.setting(kind, subject, image.setting(kind, subject).orElseThrow().json()));
+                records.add(StoredRecord.setting(
+                        kind,
+                        subject,
+                        image.setting(kind, subject).orElseThrow().json()));
             }
         }
         return new SavedSchemas(isForeign, image.highestId(), records);

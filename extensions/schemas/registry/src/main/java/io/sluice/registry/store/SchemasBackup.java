@@ -42,7 +42,8 @@ public final class SchemasBackup {
 
     /** Never blocks. */
     public void tick() {
-        Tier tier = node.metadata().tier().storeId() == null ? null : node.tier().orElse(null);
+        Tier tier =
+                node.metadata().tier().storeId() == null ? null : node.tier().orElse(null);
         PartitionHandle leader = node.metadata()
                 .topic(SchemasTopic.NAME)
                 .map(topic -> node.leader(topic.id(), 0))

@@ -56,7 +56,9 @@ final class TopicReplay {
         SubscriptionRequest all = SubscriptionRequest.of(StartPosition.earliest(), SchemasTopic.NAME);
         RestartSettings backoff = RestartSettings.create(Duration.ofMillis(100), Duration.ofSeconds(5), 0)
                 .withLogSettings(RestartSettings.createLogSettings(Logging.DebugLevel()));
-        RestartSource.withBackoff(backoff, () -> node.subscriptions().internal().subscribe(all).mapError(Throwable.class, this::logOnce))
+        RestartSource.withBackoff(
+                        backoff,
+                        () -> node.subscriptions().internal().subscribe(all).mapError(Throwable.class, this::logOnce))
                 .via(stop.flow())
                 .filter(event -> event.partition() == 0)
                 .to(Sink.foreachAsync(1, event -> CompletableFuture.runAsync(() -> apply(event), context.background())))

@@ -42,9 +42,10 @@ final class TableCheck {
                 .filter(table -> table.is(Trait.NO_KEY) && !keyed.matches(table.name()))
                 .toList();
         if (!keyless.isEmpty()) {
-            findings.add(Finding.note("ExtractNewRecordState removes the old row, so a copy of " + Finding.names(keyless)
-                    + " can gain a row at each update, and miss deletes; add a primary key, name a key in"
-                    + " message.key.columns, or remove the transformation"));
+            findings.add(
+                    Finding.note("ExtractNewRecordState removes the old row, so a copy of " + Finding.names(keyless)
+                            + " can gain a row at each update, and miss deletes; add a primary key, name a key in"
+                            + " message.key.columns, or remove the transformation"));
         }
     }
 

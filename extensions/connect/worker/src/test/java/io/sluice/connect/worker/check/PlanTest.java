@@ -192,7 +192,10 @@ class PlanTest {
                 "skipped.operations=t",
                 "message.key.columns=s.other:a,b;s.nam.*:id");
 
-        assertThat(TableCheck.findings(flattening, tables)).singleElement().asString().contains("a copy of s.bag can");
+        assertThat(TableCheck.findings(flattening, tables))
+                .singleElement()
+                .asString()
+                .contains("a copy of s.bag can");
         assertThat(TableCheck.findings(settings(), tables)).isEmpty();
     }
 

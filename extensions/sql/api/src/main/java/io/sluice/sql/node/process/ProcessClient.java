@@ -135,7 +135,8 @@ public final class ProcessClient implements SqlProcess {
 
     private static HttpRequest post(String path, ObjectNode body) {
         return HttpRequest.POST(path)
-                .addAttribute(EngineProxy.READS_ONLY, !path.equals("/statements")).withEntity(ContentTypes.APPLICATION_JSON, Json.bytes(body));
+                .addAttribute(EngineProxy.READS_ONLY, !path.equals("/statements"))
+                .withEntity(ContentTypes.APPLICATION_JSON, Json.bytes(body));
     }
 
     private static JsonNode body(EngineProxy.Answer answer) {
