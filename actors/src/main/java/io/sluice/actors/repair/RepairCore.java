@@ -81,6 +81,12 @@ public final class RepairCore {
         untried--;
     }
 
+    /** The copy did not fit. The fault may be this log's, so the records must not be given up. */
+    void refused(long endOffset) {
+        unknown.put(sources.element(), RepairAnswer.Unknown.BUSY);
+        lacks(endOffset);
+    }
+
     /** The source is not asked again in this round, because each question might take a timeout. */
     void unknown(RepairAnswer.Unknown why) {
         unknown.put(sources.remove(), why);

@@ -119,7 +119,8 @@ final class RepairRound {
             } catch (LogCorruptException bad) {
                 return () -> {
                     owner.refused(ask.source(), bad);
-                    answered(ask, new RepairAnswer.Lacks(piece.endOffset()));
+                    core.refused(piece.endOffset());
+                    proceed();
                 };
             }
             return () -> {

@@ -51,6 +51,18 @@ class RepairCoreTest {
     }
 
     @Test
+    void aRefusedCopyPreventsGivingUpAndItsSourceIsAskedForTheRest() {
+        core.next(DAMAGE);
+        core.refused(20);
+        core.next(DAMAGE);
+        core.lacks(50);
+
+        assertThat(core.next(DAMAGE)).isEqualTo(new RepairCore.Missing(10, 20));
+        assertThat(core.preventingGivingUp()).containsExactly(2);
+        assertThat(core.next(DAMAGE)).isEqualTo(new RepairCore.Ask(2, 20, 50));
+    }
+
+    @Test
     void logsMatchUntilOneLeavesTheirLastCommonEpoch() {
         LeaderEpochHistory common = LeaderEpochHistory.EMPTY.assign(0, 0).assign(1, 20);
 

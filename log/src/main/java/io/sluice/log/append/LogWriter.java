@@ -58,7 +58,8 @@ public final class LogWriter {
         this.folder = folder;
         this.segments = segments;
         this.checkpoints = checkpoints;
-        this.durability = new Durability(context, folder.path(), recovered.recoveryPoint(), recovered.listed());
+        this.durability = new Durability(
+                context, folder.path(), recovered.recoveryPoint(), recovered.listed(), checkpoints::planEpochs);
         this.logEndOffset = recovered.logEndOffset();
         this.lastEpoch = recovered.lastEpoch();
         if (recovered.recoveryPoint() < logEndOffset) {
@@ -444,6 +445,7 @@ public final class LogWriter {
         if (last == null) {
             return;
         }
+        checkpoints.storeEpochs();
         durability.closeWith(segments.extents());
         try {
             last.storeIndex();

@@ -136,6 +136,24 @@ public final class Checkpoints {
         }
     }
 
+    /** Writes the epochs without waiting for the disk. The result forces them, or tells why they were not written. */
+    public Durability.Listing planEpochs() {
+        if (!epochsUnforced) {
+            return () -> {};
+        }
+        try {
+            if (epochsUnsaved) {
+                folder.essential().writeEpochs(epochs, false);
+                epochsUnsaved = false;
+            }
+            return folder::forceEpochs;
+        } catch (IOException failure) {
+            return () -> {
+                throw failure;
+            };
+        }
+    }
+
     /** Returns when the epochs are on disk. */
     public void storeEpochs() throws IOException {
         if (epochsUnsaved || epochsUnforced) {

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,6 +35,7 @@ public final class Durability {
     private final LogContext context;
     private final Path folder;
     private final SegmentList list;
+    private final Supplier<Listing> epochs;
     private final Object forcing = new Object();
 
     private volatile long forcedUpTo;
@@ -64,8 +66,12 @@ public final class Durability {
         void run() throws IOException;
     }
 
-    /** @param forcedUpTo the recovery point: everything below is on disk */
-    public Durability(LogContext context, Path folder, long forcedUpTo, List<Extent> listed) {
+    /**
+     * @param forcedUpTo the recovery point: everything below is on disk
+     * @param epochs plans to force the leader epochs, with which recovery compares the listed batches
+     */
+    public Durability(LogContext context, Path folder, long forcedUpTo, List<Extent> listed, Supplier<Listing> epochs) {
+        this.epochs = epochs;
         this.list = new SegmentList(context.files(), folder);
         this.listed = listed;
         this.context = context;
@@ -134,6 +140,7 @@ public final class Durability {
         listFailed = false;
         long number = ++listsPlanned;
         List<Segment> unforced = extents.isEmpty() ? List.of() : unforced(segments);
+        Listing forceEpochs = extents.isEmpty() ? () -> {} : epochs.get();
         long upTo = extents.isEmpty() ? 0 : logEndOffset;
         int cutsNow = cuts;
         return () -> {
@@ -144,7 +151,7 @@ public final class Durability {
                 throw e;
             }
             requireIntact();
-            writeList(number, extents, replaces);
+            writeList(number, extents, replaces, forceEpochs);
         };
     }
 
@@ -168,12 +175,14 @@ public final class Durability {
         }
     }
 
-    private void writeList(long number, List<Extent> planned, boolean replaces) throws IOException {
+    private void writeList(long number, List<Extent> planned, boolean replaces, Listing forceEpochs)
+            throws IOException {
         synchronized (list) {
             List<Extent> extents = number > listsBeforeDeletion ? planned : SegmentList.from(deletedBelow, planned);
             if (number > listWritten) {
                 boolean written = false;
                 try {
+                    forceEpochs.run();
                     if (replaces) {
                         written = list.replace(extents);
                     } else {

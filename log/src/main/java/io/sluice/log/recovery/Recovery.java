@@ -247,8 +247,8 @@ public final class Recovery {
     }
 
     private Findings inspect(FoundSegment log, long limit, long quickBelow) throws IOException {
-        // Beyond the recovery point, a power loss may have left an outdated history.
-        LongToIntFunction epochAt = storedEpochsBelow(log.listed().damaged() ? Long.MAX_VALUE : recoveryPoint);
+        // Only listed batches are compared with the history, which was on disk before the list.
+        LongToIntFunction epochAt = storedEpochsBelow(Long.MAX_VALUE);
         Findings found;
         try (LogFile file = log.fileBytes() == 0 ? null : files.open(fileOf(log.baseOffset()))) {
             found = new Inspection(log.listed(), epochAt)

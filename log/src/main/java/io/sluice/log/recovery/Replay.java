@@ -136,17 +136,27 @@ public final class Replay {
             } else {
                 aborted = stored.transactions().below(from);
                 if (end > from) {
-                    segment.visit(from, (buffer, at, position) -> {
-                        passHoles(segment, position);
-                        apply(buffer, at);
-                    });
-                    passHoles(segment, segment.sizeBytes());
+                    readBatches(segment, from);
                 }
                 rebuilt.add(new Rebuilt(segment, end, aborted));
             }
         }
         continueAt(endOffset);
         return !markerMayBeMissing;
+    }
+
+    private void readBatches(Segment segment, long from) throws IOException {
+        int damagedBytes = segment.holes().stream()
+                .mapToInt(hole -> hole.end() - hole.start())
+                .sum();
+        // If a file without intact batches is lost, no check finds new damage.
+        if (damagedBytes < segment.sizeBytes()) {
+            segment.visit(from, (buffer, at, position) -> {
+                passHoles(segment, position);
+                apply(buffer, at);
+            });
+        }
+        passHoles(segment, segment.sizeBytes());
     }
 
     /** What is known of a segment's aborts below an offset without reading its batches; null if that is not enough. */

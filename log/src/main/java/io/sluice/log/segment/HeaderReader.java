@@ -51,9 +51,9 @@ final class HeaderReader {
     /** Loads the header at the position, and all of the batch if it is a marker; false at the end. */
     boolean load() throws IOException {
         for (; nextHole < holes.size() && holes.get(nextHole).start() <= position; nextHole++) {
-            if (position < holes.get(nextHole).end()) {
+            if (position <= holes.get(nextHole).end()) {
                 position = holes.get(nextHole).end();
-                nextOffset = -1;
+                nextOffset = holes.get(nextHole).to();
             }
         }
         if (position >= end) {
@@ -72,6 +72,7 @@ final class HeaderReader {
         }
         if (window.limit() - at < BatchHeader.SIZE
                 || sizeInBytes() < BatchHeader.SIZE
+                || window.limit() - at < Math.min(EndMarker.MAX_BYTES, sizeInBytes())
                 || sizeInBytes() > end - position) {
             throw corrupt("no complete batch");
         }

@@ -4,6 +4,7 @@ package io.sluice.log.segment;
 import io.sluice.log.batch.Batch;
 import io.sluice.log.batch.BatchHeader;
 import io.sluice.log.file.LogFile;
+import io.sluice.log.segment.SkippedHeaders.Verdict;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,6 +59,9 @@ public final class Inspection {
     private Fault afterAccepted;
 
     private Fault afterPending;
+    /** Whether the hole before the pending batch confirms its offset. */
+    private boolean pendingConfirmed;
+
     private long maxTimestampMs = Segment.NO_TIMESTAMP;
     private long intactFingerprint;
     private long fingerprint;
@@ -94,12 +98,13 @@ public final class Inspection {
         window = new FileWindow(
                 file, file == null ? 0 : (int) Math.min(size, file.size()), expected.sizeBytes(), throttle);
         for (int position = 0; position < size; ) {
-            Fault fault = take(position);
+            long offset = last().to();
+            Fault fault = take(position, Verdict.UNKNOWN);
             if (fault == null) {
                 position = pending.end();
             } else {
                 skipped(fault);
-                position = resumeAfter(position);
+                position = resumeAfter(position, offset);
             }
         }
         if (pending != null && pending.end() < size && pending.to() == offsetLimit) {
@@ -126,7 +131,7 @@ public final class Inspection {
     }
 
     /** Makes the batch at a position the pending one, or tells why not. */
-    private Fault take(int position) throws IOException {
+    private Fault take(int position, Verdict ofHole) throws IOException {
         Seen last = last();
         Batch header = window.header(position, !isSkimmed(last));
         if (header == null) {
@@ -151,10 +156,11 @@ public final class Inspection {
         if (!isSkimmed(batch) && !window.isCrcValid(position, batch.end() - position)) {
             return Fault.CRC;
         }
-        Fault fault = misfit(batch, last);
+        Fault fault = isMisplaced(batch, ofHole) ? Fault.OFFSET : misfit(batch, last);
         if (fault == null) {
             accept();
             pending = batch;
+            pendingConfirmed = ofHole == Verdict.CONFIRMED;
         }
         return fault;
     }
@@ -171,11 +177,26 @@ public final class Inspection {
         return header.magic() == BatchHeader.MAGIC_V2 && header.sizeInBytes() >= BatchHeader.SIZE;
     }
 
+    /** After a hole, the last intact batch does not tell which offset must follow. */
+    private boolean isMisplaced(Seen batch, Verdict ofHole) throws IOException {
+        if (batch.end() > expected.sizeBytes() || !expected.hasFingerprint()) {
+            return false;
+        }
+        if (!expected.isDense()) {
+            return batch.to() > expected.endOffset();
+        }
+        if (batch.end() == expected.sizeBytes()) {
+            return batch.to() != expected.endOffset();
+        }
+        return batch.to() >= expected.endOffset()
+                || (ofHole == Verdict.CONTRADICTED && !isFollowed(batch.start(), true));
+    }
+
     private Fault misfit(Seen batch, Seen last) {
         boolean listed = batch.start() < expected.sizeBytes();
         long gap = batch.from() - last.to();
         if (batch.start() > last.end() ? gap <= 0 : (gap < 0 || (gap > 0 && listed && expected.isDense()))) {
-            if (pending != null && pending.from() > accepted.to()) {
+            if (pending != null && pending.from() > accepted.to() && !pendingConfirmed) {
                 reject(Fault.OFFSET); // After a gap, its offset may be the wrong one.
             }
             return Fault.OFFSET;
@@ -198,23 +219,25 @@ public final class Inspection {
     }
 
     /** Takes the next intact batch, and returns its end. */
-    private int resumeAfter(int damaged) throws IOException {
+    private int resumeAfter(int damaged, long offset) throws IOException {
         boolean torn = looksTorn(damaged);
         // If the length is right, the records are not searched: a value may look like a batch.
         long first = isFollowed(damaged, true)
                 ? damaged + window.header(damaged, true).sizeInBytes()
                 : damaged + 1L;
+        SkippedHeaders skipped = new SkippedHeaders(window, damaged, offset);
         for (long position = first; position <= window.size() - BatchHeader.SIZE; position++) {
             Batch header = window.header(position, true);
-            if (isPlausible(header)
-                    && header.baseOffset() >= accepted.to()
-                    && header.baseOffset() < offsetLimit
-                    && (position == first || isFollowed((int) position, false))) {
+            if (!isPlausible(header) || header.baseOffset() < accepted.to() || header.baseOffset() >= offsetLimit) {
+                continue;
+            }
+            Verdict verdict = torn ? Verdict.UNKNOWN : skipped.judge((int) position, header.baseOffset());
+            if (position == first || verdict == Verdict.CONFIRMED || isFollowed((int) position, false)) {
                 // Only its CRC tells a batch with a wrong length from a torn one that has batches in its values.
                 if (torn && !window.isCrcValid(damaged, (int) position - damaged)) {
                     passedOver = true;
                     torn = position - damaged < TORN_SEARCH_BYTES;
-                } else if (take((int) position) == null) {
+                } else if (take((int) position, verdict) == null) {
                     return pending.end();
                 }
             }

@@ -2,6 +2,7 @@
 package io.sluice.actors.repair.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.slf4j.LoggerFactory;
 
@@ -73,6 +75,22 @@ class RepairSimulationTest {
         }
         System.out.printf("repair: %,d runs, %s%n", SEEDS, counts);
         assertThat(counts).containsOnlyKeys(Occurrence.values());
+    }
+
+    /** A change of the simulation's random choices needs new seeds for these cases. */
+    @ParameterizedTest(name = "{1}")
+    @CsvSource({
+        "11417, a changed epoch beyond the recovery point",
+        "8065, a changed epoch in a log that had not stored its epochs",
+        "9017, a changed offset between two damaged batches",
+        "2110, a changed offset between a damaged batch and the end",
+        "3810, a changed offset after known damage",
+        "9682, an intact batch between a wrong length and a cut",
+        "2140, a file that ends within a marker",
+        "6036, the loss of a file that had no intact batch"
+    })
+    void rareDamageIsRepaired(long seed, String damage) {
+        assertThatCode(() -> run(seed, RepairMistake.NONE, null)).as(damage).doesNotThrowAnyException();
     }
 
     /** Only the invariants count. An exception fails this test, and so does a run that fails without the mistake. */
