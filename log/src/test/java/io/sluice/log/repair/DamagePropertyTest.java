@@ -117,6 +117,23 @@ class DamagePropertyTest {
     }
 
     @Test
+    void aReplayPassesASegmentThatIsLostForTheSecondTime() {
+        each("seed", 5, seed -> {
+            Replica bad = Replica.random(2L * seed, 30).copy();
+            long last = bad.served().lastKey();
+            Path file = bad.segments().get(0);
+            bad.files.delete(file);
+            List<Damage> damage = bad.scrub();
+            bad.files.delete(file);
+            new LogFolder(bad.files, Replica.FOLDER).deleteSnapshotsBeyond(-1);
+
+            bad.log.truncateTo(last);
+
+            assertThat(bad.log.view().damage()).isNotEmpty().isEqualTo(damage);
+        });
+    }
+
+    @Test
     void givingUpKeepsTheOutcomeOfAllOtherRecords() {
         each("seed", 100 * SCALE, seed -> {
             Replica good = Replica.random(seed, 30);

@@ -86,8 +86,7 @@ class RepairSimulationTest {
         "2110, a changed offset between a damaged batch and the end",
         "3810, a changed offset after known damage",
         "9682, an intact batch between a wrong length and a cut",
-        "2140, a file that ends within a marker",
-        "6036, the loss of a file that had no intact batch"
+        "2140, a file that ends within a marker"
     })
     void rareDamageIsRepaired(long seed, String damage) {
         assertThatCode(() -> run(seed, RepairMistake.NONE, null)).as(damage).doesNotThrowAnyException();
