@@ -12,6 +12,7 @@ import io.sluice.actors.simulation.Violation;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
@@ -34,24 +35,26 @@ class RepairSimulationTest {
     /** Where the rare mistakes showed last. The search begins there, so a stale entry only costs time. */
     private static final Map<RepairMistake, Long> FIRST_SEEDS = Map.of(
             RepairMistake.REPLICATES_WITHOUT_A_CHECK, 136L,
-            RepairMistake.GIVES_UP_WHAT_ANY_SOURCE_LACKS, 245L,
-            RepairMistake.GIVES_UP_WITHOUT_ALL_ANSWERS, 939L);
+            RepairMistake.GIVES_UP_WHAT_ANY_SOURCE_LACKS, 409L,
+            RepairMistake.GIVES_UP_WITHOUT_ALL_ANSWERS, 2473L);
 
-    private static final Logger LOGS = (Logger) LoggerFactory.getLogger("io.sluice");
-    private static Level usualLevel;
+    private static final Map<Logger, Level> USUAL_LEVELS = new HashMap<>();
 
     private final Map<Occurrence, Long> counts = new EnumMap<>(Occurrence.class);
 
     /** Thousands of logs find damage, and each would say so. */
     @BeforeAll
     static void silence() {
-        usualLevel = LOGS.getLevel();
-        LOGS.setLevel(ONLY == null ? Level.OFF : Level.INFO);
+        for (String name : List.of("io.sluice", "io.sluice.log")) {
+            Logger logger = (Logger) LoggerFactory.getLogger(name);
+            USUAL_LEVELS.put(logger, logger.getLevel());
+            logger.setLevel(ONLY == null ? Level.OFF : Level.INFO);
+        }
     }
 
     @AfterAll
     static void logAgain() {
-        LOGS.setLevel(usualLevel);
+        USUAL_LEVELS.forEach(Logger::setLevel);
     }
 
     private void run(long seed, RepairMistake mistake, List<String> trace) {
@@ -101,7 +104,9 @@ class RepairSimulationTest {
             try {
                 run(seed, mistake, null);
             } catch (Violation found) {
-                run(seed, RepairMistake.NONE, null);
+                assertThatCode(() -> run(seed, RepairMistake.NONE, null))
+                        .as("run %d without the mistake", seed)
+                        .doesNotThrowAnyException();
                 System.out.printf("repair: %s shows in run %d: %s%n", mistake, seed, found.getMessage());
                 return;
             }

@@ -90,7 +90,7 @@ final class SimulatedReplica implements RepairHost {
         log = FilePartitionStore.opener(LogContext.of(machine.disk, simulation, threads, LIMITS))
                 .open(Machine.FOLDER, simulation.weather.config);
         replicaLog = new StoredReplicaLog(log, null);
-        boolean lostEnd = log.mayHaveLostEnd() || (log.isNew() && machine.state.synced() >= 0);
+        boolean lostEnd = log.mayHaveLostEnd();
         ReplicaSet set = ReplicaSet.first(
                 IntStream.range(0, simulation.weather.replicas).boxed().toList());
         core = new ReplicaCore(
