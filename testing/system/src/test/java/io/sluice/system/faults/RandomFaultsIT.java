@@ -75,6 +75,7 @@ class RandomFaultsIT {
             Verdict verdict = workload.finish();
             assertThat(cluster.segmentReads()).as("reads from the store").isPositive();
             System.out.println(verdict + "sends that failed for impatience: " + workload.failedSends());
+            System.out.println("wrong CRCs that consumers found: " + workload.wrongCrcs());
             assertThat(verdict.clean()).as("seed %d: %s", seed, verdict).isTrue();
             assertThat(faults.stableAfter())
                     .as("time until the last stable offsets caught up")

@@ -50,7 +50,7 @@ final class Processor extends Client {
                 try (var consumer = RecordingMember.consumer(options, toString(), GROUP, RangeAssignor.class)) {
                     consume(consumer);
                 } catch (KafkaException e) {
-                    if (!RecordingMember.isTimeout(e) && !recorder.isAllowedDamage(e)) {
+                    if (!RecordingMember.isTimeout(e) && !recorder.tolerate(e)) {
                         throw e;
                     }
                     recorder.add(new Event.Trouble(recorder.now(), this + " restarts: " + e));

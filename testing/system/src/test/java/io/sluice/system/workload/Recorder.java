@@ -35,6 +35,7 @@ final class Recorder {
     private final Map<TopicPartition, AtomicLong> longestGap = new ConcurrentHashMap<>();
     private final Map<String, AtomicLong> commits = new ConcurrentHashMap<>();
     private final AtomicLong failedSends = new AtomicLong();
+    private final AtomicLong wrongCrcs = new AtomicLong();
 
     History history() {
         return history;
@@ -50,7 +51,7 @@ final class Recorder {
 
     /** An error that no client may be shown, whatever happens to nodes. */
     void error(String client, Throwable error) {
-        String text = "%s at %.3f s: %s".formatted(client, now() / 1e9, error);
+        String text = "%s at %.3f s: %s".formatted(client, now() / 1e9, withCauses(error));
         errors.add(text);
         add(new Event.Trouble(now(), "error: " + text));
     }
@@ -59,9 +60,21 @@ final class Recorder {
         allowsWrongCrcs = true;
     }
 
-    /** The consumer has no exception class of its own for this. */
-    boolean isAllowedDamage(RuntimeException error) {
-        return allowsWrongCrcs && String.valueOf(error.getMessage()).contains("is corrupt (stored crc");
+    /** Counts a wrong CRC if it is allowed. The consumer names it only in the text of a cause. */
+    boolean tolerate(RuntimeException error) {
+        boolean allowed = allowsWrongCrcs && withCauses(error).contains("is corrupt (stored crc");
+        if (allowed) {
+            wrongCrcs.incrementAndGet();
+        }
+        return allowed;
+    }
+
+    long wrongCrcs() {
+        return wrongCrcs.get();
+    }
+
+    private static String withCauses(Throwable error) {
+        return error + (error.getCause() == null ? "" : ", cause: " + withCauses(error.getCause()));
     }
 
     List<String> errors() {

@@ -59,7 +59,7 @@ final class RecordingMember extends Client {
             } catch (KafkaException e) {
                 // It may have asked for its position while the coordinator was away; a new life asks again.
                 recorder.add(new Event.Trouble(recorder.now(), self + " ends: " + e + ", for " + e.getCause()));
-                if (!isTimeout(e) && !recorder.isAllowedDamage(e) && !isStopping()) {
+                if (!isTimeout(e) && !recorder.tolerate(e) && !isStopping()) {
                     recorder.error(self, e);
                 }
             }

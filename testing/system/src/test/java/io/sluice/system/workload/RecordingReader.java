@@ -54,7 +54,7 @@ final class RecordingReader extends Client {
                     new ByteArrayDeserializer())) {
                 read(consumer);
             } catch (KafkaException e) {
-                if (!isStopping() && !recorder.isAllowedDamage(e)) {
+                if (!isStopping() && !recorder.tolerate(e)) {
                     recorder.error(name, e);
                 }
             }

@@ -70,7 +70,7 @@ final class SeekingReader extends Client {
                 records = consumer.poll(Duration.ofMillis(100));
             }
         } catch (KafkaException e) {
-            if (!recorder.isAllowedDamage(e)) {
+            if (!recorder.tolerate(e)) {
                 throw e;
             }
         }

@@ -178,6 +178,11 @@ public final class Workload implements AutoCloseable {
         recorder.allowWrongCrcs();
     }
 
+    /** How often a consumer has found one. */
+    public long wrongCrcs() {
+        return recorder.wrongCrcs();
+    }
+
     /** Notes trouble in the history. */
     public void note(String trouble) {
         recorder.add(new Event.Trouble(recorder.now(), trouble));
