@@ -40,7 +40,8 @@ class CheckerBitesTest {
     @Test
     void aRecordWrittenTwiceIsFound() {
         assertFound(AnomalyKind.DUPLICATE, (events, random) -> {
-            String doubled = pick(events, Acknowledged.class, a -> true, random).value();
+            String doubled = pick(events, Acknowledged.class, a -> !spansAFailure(events, a), random)
+                    .value();
             changeEntries(events, entries -> {
                 if (entries.stream().anyMatch(e -> e.value().equals(doubled))) {
                     entries.add(new Entry(entries.size(), doubled));
@@ -86,6 +87,14 @@ class CheckerBitesTest {
             long after = commit.at();
             events.add(new CommitRead(after + 1, after + 1, "x", commit.group(), commit.partition(), -1));
         });
+    }
+
+    private static boolean spansAFailure(List<Event> events, Acknowledged answer) {
+        return events.subList(0, events.indexOf(answer)).stream()
+                .dropWhile(event ->
+                        !(event instanceof Event.Sent sent && sent.value().equals(answer.value())))
+                .anyMatch(event -> event instanceof Event.Failed failed
+                        && failed.producer().equals(answer.producer()));
     }
 
     private interface Mistake {

@@ -172,6 +172,36 @@ class HistoryCheckerTest {
     }
 
     @Test
+    void recordsInFlightBehindAFailedSendMayBeThereTwice() {
+        send("p1", "a");
+        send("p1", "b");
+        send("p1", "c");
+        fail("p1", "a", false);
+        ack("p1", "b", 3);
+        ack("p1", "c", 4);
+
+        readBack("0:a", "1:b", "2:c", "3:b", "4:c");
+
+        assertThat(check().counts()).isEmpty();
+    }
+
+    @Test
+    void aFailedSendExcusesNoOtherDuplicate() {
+        write("p1", "earlier", 0);
+        send("p1", "a");
+        send("p2", "foreign");
+        history.add(new Sent(++time, "p2", "another-0", "elsewhere"));
+        history.add(new Failed(++time, "p2", "another-0", "elsewhere", false, "TimeoutException"));
+        fail("p1", "a", false);
+        ack("p2", "foreign", 2);
+        write("p1", "later", 4);
+
+        readBack("0:earlier", "1:earlier", "2:foreign", "3:foreign", "4:later", "5:later");
+
+        assertThat(check().counts()).containsEntry(AnomalyKind.DUPLICATE, 3);
+    }
+
+    @Test
     void aSendWithoutAnyAnswerMayNotBeThereTwice() {
         send("a", "a1");
         readBack("0:a1", "1:a1");

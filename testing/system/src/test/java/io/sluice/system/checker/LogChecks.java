@@ -27,6 +27,7 @@ final class LogChecks {
     private final Map<String, Event.Sent> sent = new HashMap<>();
     private final Map<String, Event.Acknowledged> acknowledged = new HashMap<>();
     private final Set<String> refused = new HashSet<>();
+    private final Map<String, Set<String>> unanswered = new HashMap<>();
 
     /**
      * May be there, and more than once: a Java producer that gives up on a batch gets a new epoch and numbers all that it has in hand anew,
@@ -56,19 +57,34 @@ final class LogChecks {
         for (Event event : events) {
             if (event instanceof Event.Sent one) {
                 sent.put(one.value(), one);
+                unansweredOf(one.producer()).add(one.value());
             } else if (event instanceof Event.Acknowledged one) {
                 acknowledged.put(one.value(), one);
+                unansweredOf(one.producer()).remove(one.value());
                 if (one.offset() >= 0) {
                     valuesAt(one.offset()).add(one.value());
                 }
             } else if (event instanceof Event.Failed one) {
-                (one.certainly() ? refused : inDoubt).add(one.value());
+                failed(one);
             } else if (event instanceof Event.Polled one) {
                 one.entries().forEach(this::place);
             } else if (event instanceof Event.ReadBack one) {
                 one.entries().forEach(this::place);
             }
         }
+    }
+
+    private void failed(Event.Failed send) {
+        if (send.certainly()) {
+            refused.add(send.value());
+        } else {
+            inDoubt.addAll(unansweredOf(send.producer()));
+        }
+        unansweredOf(send.producer()).remove(send.value());
+    }
+
+    private Set<String> unansweredOf(String producer) {
+        return unanswered.computeIfAbsent(producer, p -> new HashSet<>());
     }
 
     private void place(Event.Entry entry) {
@@ -137,7 +153,7 @@ final class LogChecks {
 
     /**
      * In the log, each producer's records must stand as sent, and none before one whose acknowledgement came before its sending. The second
-     * copy of a record that was given up has no order: the client sends it under a new producer epoch, with those behind it long written.
+     * copy of a record that is in doubt has no order: the client sends it under a new producer epoch, with those behind it long written.
      */
     private void checkOrder() {
         Map<String, Event.Sent> lastOf = new HashMap<>();
