@@ -96,7 +96,14 @@ public final class ServedLink {
         if (request.deadline() != null) {
             request.deadline().cancel(false);
         }
-        List<? extends LinkAnswer> parts = closed ? List.of() : answers.collect(request.maxBytes());
+        List<? extends LinkAnswer> parts;
+        try {
+            parts = closed ? List.of() : answers.collect(request.maxBytes());
+        } catch (RuntimeException failure) {
+            // The event loop would only log this, and the other broker would wait for its timeout.
+            request.reply().close("failed: " + failure);
+            return;
+        }
         request.reply().send(new LinkResponse(request.correlationId(), ErrorCode.NONE, parts, metrics));
     }
 
