@@ -268,7 +268,7 @@ class FetchTest extends FetchRig {
     @Test
     void aFileThatWasCutEndsTheConnectionAndKeepsNoSlice() throws Exception {
         partitions.forEach(partition -> append(partition, Batches.of("a")));
-        partitions.get(1).truncateFile();
+        partitions.get(1).truncateFile(0);
 
         client.send(request(BY_NAME, 0, -1, new long[] {0, 0}, new long[] {1, 0}, new long[] {2, 0}), BY_NAME);
 

@@ -613,11 +613,24 @@ class ReplicaFetchIT {
     }
 
     @Test
+    void aFileThatWasEmptiedIsAnsweredWithoutRecords() throws Exception {
+        ReplicaKey key = replicas.partition(0);
+        replicas.append(key, Batches.of("a"));
+        replicas.logs.get(key).truncateFile(0);
+        fetcher(WAITS_LONG);
+
+        follower.fetch(key, LEADER, 0);
+
+        assertThat(next(follower).recordsBytes()).isZero();
+        assertThat(follower.interrupted).isEmpty();
+    }
+
+    @Test
     void aFileThatWasCutEndsTheConnectionWithoutRecords() throws Exception {
         ReplicaKey key = replicas.partition(0);
         replicas.manual = true;
         replicas.append(key, Batches.of("a"));
-        replicas.logs.get(key).truncateFile();
+        replicas.logs.get(key).truncateFile(Long.BYTES); // The first offset stays, so only sending fails.
         fetcher(WAITS_LONG);
         follower.fetch(key, LEADER, 0);
 

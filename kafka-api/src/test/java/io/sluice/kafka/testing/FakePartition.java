@@ -171,9 +171,9 @@ public final class FakePartition implements PartitionHandle, AutoCloseable {
         done.join();
     }
 
-    /** Empties the file behind the view, as a truncation does to slices that were taken before it. */
-    public void truncateFile() throws IOException {
-        file.truncate(0);
+    /** Shortens the file behind the view, as a truncation does to slices that were taken before it. */
+    public void truncateFile(long size) throws IOException {
+        file.truncate(size);
     }
 
     /** Lets go of the replies that were held back. */

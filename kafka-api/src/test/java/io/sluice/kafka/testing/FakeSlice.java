@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.testing;
 
+import io.sluice.log.LogCorruptException;
 import io.sluice.log.LogSlice;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -27,6 +28,9 @@ public record FakeSlice(FileChannel file, long position, int length, long baseOf
     public ByteBuffer copy(int bytesMax) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(Math.min(length, bytesMax));
         file.read(bytes, position);
+        if (bytes.hasRemaining()) {
+            throw new LogCorruptException("the file ends inside the slice", baseOffset);
+        }
         return bytes.flip();
     }
 
