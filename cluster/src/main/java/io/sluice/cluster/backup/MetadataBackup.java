@@ -78,7 +78,7 @@ final class MetadataBackup {
         return configs;
     }
 
-    private static MetadataRecord created(TopicInfo topic, Map<String, String> configs) {
+    static MetadataRecord created(TopicInfo topic, Map<String, String> configs) {
         List<PartitionInfo> partitions = topic.partitions().stream()
                 .map(one -> new PartitionInfo(
                         one.partition(),
