@@ -4,6 +4,7 @@ package io.sluice.log;
 import io.sluice.log.append.AppendChecks;
 import io.sluice.log.append.LogWriter;
 import io.sluice.log.append.Preparation;
+import io.sluice.log.backup.PinnedLog;
 import io.sluice.log.batch.BatchHeader;
 import io.sluice.log.batch.EndMarker;
 import io.sluice.log.batch.RecordValidator;
@@ -240,6 +241,18 @@ public final class PartitionLog implements AutoCloseable {
                 writer.lastEpoch(),
                 checkpoints.epochs(),
                 context.limits().maxDecompressedBytes());
+    }
+
+    /**
+     * Keeps what is written for a backup. A failure leaves the log intact.
+     *
+     * @param links a folder on the same file system, which many logs may share
+     * @param earlier a pin of this log, or null. The new one takes its files over, so closing it does nothing any more
+     */
+    public PinnedLog pin(Path links, PinnedLog earlier) throws IOException {
+        writer.requireIntact();
+        boolean compacted = config.compact() || compaction.cleanedBefore() > 0;
+        return PinnedLog.of(context, view(), segments.list(), checkpoints.epochs(), compacted, links, earlier);
     }
 
     /** The idempotent producers that the log knows, by their id: an immutable copy. */

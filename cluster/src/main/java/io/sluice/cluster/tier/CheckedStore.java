@@ -152,6 +152,14 @@ final class CheckedStore implements ObjectStore {
     }
 
     @Override
+    public void copy(String from, String to) throws IOException {
+        call(within -> {
+            within.copy(inCluster(from), inCluster(to));
+            return null;
+        });
+    }
+
+    @Override
     public String replace(String key, ByteBuffer bytes, String version) throws IOException {
         int length = bytes.remaining();
         String next = call(to -> to.replace(inCluster(key), bytes, version));

@@ -41,6 +41,24 @@ public final class S3Store implements ObjectStore {
     }
 
     @Override
+    public void copy(String from, String to) throws IOException {
+        call("copy", from, () -> {
+            try {
+                return client.copyObject(request -> request.sourceBucket(bucket)
+                        .sourceKey(prefix + from)
+                        .destinationBucket(bucket)
+                        .destinationKey(prefix + to));
+            } catch (S3Exception e) {
+                // Servers differ in how they refuse a missing source, but a read tells.
+                if (e.statusCode() == 400 || e.statusCode() == 404) {
+                    download(from, null).abort();
+                }
+                throw e;
+            }
+        });
+    }
+
+    @Override
     public String replace(String key, ByteBuffer bytes, String version) throws IOException {
         return call("write", key, () -> {
             try {

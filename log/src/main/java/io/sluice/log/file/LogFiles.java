@@ -50,6 +50,11 @@ public interface LogFiles {
     /** Gives a file another name in the same folder, atomically, in place of a file that has that name. */
     void replace(Path from, Path to) throws IOException;
 
+    /** Gives a file a second name; false if that fails, as on a file system without hard links. */
+    default boolean link(Path file, Path link) {
+        return false;
+    }
+
     /** Deletes a file; nothing happens if it is not there. Open handles stay usable. */
     void delete(Path file) throws IOException;
 

@@ -113,6 +113,16 @@ public final class NioLogFiles implements LogFiles {
     }
 
     @Override
+    public boolean link(Path file, Path link) {
+        try {
+            Files.createLink(link, file);
+            return true;
+        } catch (IOException | UnsupportedOperationException refused) {
+            return false;
+        }
+    }
+
+    @Override
     public void delete(Path file) throws IOException {
         Files.deleteIfExists(file);
     }

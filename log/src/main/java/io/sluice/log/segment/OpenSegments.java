@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.log.segment;
 
+import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
@@ -13,6 +14,7 @@ public final class OpenSegments {
     private final int max;
     private final Set<SegmentHandle> open = new LinkedHashSet<>();
     private long closedForRoom;
+    private int reserved;
 
     /** @param max files kept open */
     public OpenSegments(int max) {
@@ -32,10 +34,23 @@ public final class OpenSegments {
         return closedForRoom;
     }
 
+    /** Counts a file that a backup holds open. Such files may take half of the bound. */
+    public synchronized void reserve() throws IOException {
+        if (reserved >= max / 2) {
+            throw new IOException("cannot create hard links in the data folder, and a backup may hold only " + max / 2
+                    + " segments open instead. Raise sluice.log.open.segments.max");
+        }
+        reserved++;
+    }
+
+    public synchronized void unreserve() {
+        reserved--;
+    }
+
     synchronized void opened(SegmentHandle handle) {
         open.add(handle);
         int chances = open.size();
-        while (open.size() > max) {
+        while (open.size() > max - reserved) {
             SegmentHandle oldest = open.iterator().next();
             open.remove(oldest);
             if (oldest.wasUsedSinceAsked() && chances-- > 0) {

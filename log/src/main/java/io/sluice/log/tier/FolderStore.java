@@ -68,22 +68,40 @@ public final class FolderStore implements ObjectStore {
 
     @Override
     public void put(String key, Content content) throws IOException {
-        write(key, content, () -> true);
+        write(key, draft -> fillDraft(content, draft), () -> true);
+    }
+
+    /** Objects never change in place, so two of them can share a file. */
+    @Override
+    public void copy(String from, String to) throws IOException {
+        Path source = path(from);
+        try {
+            write(to, draft -> Files.createLink(draft, source), () -> true);
+        } catch (IOException | UnsupportedOperationException noLink) {
+            // The file system may have no hard links. Or the draft was swept, because a link is as old as its source.
+            write(to, draft -> copyToDraft(from, draft), () -> true);
+        }
+    }
+
+    private void copyToDraft(String key, Path draft) throws IOException {
+        try (FileChannel in = open(key)) {
+            fillDraft(in, 0, in.size(), ByteBuffer.allocate(0), draft);
+        }
     }
 
     @Override
     public String replace(String key, ByteBuffer bytes, String version) throws IOException {
-        write(key, Content.of(bytes), () -> Objects.equals(version, versionOf(path(key))));
+        write(key, draft -> fillDraft(Content.of(bytes), draft), () -> Objects.equals(version, versionOf(path(key))));
         return digest(bytes);
     }
 
-    private void write(String key, Content content, Step<Boolean> condition) throws IOException {
+    private void write(String key, DraftWriter writer, Step<Boolean> condition) throws IOException {
         Path file = path(key);
         call("write", key, () -> {
             prepare();
             Path draft = work.resolve(UUID.randomUUID() + DRAFT);
             try {
-                copy(content, draft);
+                writer.write(draft);
                 KeyLocks.run(work, key, () -> {
                     if (!condition.run()) {
                         throw new ConflictException(key);
@@ -118,34 +136,37 @@ public final class FolderStore implements ObjectStore {
         }
     }
 
-    private void copy(Content content, Path draft) throws IOException {
+    private void fillDraft(Content content, Path draft) throws IOException {
+        FileChannel in = content.fileBytes() == 0 ? null : content.file().channel();
+        fillDraft(in, content.position(), content.fileBytes(), content.tail().duplicate(), draft);
+    }
+
+    private void fillDraft(FileChannel in, long position, long bytes, ByteBuffer tail, Path draft) throws IOException {
         try (FileChannel out = FileChannel.open(draft, CREATE_NEW, WRITE)) {
-            for (long done = 0; done < content.fileBytes(); ) {
-                long copied = copySlice(content, done, out);
+            for (long done = 0; done < bytes; ) {
+                long copied = copySlice(in, position + done, bytes - done, out);
                 if (copied <= 0) {
-                    throw new IOException("the local file ends " + (content.fileBytes() - done) + " bytes early");
+                    throw new IOException("the local file ends " + (bytes - done) + " bytes early");
                 }
                 done += copied;
-                if (done < content.fileBytes()) {
+                if (done < bytes) {
                     out.force(false);
                 }
             }
-            for (ByteBuffer tail = content.tail().duplicate(); tail.hasRemaining(); ) {
+            while (tail.hasRemaining()) {
                 out.write(tail);
             }
             out.force(false);
         }
     }
 
-    private long copySlice(Content content, long from, FileChannel out) throws IOException {
+    private long copySlice(FileChannel in, long position, long bytes, FileChannel out) throws IOException {
         copies.acquireUninterruptibly();
         try {
             if (closed) {
                 throw new IOException("the store is closed");
             }
-            return content.file()
-                    .channel()
-                    .transferTo(content.position() + from, Math.min(SLICE_BYTES, content.fileBytes() - from), out);
+            return in.transferTo(position, Math.min(SLICE_BYTES, bytes), out);
         } finally {
             copies.release();
         }
@@ -364,6 +385,11 @@ public final class FolderStore implements ObjectStore {
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every JDK has SHA-256", e);
         }
+    }
+
+    @FunctionalInterface
+    private interface DraftWriter {
+        void write(Path draft) throws IOException;
     }
 
     @FunctionalInterface

@@ -47,6 +47,15 @@ public interface ObjectStore extends AutoCloseable {
     void put(String key, Content content) throws IOException;
 
     /**
+     * Like {@link #put}, with the content of another object. A store for large objects does this without downloading them.
+     *
+     * @throws NoSuchObjectException if the source does not exist
+     */
+    default void copy(String from, String to) throws IOException {
+        put(to, Content.of(get(from, 0).bytes()));
+    }
+
+    /**
      * Writes an object only if it has not changed. Of several racing calls with one version, at most one succeeds.
      *
      * @param version null if the object must not exist

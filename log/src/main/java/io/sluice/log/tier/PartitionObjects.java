@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.log.tier;
 
-import io.sluice.log.LogCorruptException;
 import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -54,11 +53,7 @@ public record PartitionObjects(Tier tier, UUID topicId, int generation, int part
 
     public Trailer trailer(Manifest.Entry segment) throws IOException {
         String key = key(segment.name());
-        Trailer trailer = Trailer.decode(tier.store().get(key, segment.bytes()).bytes(), key);
-        if (trailer.producers().logEndOffset() != segment.endOffset()) {
-            throw new LogCorruptException("object " + key + " has the content of another object");
-        }
-        return trailer;
+        return Trailer.decode(tier.store().get(key, segment.bytes()).bytes(), segment, key);
     }
 
     /** The trailer of the segment that ends at exactly this offset. */

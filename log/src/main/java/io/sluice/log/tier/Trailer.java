@@ -81,7 +81,16 @@ public record Trailer(
         return FORMAT.seal(out.putInt(history.remaining()).put(history).put(snapshot));
     }
 
-    static Trailer decode(ByteBuffer content, String key) throws LogCorruptException {
+    /** The trailer of this segment, and of no other. */
+    public static Trailer decode(ByteBuffer content, Manifest.Entry segment, String key) throws LogCorruptException {
+        Trailer trailer = decode(content, key);
+        if (trailer.producers().logEndOffset() != segment.endOffset()) {
+            throw new LogCorruptException("object " + key + " has the content of another object");
+        }
+        return trailer;
+    }
+
+    private static Trailer decode(ByteBuffer content, String key) throws LogCorruptException {
         String what = "the trailer of object " + key;
         ByteBuffer in = FORMAT.open(content, COUNTS_BYTES, what);
         List<Chunk> chunks = new ArrayList<>();
