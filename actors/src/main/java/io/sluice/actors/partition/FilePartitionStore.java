@@ -10,6 +10,7 @@ import io.sluice.log.LogView;
 import io.sluice.log.LogWriteException;
 import io.sluice.log.PartitionLog;
 import io.sluice.log.TieredLog;
+import io.sluice.log.backup.PinnedLog;
 import io.sluice.log.batch.EndMarker;
 import io.sluice.log.batch.RecordValidator;
 import io.sluice.log.compaction.CompactionJob;
@@ -22,6 +23,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 
 /** The storage engine behind the port. */
@@ -165,6 +167,11 @@ public final class FilePartitionStore implements PartitionStore {
     @Override
     public TieredLog tiered(Tier tier, TopicPartition partition) throws IOException {
         return log.tiered(tier, partition.topicId(), partition.partition());
+    }
+
+    @Override
+    public PinnedLog pin(Path folder, PinnedLog earlier) throws IOException {
+        return log.pin(folder, earlier);
     }
 
     @Override

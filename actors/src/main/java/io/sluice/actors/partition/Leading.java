@@ -6,9 +6,11 @@ import akka.actor.typed.javadsl.ActorContext;
 import io.sluice.log.ErrorCode;
 import io.sluice.log.LogConfig;
 import io.sluice.log.OffsetOutOfRangeException;
+import io.sluice.log.backup.PinnedLog;
 import io.sluice.log.file.DiskFullException;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Leads one epoch: appends, commits, wakes readers.
@@ -33,6 +35,10 @@ final class Leading implements Term {
     private final Readers readers;
     private final ServiceKeeper service;
     private final StandingQuestions questions = new StandingQuestions();
+
+    /** Null outside the pause for a backup. */
+    private WritePause pause;
+
     private boolean serves;
     private boolean flushSent;
     private boolean expiryRuns;
@@ -69,6 +75,9 @@ final class Leading implements Term {
 
     @Override
     public void onMessage(PartitionCommand message) throws IOException {
+        if (pause != null && pause.holds(message)) {
+            return;
+        }
         if (message instanceof PartitionCommand.Append append) {
             if (append.claim()) {
                 validation.onAppend(append);
@@ -95,6 +104,10 @@ final class Leading implements Term {
             replication.confirmEpoch();
         } else if (message == PartitionEvent.RestartService.INSTANCE) {
             service.restart();
+        } else if (message instanceof PartitionCommand.Pin pin) {
+            onPin(pin);
+        } else if (message == PartitionEvent.Resume.INSTANCE) {
+            resume();
         } else {
             readers.onMessage(message);
         }
@@ -117,6 +130,47 @@ final class Leading implements Term {
             appends.gather(append, false);
         }
         flushSoon();
+    }
+
+    private void onPin(PartitionCommand.Pin pin) throws IOException {
+        try {
+            resume();
+            settle();
+        } catch (IOException | RuntimeException failure) {
+            handle.refuse(pin);
+            throw failure;
+        }
+        CompletableFuture<PinnedLog> reply = pin.reply().take();
+        if (reply == null) {
+            return;
+        } else if (pause != null) {
+            reply.completeExceptionally(new IOException(spec.partition() + " is paused for another backup"));
+            return;
+        }
+        try {
+            PinnedLog pinned = store.pin(pin.folder(), pin.earlier());
+            pause = pin.resume().isDone() ? null : new WritePause(handle, pin.resume());
+            reply.complete(pinned);
+        } catch (IOException | RuntimeException failure) {
+            reply.completeExceptionally(new IOException(
+                    "could not pin the log of " + spec.partition() + ": " + Phase.describe(failure), failure));
+        }
+    }
+
+    private void resume() throws IOException {
+        if (pause == null || !pause.isOver()) {
+            return;
+        }
+        WritePause ended = pause;
+        pause = null;
+        try {
+            for (PartitionCommand held = ended.poll(); held != null; held = ended.poll()) {
+                onMessage(held);
+            }
+        } finally {
+            // If the log has failed, nothing else knows of the remaining ones.
+            ended.refuseAll();
+        }
     }
 
     private void flushSoon() throws IOException {
@@ -256,6 +310,9 @@ final class Leading implements Term {
         appends.refuseAll(failure);
         transactions.end();
         validation.end();
+        if (pause != null) {
+            pause.refuseAll();
+        }
         readers.end();
         questions.end();
     }

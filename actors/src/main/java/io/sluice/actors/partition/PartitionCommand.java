@@ -12,11 +12,14 @@ import io.sluice.actors.replication.ReplicaSet;
 import io.sluice.log.AppendOrigin;
 import io.sluice.log.LogConfig;
 import io.sluice.log.LogView;
+import io.sluice.log.backup.PinnedLog;
 import io.sluice.log.repair.SegmentCheck;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** What a {@link Partition} is told. */
@@ -46,6 +49,7 @@ public sealed interface PartitionCommand
                 PartitionCommand.DescribeReplicas,
                 PartitionCommand.DescribeStanding,
                 PartitionCommand.ConfirmLeads,
+                PartitionCommand.Pin,
                 PartitionCommand.Repair,
                 PartitionEvent {
     /** Sharding has chosen this replica: try to lead, and again whenever another has taken over, until {@link Withdraw}. */
@@ -249,6 +253,15 @@ public sealed interface PartitionCommand
 
     /** See {@link PartitionHandle#confirmLeads}. */
     record ConfirmLeads(Once<Consumer<Boolean>> reply) implements PartitionCommand {}
+
+    /** See {@link PartitionHandle#pin}. */
+    record Pin(Path folder, PinnedLog earlier, CompletableFuture<?> resume, Once<CompletableFuture<PinnedLog>> reply)
+            implements PartitionCommand, Weighed {
+        @Override
+        public boolean isLarge() {
+            return true;
+        }
+    }
 
     /** A command about damage. A replica takes it in every role. */
     sealed interface Repair extends PartitionCommand {

@@ -73,6 +73,16 @@ sealed interface PartitionEvent extends PartitionCommand {
         }
     }
 
+    /** The pause for a backup is over. Any number of appends may have waited. */
+    enum Resume implements PartitionEvent, Weighed {
+        INSTANCE;
+
+        @Override
+        public boolean isLarge() {
+            return true;
+        }
+    }
+
     /** A compaction has run. */
     record Compacted(PartitionStore.CompactionRun run, Throwable failure) implements PartitionEvent {}
 

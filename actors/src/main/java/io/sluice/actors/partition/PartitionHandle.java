@@ -4,8 +4,12 @@ package io.sluice.actors.partition;
 import io.sluice.actors.repair.RepairStatus;
 import io.sluice.log.AppendOrigin;
 import io.sluice.log.LogView;
+import io.sluice.log.backup.PinnedLog;
 import io.sluice.log.producer.BatchMetadata;
+import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * The published face of a partition that is led, or followed, on this node: found by a map look-up, used from any thread. Once that
@@ -124,6 +128,17 @@ public interface PartitionHandle {
      *     asked, or the term ends. On the partition's thread, or at once
      */
     void confirmLeads(java.util.function.Consumer<Boolean> reply);
+
+    /**
+     * Pins the leader's log for a backup, with all that has been written, committed or not.
+     *
+     * @param earlier an earlier result, whose files the new one takes over; or null
+     * @param resume nothing more is appended until it completes
+     * @return fails if this replica does not lead, or the files can't be pinned
+     */
+    default CompletableFuture<PinnedLog> pin(Path folder, PinnedLog earlier, CompletableFuture<?> resume) {
+        return CompletableFuture.failedFuture(new IOException(partition() + " is not led here"));
+    }
 
     /** Answers a DeleteRecords: the new log start offset, or the error and -1. Called on the partition's thread. */
     @FunctionalInterface

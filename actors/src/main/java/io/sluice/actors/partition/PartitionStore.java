@@ -6,6 +6,7 @@ import io.sluice.log.AppendOrigin;
 import io.sluice.log.AppendResult;
 import io.sluice.log.LogConfig;
 import io.sluice.log.TieredLog;
+import io.sluice.log.backup.PinnedLog;
 import io.sluice.log.batch.EndMarker;
 import io.sluice.log.batch.RecordValidator;
 import io.sluice.log.file.DiskFullException;
@@ -98,6 +99,11 @@ public interface PartitionStore extends RepairableLog {
     /** Connects the log with the object store. */
     default TieredLog tiered(Tier tier, TopicPartition partition) throws IOException {
         throw new IOException("this log can't be tiered");
+    }
+
+    /** Keeps the present content for a backup. A failure leaves the log intact. */
+    default PinnedLog pin(Path folder, PinnedLog earlier) throws IOException {
+        throw new IOException("this log can't be backed up");
     }
 
     void close() throws IOException;

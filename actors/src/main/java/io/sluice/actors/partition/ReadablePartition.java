@@ -11,9 +11,13 @@ import io.sluice.log.AppendOrigin;
 import io.sluice.log.AppendResult;
 import io.sluice.log.ErrorCode;
 import io.sluice.log.LogView;
+import io.sluice.log.backup.PinnedLog;
 import io.sluice.log.batch.Compression;
+import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
@@ -238,6 +242,19 @@ final class ReadablePartition implements PartitionHandle, Tiering.Leader {
     }
 
     @Override
+    public CompletableFuture<PinnedLog> pin(Path folder, PinnedLog earlier, CompletableFuture<?> resume) {
+        CompletableFuture<PinnedLog> pinned = new CompletableFuture<>();
+        PartitionCommand.Pin command = new PartitionCommand.Pin(folder, earlier, resume, new Once<>(pinned));
+        if (!closed && leads) {
+            actor.tell(command);
+        }
+        if (closed || !leads) {
+            refuse(command);
+        }
+        return pinned;
+    }
+
+    @Override
     public String toString() {
         return (leads ? "leader of " : "follower of ") + partition + " in epoch " + leaderEpoch
                 + (closed ? " (closed)" : "");
@@ -296,6 +313,11 @@ final class ReadablePartition implements PartitionHandle, Tiering.Leader {
             describe(describe.reply(), null);
         } else if (message instanceof PartitionCommand.ConfirmLeads question) {
             confirm(question.reply(), false);
+        } else if (message instanceof PartitionCommand.Pin pin) {
+            CompletableFuture<PinnedLog> reply = pin.reply().take();
+            if (reply != null) {
+                reply.completeExceptionally(new IOException("the leader of " + partition + " has changed"));
+            }
         }
     }
 
