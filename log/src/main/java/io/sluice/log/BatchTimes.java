@@ -25,7 +25,7 @@ public final class BatchTimes {
     }
 
     /**
-     * The time of the first batch from an offset on that is neither a marker nor aborted: of its first record, so that it may be a little before that of the record at the offset. An offset below
+     * The time of the first batch from an offset on that is not empty, a marker or aborted: of its first record, so that it may be a little before that of the record at the offset. An offset below
      * the log's start stands for the start. Reads a file: not for an event loop.
      *
      * @return milliseconds since the epoch; {@link #NONE} if there is none below the bound
@@ -53,7 +53,7 @@ public final class BatchTimes {
 
     private boolean visit(Batch batch) throws IOException {
         nextOffset = batch.lastOffset() + 1;
-        found = !(batch.isControl() || isAborted(batch)) || skipped++ == SKIPPED_MAX;
+        found = !(batch.isControl() || batch.recordCount() == 0 || isAborted(batch)) || skipped++ == SKIPPED_MAX;
         if (found) {
             boolean oneTimeForAll = batch.isLogAppendTime() || batch.hasDeleteHorizon();
             timeMs = oneTimeForAll ? batch.maxTimestampMs() : batch.baseTimestampMs();

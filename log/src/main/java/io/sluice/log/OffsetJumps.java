@@ -21,6 +21,11 @@ public final class OffsetJumps {
         return Math.max(endOffset, restores * SIZE + endOffset % SIZE);
     }
 
+    /** Whether a range has a jump in it. */
+    public static boolean within(long from, long to) {
+        return to - from > SIZE / 2;
+    }
+
     /** How many offsets of a range were not jumped over. It is never negative. */
     public static long between(long from, long to) {
         return to <= from ? 0 : Math.max(0, without(to - from));

@@ -5,6 +5,7 @@ import io.sluice.actors.read.IntactBatches;
 import io.sluice.log.ErrorCode;
 import io.sluice.log.LogSlice;
 import io.sluice.log.LogView;
+import io.sluice.log.OffsetJumps;
 import io.sluice.log.batch.Batch;
 import io.sluice.log.batch.Decompressor;
 import io.sluice.log.batch.Record;
@@ -90,10 +91,31 @@ final class ProducerLog {
         while (search.found == null && end > view.logStartOffset()) {
             spend(1);
             scan(end - window, end, search);
-            end -= window;
+            end = beforeJumps(end - window);
             window = Math.min(2 * window, WINDOW_MAX);
         }
         return search.found == null ? search.lowest : search.found;
+    }
+
+    /** Moves an offset that has just entered the jump of a restore to shortly after the records before it. */
+    private long beforeJumps(long offset) throws IOException {
+        long end = offset;
+        for (long lower = end + 2L * WINDOW_MAX - OffsetJumps.SIZE;
+                lower > 0 && isEmpty(lower, end);
+                lower -= OffsetJumps.SIZE) {
+            end = lower;
+        }
+        return end;
+    }
+
+    private boolean isEmpty(long from, long end) throws IOException {
+        readOffset = Math.max(from, view.logStartOffset());
+        LogSlice slice = view.read(readOffset, 1, true, LogView.Bound.HIGH_WATERMARK);
+        try {
+            return slice.baseOffset() >= end;
+        } finally {
+            slice.release();
+        }
     }
 
     /** Looks at the batches of one window after another, each in the order of the log. */

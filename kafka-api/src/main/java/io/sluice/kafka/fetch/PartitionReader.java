@@ -18,6 +18,8 @@ import io.sluice.log.LogView.Bound;
 import io.sluice.log.LogView.EpochEnd;
 import io.sluice.log.NotCachedException;
 import io.sluice.log.OffsetOutOfRangeException;
+import io.sluice.log.batch.BatchHeader;
+import io.sluice.log.batch.JumpBatch;
 import java.io.IOException;
 import java.util.List;
 import org.slf4j.Logger;
@@ -159,13 +161,19 @@ final class PartitionReader {
             return PartitionRead.empty(partition, view, committedOnly);
         }
         try {
-            LogSlice slice = view.read(partition.fetchOffset, room.bytes(partition), room.isEmpty(), bound);
+            long offset = partition.fetchOffset;
+            LogSlice slice = view.read(offset, room.bytes(partition), room.isEmpty(), bound);
+            while (isPassableJump(slice, view)) {
+                offset = Math.max(offset, slice.baseOffset()) + 1;
+                slice.release();
+                slice = view.read(offset, room.bytes(partition), room.isEmpty(), bound);
+            }
             if (slice.length() == 0) {
                 room.take(partition, 0);
                 slice.release();
                 return PartitionRead.empty(partition, view, committedOnly);
             }
-            List<AbortedTransaction> aborted = committedOnly ? abortedIn(slice, partition, view) : null;
+            List<AbortedTransaction> aborted = committedOnly ? abortedIn(slice, offset, view) : null;
             room.take(partition, slice.length());
             return PartitionRead.of(partition, view, slice, aborted);
         } catch (NotCachedException download) {
@@ -187,10 +195,21 @@ final class PartitionReader {
         }
     }
 
-    private static List<AbortedTransaction> abortedIn(LogSlice slice, FetchPartition partition, LogView view)
-            throws IOException {
+    /** KafkaJS would fetch a lone empty batch again and again, so it is sent only at the end of the log. */
+    private boolean isPassableJump(LogSlice slice, LogView view) throws IOException {
         try {
-            return view.abortedTransactions(partition.fetchOffset, slice);
+            return slice.length() == BatchHeader.SIZE
+                    && slice.baseOffset() + 1 < end(view)
+                    && JumpBatch.is(slice.copy(), 0);
+        } catch (IOException | RuntimeException e) {
+            slice.release();
+            throw e;
+        }
+    }
+
+    private static List<AbortedTransaction> abortedIn(LogSlice slice, long offset, LogView view) throws IOException {
+        try {
+            return view.abortedTransactions(offset, slice);
         } catch (IOException | RuntimeException e) {
             slice.release();
             throw e;

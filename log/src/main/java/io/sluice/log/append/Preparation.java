@@ -11,6 +11,7 @@ import io.sluice.log.batch.CorruptBatchException;
 import io.sluice.log.batch.Decompressor;
 import io.sluice.log.batch.Decompressors;
 import io.sluice.log.batch.EndMarker;
+import io.sluice.log.batch.JumpBatch;
 import io.sluice.log.producer.MarkerCheck;
 import io.sluice.log.producer.ProducerStates;
 import io.sluice.log.producer.Verdict;
@@ -232,7 +233,8 @@ public final class Preparation {
         boolean keepOffsets = origin == AppendOrigin.REPLICATION;
         long baseOffset = keepOffsets ? BatchHeader.baseOffset(batches, batches.position()) : nextOffset;
         long newestMs = logAppendTimeMs >= 0 ? logAppendTimeMs : newest(batches);
-        boolean roll = rollBefore(baseOffset, batches.remaining(), newestMs, config, nowMs);
+        boolean roll = rollBefore(baseOffset, batches.remaining(), newestMs, config, nowMs)
+                || (segmentBytes > 0 && JumpBatch.is(batches, batches.position()));
         if (roll) {
             segmentBaseOffset = baseOffset;
             segmentBytes = 0;

@@ -8,6 +8,7 @@ import io.sluice.log.batch.BatchHeader;
 import io.sluice.log.batch.Compression;
 import io.sluice.log.batch.CorruptBatchException;
 import io.sluice.log.batch.Decompressor;
+import io.sluice.log.batch.JumpBatch;
 import io.sluice.log.batch.Record;
 import io.sluice.log.producer.ProducerState;
 import java.nio.ByteBuffer;
@@ -29,7 +30,7 @@ import java.util.Map;
  * <p>Aborted records are removed at once. A marker is treated like a tombstone once no batch of its transaction is left, but
  * the last marker of a known producer stays, because it has the producer's epoch. A marker never loses its record.
  *
- * <p>Left as they are: other control batches, and records without a key (from before the topic was compacted).
+ * <p>Left as they are: other control batches, a {@link JumpBatch}, and records without a key (from before the topic was compacted).
  */
 final class BatchCleaner {
     private final LogConfig config;
@@ -142,7 +143,8 @@ final class BatchCleaner {
         recordsRead += records.size();
         recordsKept += kept.size();
         boolean setHorizon = tombstones && !batch.hasDeleteHorizon() && batch.lastOffset() < mappedUpTo;
-        boolean emptyAndNeeded = kept.isEmpty() && isLastOfProducer(batch);
+        boolean emptyAndNeeded =
+                kept.isEmpty() && (isLastOfProducer(batch) || JumpBatch.is(batch.buffer(), batch.at()));
         if (kept.size() == records.size() && !setHorizon && (emptyAndNeeded || !kept.isEmpty())) {
             return batch.bytes();
         }

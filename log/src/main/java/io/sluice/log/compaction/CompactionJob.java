@@ -5,6 +5,7 @@ import io.sluice.log.LogConfig;
 import io.sluice.log.LogContext;
 import io.sluice.log.LogCorruptException;
 import io.sluice.log.LogView;
+import io.sluice.log.OffsetJumps;
 import io.sluice.log.SegmentSummary;
 import io.sluice.log.batch.Batch;
 import io.sluice.log.batch.CorruptBatchException;
@@ -200,7 +201,12 @@ public final class CompactionJob {
     }
 
     private void gatherKeys() throws IOException {
-        long expected = plan.endOffset() - plan.firstDirtyOffset();
+        long expected = 0;
+        for (SegmentSummary segment : plan.segments()) {
+            long dirty = segment.endOffset() - Math.max(segment.baseOffset(), plan.firstDirtyOffset());
+            // The offsets of a jump would make the map as large as it may be.
+            expected += hasJump(segment) ? segment.sizeBytes() : Math.max(0, dirty);
+        }
         keys = new KeyMap(settings.keyMapBytes(), expected);
         context.meters().keyMapBytes.add(keys.bytes());
         cleanUpTo = plan.endOffset();
@@ -323,9 +329,15 @@ public final class CompactionJob {
                 && next.endOffset() - baseOffset <= Integer.MAX_VALUE;
     }
 
+    private static boolean hasJump(SegmentSummary segment) {
+        return OffsetJumps.within(segment.baseOffset(), segment.endOffset());
+    }
+
     /** True if anything is gone or different. */
     private boolean cleanSegment(HeldSegment source) throws IOException {
-        boolean isLast = source == sources.get(sources.size() - 1);
+        // A segment next to a jump is never merged with the following one. If it became empty, it would never expire.
+        boolean isLast =
+                nextSource == sources.size() - 1 || hasJump(source.summary()) || hasJump(summary(nextSource + 1));
         AbortedBatches aborted = abortedIn(source);
         long changedBefore = cleaner.batchesChanged();
         reader.open(source);

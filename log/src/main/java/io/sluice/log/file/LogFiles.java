@@ -47,7 +47,7 @@ public interface LogFiles {
     /** Makes a folder and its parents; nothing happens if it is there. */
     void makeDirectories(Path folder) throws IOException;
 
-    /** Gives a file another name in the same folder, atomically, in place of a file that has that name. */
+    /** Gives a file or a folder another name on the same disk, atomically, in place of a file that has that name. */
     void replace(Path from, Path to) throws IOException;
 
     /** Gives a file a second name; false if that fails, as on a file system without hard links. */

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.log.recovery;
 
+import io.sluice.log.OffsetJumps;
+import io.sluice.log.batch.BatchHeader;
 import io.sluice.log.file.LogFiles;
 import io.sluice.log.segment.Extent;
 import io.sluice.log.segment.SegmentFiles;
@@ -74,6 +76,10 @@ record FoundSegment(int fileBytes, Extent listed, boolean mayHaveGrown) {
 
     /** A follower may have left a gap before the next segment, which the list knows. */
     long endBefore(long nextBase) {
+        if (OffsetJumps.within(baseOffset(), nextBase) && sizeBytes() == BatchHeader.SIZE) {
+            // This is the first batch of a jump. Damage to it must not claim the offsets that follow.
+            return Math.max(baseOffset() + 1, listed.endOffset());
+        }
         return mayHaveGrown || fileBytes > listed.sizeBytes() || listed.sizeBytes() == 0
                 ? nextBase
                 : Math.min(nextBase, listed.endOffset());

@@ -276,9 +276,8 @@ public final class Recovery {
             return tail.start() >= log.listed().sizeBytes()
                     && (limit == Long.MAX_VALUE || (unforced && found.cutShort()));
         }
-        // No segment holds more offsets. A larger gap is the jump of a restore, or there is no next segment.
         long gap = limit - Math.max(found.endOffset(), log.listed().endOffset());
-        return gapsAreTears && unforced && gap > 0 && gap <= Integer.MAX_VALUE;
+        return gapsAreTears && unforced && gap > 0 && limit != Long.MAX_VALUE;
     }
 
     /** The later segments go first: after a crash in between, the loss could look like a gap that compaction left. */

@@ -115,6 +115,14 @@ public final class MemoryFiles implements LogFiles {
         };
     }
 
+    private static void moveFolder(Map<Path, Inode> files, Path from, Path to) {
+        for (Path name : List.copyOf(files.keySet())) {
+            if (name.getParent().equals(from)) {
+                files.put(to.resolve(name.getFileName()), files.remove(name));
+            }
+        }
+    }
+
     private void keep(Path name, byte[] content) {
         Inode inode = new Inode();
         inode.now = content.clone();
@@ -185,6 +193,11 @@ public final class MemoryFiles implements LogFiles {
     @Override
     public synchronized void replace(Path from, Path to) throws NoSuchFileException {
         operation();
+        if (names.keySet().stream().anyMatch(name -> name.getParent().equals(from))) {
+            moveFolder(names, from, to);
+            moveFolder(forcedNames, from, to);
+            return;
+        }
         Inode inode = names.remove(from);
         if (inode == null) {
             throw new NoSuchFileException(from.toString());

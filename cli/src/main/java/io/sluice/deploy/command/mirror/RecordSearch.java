@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.deploy.command.mirror;
 
+import io.sluice.log.OffsetJumps;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -106,7 +107,8 @@ record RecordSearch(Log source, Log copy, int window) {
 
     /** A Bloom filter. Without it, each window of records that the copy has compacted would cost a pass over both logs. */
     private Predicate<Fingerprint> mayBeInCopy() {
-        int size = (int) Math.min(FILTER_BITS_MAX, (copy.end() - copy.start()) * FILTER_BITS_PER_RECORD + 1);
+        int size = (int)
+                Math.min(FILTER_BITS_MAX, OffsetJumps.between(copy.start(), copy.end()) * FILTER_BITS_PER_RECORD + 1);
         BitSet bits = new BitSet(size);
         copy.forEach(copy.start(), record -> bits.set(Math.floorMod(record.content(), size)));
         return record -> bits.get(Math.floorMod(record.content(), size));

@@ -4,6 +4,7 @@ import { hexLine, isReadable, json, numbers, preview, text } from './bytes.js';
 import { h } from './dom.js';
 import { count, moment, plural } from './format.js';
 import { rootOf, textAt } from './json-fields.js';
+import { between } from './lag.js';
 
 /** `sought` is marked, `columns` are paths in the value, and `keys` is one of KEY_FORMS. @typedef {{ sought: string, columns: string[], keys: string }} Layout */
 
@@ -59,5 +60,5 @@ function marked(found, sought) {
 /** @param {import('./record-list.js').Gap} gap @param {Layout} layout */
 export function gapRow({ partition, from, to, reason }, { columns }) {
   return h('tr', { class: 'gap' }, h('td', { class: 'number' }, String(partition)),
-    h('td', { colspan: 3 + (columns.length || 1) }, `${plural(to - from, 'offset')} from ${count(from)} on ${reason === 'dropped' ? 'skipped: the page was too slow' : 'deleted before they could be read'}`));
+    h('td', { colspan: 3 + (columns.length || 1) }, `${plural(between(from, to), 'offset')} from ${count(from)} on ${reason === 'dropped' ? 'skipped: the page was too slow' : 'deleted before they could be read'}`));
 }

@@ -4,6 +4,7 @@ import { get, topicPath } from './api.js';
 import { encodingToRead, ExactSocket, fromSocket } from './decoded.js';
 import { h, mark, say } from './dom.js';
 import { count, plural, rate } from './format.js';
+import { between } from './lag.js';
 import { rewrite } from './navigation.js';
 import { Newest } from './newest.js';
 import { HOUR_MS, RecordForm } from './record-form.js';
@@ -188,7 +189,7 @@ class Tail {
       topics: [partition === '' ? this.#name : { topic: this.#name, partitions: [Number(partition)] }],
       from, filter, isolation, policy: this.#form.policy.value, key: this.#encoding, value: this.#encoding, WebSocket: ExactSocket, window: WINDOW,
       onGap: (gap) => {
-        if (gap.reason === 'dropped') this.#skipped += gap.to - gap.from;
+        if (gap.reason === 'dropped') this.#skipped += between(gap.from, gap.to);
         this.#list.add({ gap });
       },
       // the login page reports an ended session, and the subscription continues after it

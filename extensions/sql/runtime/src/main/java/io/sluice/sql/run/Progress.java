@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.sql.run;
 
+import io.sluice.engine.child.OffsetRanges;
 import io.sluice.sql.SqlException;
 import io.sluice.sql.broker.Client;
 import io.sluice.sql.broker.Clients;
@@ -74,7 +75,7 @@ public record Progress(OptionalLong lag, Optional<Counts> counts) {
             committed.forEach((partition, offset) -> done.put(partition, offset.offset()));
             return OptionalLong.of(
                     client.offsets(partitions, OffsetSpec.latest(), IsolationLevel.READ_UNCOMMITTED).entrySet().stream()
-                            .mapToLong(end -> Math.max(0, end.getValue() - done.get(end.getKey())))
+                            .mapToLong(end -> OffsetRanges.between(done.get(end.getKey()), end.getValue()))
                             .sum());
         } catch (KafkaException | SqlException unknown) {
             return OptionalLong.empty();

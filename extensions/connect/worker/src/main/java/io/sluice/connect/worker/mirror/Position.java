@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.connect.worker.mirror;
 
+import io.sluice.engine.child.OffsetRanges;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -91,7 +92,7 @@ final class Position {
     /** @param start the first offset that the source still has */
     void explainGapBefore(long offset, long start) {
         if (start > next()) {
-            members.put(MISSED, number(MISSED, 0) + Math.min(start, offset) - next());
+            members.put(MISSED, number(MISSED, 0) + Math.max(1, OffsetRanges.between(next(), Math.min(start, offset))));
         } else if (offset - next() <= USUAL_GAP_MAX) {
             usualGap = offset - next();
         }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.connect.worker.refusal;
 
+import io.sluice.engine.child.OffsetRanges;
 import java.lang.reflect.InvocationTargetException;
 import java.util.HashMap;
 import java.util.List;
@@ -72,8 +73,9 @@ record DeadLetterTopic(WorkerConfig worker, Map<String, String> settings) {
             }
             var starts = await(admin.listOffsets(earliest).all());
             return admin.deleteRecords(all).lowWatermarks().entrySet().stream()
-                    .mapToLong(end -> await(end.getValue()).lowWatermark()
-                            - starts.get(end.getKey()).offset())
+                    .mapToLong(end -> OffsetRanges.between(
+                            starts.get(end.getKey()).offset(),
+                            await(end.getValue()).lowWatermark()))
                     .sum();
         }
     }
