@@ -54,7 +54,7 @@ public interface Node extends ClusterView {
         return false;
     }
 
-    /** What the tiered logs of this node share. Empty until tiered storage is used here. */
+    /** What the tiered logs of this node share. Without {@code sluice.tier.store}, it is empty until it is used here. */
     default Optional<Tier> tier() {
         return Optional.empty();
     }

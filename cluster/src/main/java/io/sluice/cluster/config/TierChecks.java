@@ -3,6 +3,7 @@ package io.sluice.cluster.config;
 
 import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.metadata.TierImage;
+import io.sluice.log.backup.BackupKey;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,8 +35,16 @@ final class TierChecks {
         if (!settings.string(RESTORE).matches("[\\w-]+")) {
             findings.refuse(RESTORE + "=" + settings.string(RESTORE) + ": must be true, false or the id of a cluster");
         }
+        String key = settings.string(BackupKey.SETTING);
+        if (key != null && !key.isEmpty() && key.length() < BackupKey.CHARACTERS_MIN) {
+            findings.refuse(BackupKey.SETTING + ": needs at least " + BackupKey.CHARACTERS_MIN
+                    + " characters. Make one with: openssl rand -base64 32");
+        }
         if (settings.hasTierStore()) {
             return;
+        }
+        if (settings.longValue("sluice.backup.interval.ms") > 0) {
+            findings.refuse("sluice.backup.interval.ms: backups need a store outside the data folder; " + SET_STORE);
         }
         if (settings.booleanValue("remote.log.storage.system.enable")) {
             findings.refuse("remote.log.storage.system.enable=true: Sluice loads no plug-in and can't read what Kafka"

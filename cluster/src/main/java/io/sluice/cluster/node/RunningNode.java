@@ -154,7 +154,7 @@ final class RunningNode implements SluiceNode {
 
     @Override
     public Optional<Tier> tier() {
-        return parts.tier.ifUsed();
+        return settings().hasTierStore() ? Optional.of(parts.tier.get()) : parts.tier.ifUsed();
     }
 
     @Override

@@ -96,6 +96,23 @@ class RestoredReadersIT {
         }
     }
 
+    @Test
+    void schemasAreSavedWithoutATieredTopicOrABackup() throws Exception {
+        // Given
+        try (SluiceBroker first = start("first", false)) {
+            register("amount", "");
+            awaitSaved("schemas", "amount");
+            awaitSaved("metadata", first.broker().node().metadata().clusterId());
+        }
+
+        // When
+        try (SluiceBroker second = start("second", true)) {
+            // Then
+            assertThat(REST.get(second, "/schemas/ids/1").toString()).contains("amount");
+            assertThat(register("age", "")).isGreaterThan(1);
+        }
+    }
+
     private void assertAllReadersCrossTheJump() throws Exception {
         List<String> all = List.of("a", "b", "c", "d");
         assertThat(firstEventFrom(4)).contains("\"value\":\"c\"");

@@ -42,8 +42,7 @@ public final class SchemasBackup {
 
     /** Never blocks. */
     public void tick() {
-        Tier tier =
-                node.metadata().tier().storeId() == null ? null : node.tier().orElse(null);
+        Tier tier = usesStore() ? node.tier().orElse(null) : null;
         PartitionHandle leader = node.metadata()
                 .topic(SchemasTopic.NAME)
                 .map(topic -> node.leader(topic.id(), 0))
@@ -66,6 +65,12 @@ public final class SchemasBackup {
                         },
                         tier.threads().uploads())
                 .whenComplete((nothing, failure) -> saving.set(false));
+    }
+
+    /** The first schema binds the cluster to a configured store, as the first tiered topic does. */
+    private boolean usesStore() {
+        return node.metadata().tier().storeId() != null
+                || (node.settings().hasTierStore() && follower.versionCount() > 0);
     }
 
     private Saved current() {

@@ -1,0 +1,219 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.cluster.backup.job;
+
+import akka.Done;
+import akka.actor.CoordinatedShutdown;
+import io.sluice.cluster.Node;
+import io.sluice.cluster.backup.catalog.BackupCatalog;
+import io.sluice.cluster.backup.catalog.BackupInfo;
+import io.sluice.cluster.backup.cut.Cuts;
+import io.sluice.cluster.backup.job.BackupException.Reason;
+import io.sluice.cluster.backup.job.BackupJob.Kind;
+import io.sluice.cluster.config.BrokerSettings;
+import io.sluice.cluster.metrics.Meters;
+import io.sluice.cluster.relay.RequestRelay;
+import io.sluice.cluster.service.Service;
+import io.sluice.cluster.service.ServiceContext;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What operators can do with whole backups, on any node. Thread-safe; nothing blocks. A future that fails has a
+ * {@link BackupException} as its cause.
+ */
+public final class BackupService implements Service.Instance {
+    public static final Service SERVICE = BackupService::new;
+
+    private static final Logger LOG = LoggerFactory.getLogger(BackupService.class);
+
+    /** The node has a timer with this interval already. */
+    private static final Duration TICK = Duration.ofSeconds(1);
+
+    private static final int TIMEOUT_MS = 15_000;
+    private static final long STOP_TIMEOUT_SECONDS = 5;
+    private static final long IDLE_THREAD_SECONDS = 5;
+
+    private final BackupNode here;
+    private final Schedule schedule;
+    private final LocalUploads uploads;
+    private final Creation creation;
+    private final Jobs jobs;
+    private final RequestRelay<JobRelay.Request, JobRelay.Response> relay;
+    private final Executor listings = pool("sluice-backup-list", 1);
+    private final AtomicBoolean loading = new AtomicBoolean();
+
+    private BackupService(Node node, ServiceContext context) {
+        BrokerSettings settings = node.settings();
+        Cuts cuts = new Cuts(node, context, Duration.ofMillis(settings.intValue("sluice.backup.pause.max.ms")));
+        this.here = new BackupNode(
+                node,
+                context,
+                new AtomicReference<>(),
+                cuts,
+                pool("sluice-backup-transfer", BackupNode.TRANSFER_THREADS));
+        this.schedule = new Schedule(
+                settings.longValue("sluice.backup.interval.ms"), settings.longValue("sluice.backup.retention.ms"));
+        this.uploads = new LocalUploads(here);
+        this.creation = new Creation(here, schedule, here.relay("backup-upload", new UploadRelay(uploads)));
+        this.jobs = new Jobs(here, schedule, creation);
+        this.relay = here.relay("backup", new JobRelay(jobs));
+        // A node that stops by itself does not drain its services.
+        CoordinatedShutdown.get(context.system())
+                .addTask(CoordinatedShutdown.PhaseBeforeServiceUnbind(), "backups", () -> drain().thenApply(
+                                ended -> Done.getInstance()));
+    }
+
+    private static Executor pool(String name, int threads) {
+        ThreadPoolExecutor pool = new ThreadPoolExecutor(
+                threads, threads, IDLE_THREAD_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
+                    Thread thread = new Thread(task, name);
+                    thread.setDaemon(true);
+                    return thread;
+                });
+        pool.allowCoreThreadTimeOut(true);
+        return pool;
+    }
+
+    @Override
+    public void started(Service.Scheduler scheduler) {
+        Meters meters = here.context().meters();
+        meters.gauge(
+                "backup.age.seconds",
+                "age of the newest backup, at the controller; otherwise -1",
+                () -> schedule.ageSeconds(here.nowMs()));
+        meters.gauge(
+                "backup.overdue",
+                "1 if no backup was completed for two intervals",
+                () -> schedule.isOverdue(here.nowMs()) ? 1 : 0);
+        meters.counter("backup.failures", "backup jobs that have failed or found damage", jobs.failures);
+        meters.counter("backup.uploaded.bytes", "bytes that this node has added to backups", uploads.uploadedBytes);
+        meters.gauge(
+                "backup.pause.seconds",
+                "how long the last backup of this node has paused writes",
+                creation::lastPauseSeconds);
+        if (here.node().settings().hasTierStore()) {
+            scheduler.every(TICK, this::tick);
+        }
+    }
+
+    private void tick() {
+        if (!here.isController()) {
+            schedule.deactivate();
+            return;
+        }
+        schedule.activate(here.nowMs());
+        if (schedule.needsCatalog(here.nowMs()) && loading.compareAndSet(false, true)) {
+            var unused = list().whenComplete(this::loaded);
+        }
+        jobs.startIfDue();
+    }
+
+    private void loaded(List<BackupInfo> backups, Throwable failure) {
+        if (failure == null) {
+            schedule.load(backups);
+        } else {
+            schedule.failed(here.nowMs());
+            if (schedule.isOn()) {
+                jobs.failures.increment();
+                LOG.warn("no backup can be scheduled: {}", RunningJob.describe(failure));
+            }
+        }
+        loading.set(false);
+    }
+
+    /** The handover must not wait for a store that hangs. */
+    @Override
+    public CompletionStage<Void> drain() {
+        return CompletableFuture.allOf(jobs.stop(), uploads.stop())
+                .completeOnTimeout(null, STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+    }
+
+    /** @param name null for the time in UTC */
+    public CompletableFuture<BackupJob> create(String name) {
+        return start(Kind.CREATE, name);
+    }
+
+    /** @param name null for the newest backup */
+    public CompletableFuture<BackupJob> verify(String name) {
+        return start(Kind.VERIFY, name);
+    }
+
+    public CompletableFuture<BackupJob> delete(String name) {
+        return start(Kind.DELETE, Objects.requireNonNull(name));
+    }
+
+    private CompletableFuture<BackupJob> start(Kind kind, String name) {
+        if (name != null && !BackupInfo.isValidName(name)) {
+            return CompletableFuture.failedFuture(
+                    new BackupException(
+                            Reason.INVALID,
+                            "the name of a backup has up to " + BackupInfo.NAME_LENGTH_MAX
+                                    + " letters, digits, dots, hyphens and underscores. It begins with a letter or digit, and is not true, false or tiered"));
+        }
+        return ask(here.node().controllerId(), kind, name).thenApply(Optional::orElseThrow);
+    }
+
+    public CompletableFuture<BackupJob> job(String id) {
+        int owner = Jobs.nodeOf(id);
+        CompletableFuture<Optional<BackupJob>> found =
+                owner == here.node().id() || here.context().peers().isPresent(owner)
+                        ? ask(owner, null, id)
+                        : CompletableFuture.completedFuture(Optional.empty());
+        return found.thenApply(job -> job.orElseThrow(() -> new BackupException(
+                Reason.NOT_FOUND,
+                "the job is unknown, or its node has stopped. sluice backup list shows which backups are complete")));
+    }
+
+    /** The job that the controller's node runs, or has run last. */
+    public CompletableFuture<Optional<BackupJob>> lastJob() {
+        return ask(here.node().controllerId(), null, null);
+    }
+
+    private CompletableFuture<Optional<BackupJob>> ask(int node, Kind starts, String subject) {
+        return relay.ask(node, new JobRelay.Request(starts, subject), TIMEOUT_MS)
+                .thenApply(response -> {
+                    if (response.refusal() != null) {
+                        throw response.refusal();
+                    }
+                    return Optional.ofNullable(response.job());
+                });
+    }
+
+    /** The complete backups, the oldest first. */
+    public CompletableFuture<List<BackupInfo>> list() {
+        if (!here.usesStore()) {
+            return CompletableFuture.completedFuture(List.of());
+        }
+        // A task whose time is over is skipped, so requests do not pile up behind a store that hangs.
+        return CompletableFuture.supplyAsync(this::readBackups, listings)
+                .orTimeout(TIMEOUT_MS, TimeUnit.MILLISECONDS)
+                .exceptionally(failure -> {
+                    throw failure instanceof TimeoutException
+                            ? new BackupException(Reason.UNAVAILABLE, "the store " + here.store() + " does not answer")
+                            : BackupException.of(failure);
+                });
+    }
+
+    private List<BackupInfo> readBackups() {
+        try {
+            return BackupCatalog.read(here.store()).backups();
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+}

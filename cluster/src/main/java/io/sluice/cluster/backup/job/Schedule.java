@@ -1,0 +1,112 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.cluster.backup.job;
+
+import io.sluice.cluster.backup.catalog.BackupInfo;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** When the next backup is due, and which ones it replaces. Times are those of the wall clock. Thread-safe. */
+final class Schedule {
+    static final long RETRY_MIN_MS = 10_000;
+    static final long RETRY_MAX_MS = 15 * 60_000;
+
+    private static final long NEVER = -1;
+
+    private final long intervalMs;
+    private final long retentionMs;
+
+    private long activeSinceMs = NEVER;
+    private boolean known;
+    private long newestMs = NEVER;
+    private long newestScheduledMs = NEVER;
+    private long failedMs;
+    private long retryMs;
+
+    Schedule(long intervalMs, long retentionMs) {
+        this.intervalMs = intervalMs;
+        this.retentionMs = retentionMs;
+    }
+
+    /** This node is the controller. */
+    synchronized void activate(long nowMs) {
+        if (activeSinceMs == NEVER) {
+            activeSinceMs = nowMs;
+        }
+    }
+
+    /** Another node may change the catalog from now on. */
+    synchronized void deactivate() {
+        activeSinceMs = NEVER;
+        known = false;
+        newestMs = NEVER;
+        retryMs = 0;
+    }
+
+    synchronized void update(List<BackupInfo> backups) {
+        known = true;
+        newestMs = newest(backups.stream());
+        newestScheduledMs = newest(backups.stream().filter(BackupInfo::scheduled));
+    }
+
+    /** A read that was slow must not undo what a job has reported meanwhile. */
+    synchronized void load(List<BackupInfo> backups) {
+        if (!known) {
+            update(backups);
+            retryMs = 0;
+        }
+    }
+
+    private static long newest(Stream<BackupInfo> backups) {
+        return backups.filter(backup -> !backup.damaged())
+                .mapToLong(BackupInfo::timeMs)
+                .reduce(NEVER, (older, newer) -> newer);
+    }
+
+    synchronized void failed(long nowMs) {
+        failedMs = nowMs;
+        retryMs = Math.min(
+                Math.max(RETRY_MIN_MS, 2 * retryMs), isOn() ? Math.min(RETRY_MAX_MS, intervalMs / 2) : RETRY_MAX_MS);
+    }
+
+    synchronized void succeeded() {
+        retryMs = 0;
+    }
+
+    boolean isOn() {
+        return intervalMs > 0;
+    }
+
+    synchronized boolean needsCatalog(long nowMs) {
+        return !known && hasPassed(retryMs, failedMs, nowMs);
+    }
+
+    synchronized boolean isDue(long nowMs) {
+        return isOn()
+                && known
+                && hasPassed(retryMs, failedMs, nowMs)
+                && (newestScheduledMs == NEVER || hasPassed(intervalMs, newestScheduledMs, nowMs));
+    }
+
+    /** A clock that was set far back must not stop the backups. */
+    private static boolean hasPassed(long durationMs, long sinceMs, long nowMs) {
+        return Math.abs(nowMs - sinceMs) >= durationMs;
+    }
+
+    boolean expires(BackupInfo old, BackupInfo created) {
+        return retentionMs >= 0
+                && created.scheduled()
+                && old.scheduled()
+                && created.timeMs() - old.timeMs() > retentionMs;
+    }
+
+    /** -1 if no backup is known here. */
+    synchronized long ageSeconds(long nowMs) {
+        return newestMs == NEVER ? -1 : Math.max(0, nowMs - newestMs) / 1000;
+    }
+
+    synchronized boolean isOverdue(long nowMs) {
+        return isOn()
+                && activeSinceMs != NEVER
+                && (nowMs - (newestMs == NEVER ? activeSinceMs : newestMs)) / 2 > intervalMs;
+    }
+}

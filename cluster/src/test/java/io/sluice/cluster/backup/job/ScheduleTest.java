@@ -1,0 +1,72 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.cluster.backup.job;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sluice.cluster.backup.catalog.BackupInfo;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ScheduleTest {
+    private static final long HOUR = 3_600_000;
+    private static final long NOW = 1_000 * HOUR;
+
+    private final Schedule schedule = new Schedule(HOUR, 5 * HOUR);
+
+    @Test
+    void aNewControllerContinuesFromTheLastScheduledBackup() {
+        schedule.load(List.of(backup(NOW, true), backup(NOW + 5_000, false)));
+
+        assertThat(schedule.isDue(NOW + HOUR - 1)).isFalse();
+        assertThat(schedule.isDue(NOW + HOUR)).isTrue();
+        assertThat(schedule.isDue(NOW - HOUR))
+                .as("after the clock was set back")
+                .isTrue();
+        assertThat(schedule.ageSeconds(NOW + 7_000)).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 10000", "2, 20000", "100, 900000"})
+    void aFailedBackupIsRepeatedSoonerThanTheInterval(int failures, long waitMs) {
+        schedule.load(List.of());
+
+        IntStream.range(0, failures).forEach(i -> schedule.failed(NOW));
+
+        assertThat(schedule.isDue(NOW + waitMs - 1)).isFalse();
+        assertThat(schedule.isDue(NOW + waitMs)).isTrue();
+    }
+
+    @Test
+    void aCatalogThatCannotBeReadMakesBackupsOverdue() {
+        schedule.activate(NOW);
+
+        assertThat(schedule.isOverdue(NOW + 2 * HOUR)).isFalse();
+        assertThat(schedule.isOverdue(NOW + 3 * HOUR)).isTrue();
+    }
+
+    @Test
+    void aDeposedControllerReportsNothing() {
+        schedule.activate(NOW);
+        schedule.load(List.of(backup(NOW, true)));
+
+        schedule.deactivate();
+
+        assertThat(schedule.isOverdue(NOW + 3 * HOUR)).isFalse();
+        assertThat(schedule.ageSeconds(NOW)).isEqualTo(-1);
+        assertThat(schedule.needsCatalog(NOW)).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"6, true, true, true", "5, true, true, false", "6, false, true, false", "6, true, false, false"})
+    void onlyScheduledBackupsReplaceEachOther(int hours, boolean old, boolean created, boolean expires) {
+        assertThat(schedule.expires(backup(NOW - hours * HOUR, old), backup(NOW, created)))
+                .isEqualTo(expires);
+    }
+
+    private static BackupInfo backup(long timeMs, boolean scheduled) {
+        return new BackupInfo("b", 1, 0, timeMs, scheduled, false, 0, 0, 0, 0, false);
+    }
+}
