@@ -65,6 +65,19 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has not completed a check of its logs for two intervals"
           description: Run sluice cluster scrub. If the node has much data, raise sluice.scrub.bytes.per.second.
+      - alert: SluiceBackupOverdue
+        expr: max without (instance, node) (sluice_backup_overdue) == 1
+        for: 15m
+        labels: {severity: critical}
+        annotations:
+          summary: The cluster has completed no backup for two intervals
+          description: Run sluice backup create. It takes one, or says what prevents it.
+      - alert: SluiceBackupFailed
+        expr: increase(sluice_backup_failures_total[1h]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "A backup job has failed or found damage on {{ $labels.instance }}"
+          description: The log of the node has the reason. Run sluice backup list for the complete backups.
       - alert: SluiceDiskFull
         expr: sluice_disk_full > 0 or increase(sluice_partition_disk_full_total[5m]) > 0
         labels: {severity: critical}

@@ -60,6 +60,7 @@ public final class SluiceCommand {
         commands.put("connect", ConnectCommand::new);
         commands.put("sql", SqlCommand::new);
         commands.put("cluster", ClusterCommand::new);
+        commands.put("backup", BackupCommand::new);
         commands.put("security", SecurityCommand::new);
         commands.put("quotas", QuotasCommand::new);
         commands.put("mirror", MirrorCommand::new);

@@ -20,6 +20,7 @@ public enum ProblemKind {
     UNKNOWN_TOPIC("unknown-topic", 404, "Unknown topic"),
     UNKNOWN_PARTITION("unknown-partition", 404, "Unknown partition"),
     UNKNOWN_GROUP("unknown-group", 404, "Unknown group"),
+    UNKNOWN_BACKUP("unknown-backup", 404, "Unknown backup or job"),
     WRONG_METHOD("wrong-method", 405, "Method not allowed"),
     SLOW_REQUEST("slow-request", 408, "The request took too long to arrive"),
     TOPIC_EXISTS("topic-exists", 409, "The topic already exists"),
@@ -29,6 +30,7 @@ public enum ProblemKind {
     ACK_REFUSED("ack-refused", 409, "The acknowledgement was refused"),
     NOT_OPEN("not-open", 409, "The transaction is not open"),
     NOT_GIVEN_UP("not-given-up", 409, "The offsets were not given up"),
+    BACKUP_REFUSED("backup-refused", 409, "The request about backups was refused"),
     RUN_GONE("run-gone", 410, "The query can't be continued"),
     TOO_LARGE("too-large", 413, "Too large"),
     WRONG_MEDIA_TYPE("wrong-media-type", 415, "Unsupported media type"),
@@ -54,6 +56,7 @@ public enum ProblemKind {
     SQL_UNAVAILABLE("sql-unavailable", 503, "The statement can't run at the moment"),
     REPAIRING("repairing", 503, "The records are being repaired"),
     STORE_UNAVAILABLE("store-unavailable", 503, "The object store is not available"),
+    BACKUPS_UNAVAILABLE("backups-unavailable", 503, "Backups are not available at the moment"),
     TIMED_OUT("timed-out", 504, "Timed out");
 
     private static final String PREFIX = "urn:sluice:problem:";

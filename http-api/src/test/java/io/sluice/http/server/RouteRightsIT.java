@@ -82,6 +82,11 @@ class RouteRightsIT {
             GET /v1/scrub | 200 | DESCRIBE CLUSTER
             POST /v1/scrub {} | 202 | ALTER CLUSTER
             POST /v1/scrub/give-up {'topic': '@', 'partition': 0, 'firstOffset': 0, 'lastOffset': 0} | 409 | ALTER CLUSTER, DELETE TOPIC
+            GET /v1/backups | 200 | DESCRIBE CLUSTER
+            POST /v1/backups {'name': '@'} | 409 | ALTER CLUSTER
+            POST /v1/backups/verify {'name': '@'} | 409 | ALTER CLUSTER
+            DELETE /v1/backups/@ | 409 | ALTER CLUSTER
+            GET /v1/backups/jobs/@ | 404 | ALTER CLUSTER
             GET /v1/users | 200 | DESCRIBE CLUSTER
             PUT /v1/users/@ {'password': 'p'} | 204 | ALTER CLUSTER
             DELETE /v1/users/@ | 404 | ALTER CLUSTER

@@ -7,8 +7,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.sluice.cluster.SluiceNode;
+import io.sluice.cluster.backup.job.BackupService;
 import io.sluice.cluster.scrub.ScrubService;
 import io.sluice.cluster.share.ShareGroups;
+import io.sluice.http.backup.BackupApi;
 import io.sluice.http.queue.QueueApi;
 import io.sluice.http.route.Json;
 import io.sluice.http.scrub.ScrubApi;
@@ -31,7 +33,7 @@ import java.util.Map;
 
 /** One whole node with HTTP in front of it, and a client. */
 public final class Web implements AutoCloseable {
-    public static final List<HttpApi> APIS = List.of(new ScrubApi(), new QueueApi());
+    public static final List<HttpApi> APIS = List.of(new ScrubApi(), new BackupApi(), new QueueApi());
 
     public final PrometheusMeterRegistry meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     public final SluiceNode node;
@@ -43,7 +45,7 @@ public final class Web implements AutoCloseable {
 
     private Web(Path data, Map<String, String> settings, InstantSource clock) throws Exception {
         node = Nodes.start(Nodes.options(data, settings)
-                .withServices(List.of(ShareGroups.SERVICE, ScrubService.SERVICE))
+                .withServices(List.of(ShareGroups.SERVICE, ScrubService.SERVICE, BackupService.SERVICE))
                 .withMetrics(meters));
         server = HttpServer.start(
                 node,

@@ -4,6 +4,7 @@ package io.sluice.deploy.broker;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.sluice.cluster.NodeOptions;
+import io.sluice.cluster.backup.job.BackupService;
 import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.config.Listener;
 import io.sluice.cluster.scrub.ScrubService;
@@ -12,6 +13,7 @@ import io.sluice.cluster.service.Service;
 import io.sluice.cluster.share.ShareGroups;
 import io.sluice.connect.ConnectService;
 import io.sluice.connect.route.ConnectApi;
+import io.sluice.http.backup.BackupApi;
 import io.sluice.http.queue.QueueApi;
 import io.sluice.http.scrub.ScrubApi;
 import io.sluice.http.server.HttpProtocol;
@@ -34,6 +36,7 @@ record Wiring(List<Part> parts) {
     static final Wiring STANDARD = new Wiring(List.of(
             new Part(ShareGroups.SERVICE, new QueueApi()),
             new Part(ScrubService.SERVICE, new ScrubApi()),
+            new Part(BackupService.SERVICE, new BackupApi()),
             new Part(ConnectService.SERVICE, new ConnectApi()),
             new Part(Registry.SERVICE, new RegistryApi()),
             new Part(SqlService.SERVICE, new SqlApi()),
