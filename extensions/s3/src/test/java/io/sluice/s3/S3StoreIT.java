@@ -109,6 +109,7 @@ class S3StoreIT extends StoreContract {
                 () -> wrong.list("a/", ""),
                 () -> wrong.put("a/key", ObjectStore.Content.of(ByteBuffer.allocate(8 << 20))),
                 () -> wrong.replace("a/key", bytes("text"), null),
+                () -> wrong.copy("a/key", "a/copy"),
                 () -> wrong.delete("a/key"));
         inParallel(calls.size(), number -> assertThatThrownBy(calls.get(number))
                 .isExactlyInstanceOf(IOException.class)

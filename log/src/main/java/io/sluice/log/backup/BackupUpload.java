@@ -24,7 +24,7 @@ public record BackupUpload(
      * before they could be copied.
      *
      * @param previous the same partition in an earlier backup, whose objects may be reused; or null
-     * @throws LogCorruptException with an offset if this replica is damaged, and without one if a tiered object is
+     * @throws LogCorruptException with an offset if this replica is damaged
      */
     public PartitionBackup run(PinnedLog log, PartitionBackup previous) throws IOException {
         progress.advanced(0, 0);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.log.backup;
 
+import io.sluice.log.LogCorruptException;
 import io.sluice.log.backup.BackupIndex.CopiedSegment;
 import io.sluice.log.tier.Manifest;
 import io.sluice.log.tier.ObjectName;
@@ -59,15 +60,23 @@ final class HistoryCopy {
                     throw new IOException("object " + source.manifestKey() + " lists no segment that ends at offset "
                             + endOffset + "; was the topic deleted, or its tiering turned off?");
                 }
+            } catch (LogCorruptException damage) {
+                throw lost(damage);
             } catch (ObjectStore.NoSuchObjectException missing) {
                 // A leader changes the manifest before it deletes, so an object that is missed twice is lost.
                 if (missing.getMessage().equals(lastMissing)) {
-                    throw missing;
+                    throw lost(missing);
                 }
                 lastMissing = missing.getMessage();
             }
         }
         return history;
+    }
+
+    private static IOException lost(IOException cause) {
+        return new IOException(
+                cause.getMessage() + ". Put the object back, or delete the records below the second offset in its name",
+                cause);
     }
 
     private void copyAll(List<Manifest.Entry> entries) throws IOException {

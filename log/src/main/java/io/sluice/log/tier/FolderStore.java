@@ -49,7 +49,7 @@ public final class FolderStore implements ObjectStore {
     private final Semaphore copies =
             new Semaphore(Math.max(1, Runtime.getRuntime().availableProcessors() / 2), true);
 
-    private final LogFiles files = new NioLogFiles();
+    private final LogFiles files;
     private final Path root;
     private final Path work;
     private volatile boolean used;
@@ -62,6 +62,11 @@ public final class FolderStore implements ObjectStore {
 
     /** Touches no file yet. */
     public FolderStore(Path root) {
+        this(root, new NioLogFiles());
+    }
+
+    FolderStore(Path root, LogFiles files) {
+        this.files = files;
         this.root = root.toAbsolutePath().normalize();
         this.work = this.root.resolve(".work");
     }
@@ -76,10 +81,16 @@ public final class FolderStore implements ObjectStore {
     public void copy(String from, String to) throws IOException {
         Path source = path(from);
         try {
-            write(to, draft -> Files.createLink(draft, source), () -> true);
-        } catch (IOException | UnsupportedOperationException noLink) {
+            write(to, draft -> linkToDraft(source, draft), () -> true);
+        } catch (IOException noLink) {
             // The file system may have no hard links. Or the draft was swept, because a link is as old as its source.
             write(to, draft -> copyToDraft(from, draft), () -> true);
+        }
+    }
+
+    private void linkToDraft(Path source, Path draft) throws IOException {
+        if (!files.link(source, draft)) {
+            throw new IOException("cannot link " + source);
         }
     }
 

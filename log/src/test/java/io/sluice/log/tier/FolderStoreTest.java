@@ -4,6 +4,7 @@ package io.sluice.log.tier;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sluice.log.file.FaultyLogFiles;
 import io.sluice.log.file.LogFile;
 import io.sluice.log.file.NioLogFiles;
 import io.sluice.testing.store.StoreContract;
@@ -39,6 +40,19 @@ class FolderStoreTest extends StoreContract {
         assertThat(store.list("a/", "")).isEmpty();
 
         assertThat(share).isEmptyDirectory();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCopySharesItsFileIfThereAreHardLinks(boolean hardLinks) throws IOException {
+        put("a/source", "text");
+        ObjectStore copier = hardLinks ? store : new FolderStore(root(), new FaultyLogFiles(new NioLogFiles(), 1));
+
+        copier.copy("a/source", "b/copy");
+
+        assertThat(text("b/copy")).isEqualTo("text");
+        assertThat(Files.isSameFile(root().resolve("a/source"), root().resolve("b/copy")))
+                .isEqualTo(hardLinks);
     }
 
     @ParameterizedTest
