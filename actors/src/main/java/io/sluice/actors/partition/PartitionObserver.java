@@ -43,4 +43,9 @@ public interface PartitionObserver {
 
     /** Its actor is gone. */
     void stopped(TopicPartition partition);
+
+    /** Whether the cluster is being restored. No replica is trusted then, although none has lost a record. */
+    default boolean isRestoring() {
+        return false;
+    }
 }

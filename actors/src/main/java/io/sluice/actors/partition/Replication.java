@@ -422,6 +422,9 @@ final class Replication {
     }
 
     private void tell(ReplicaEffect effect) {
+        if (effect instanceof ReplicaEffect.UncleanElection && node.observer().isRestoring()) {
+            return;
+        }
         if (effect instanceof ReplicaEffect.UncleanElection unclean) {
             actor.getLog()
                     .error(

@@ -124,9 +124,9 @@ final class StartCommand implements Callable<Integer> {
             names = "--restore",
             fallbackValue = "true",
             arity = "0..1",
-            paramLabel = "CLUSTER_ID",
+            paramLabel = "BACKUP",
             description =
-                    "Restore the tiered topics of a lost cluster from sluice.tier.store; give it to every node. The id is needed if the store has several clusters. A node that has data ignores it.")
+                    "Restore a lost cluster from sluice.tier.store; give it to every node. Uses the newest backup, the one with this name, or with 'tiered' only the tiered topics. If the store has several clusters, write CLUSTER_ID or CLUSTER_ID/NAME. A node that has data ignores it.")
     private String restore;
 
     @Option(

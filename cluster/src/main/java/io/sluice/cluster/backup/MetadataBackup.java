@@ -23,8 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -101,23 +99,15 @@ final class MetadataBackup {
         } catch (MetadataFormatException newer) {
             throw new IOException(newer.getMessage(), newer);
         }
-        if (!clusterId.equals(image.clusterId())) {
-            throw new IOException(
-                    key + " belongs to cluster " + image.clusterId() + ", so its folder must have that name");
-        }
+        checkFolder(image, clusterId, key);
         return Optional.of(image);
     }
 
-    /** The ids of the clusters that have a backup with a topic, each with the names of its topics. */
-    static SortedMap<String, List<String>> search(ObjectStore store) throws IOException {
-        SortedMap<String, List<String>> found = new TreeMap<>();
-        for (String folder : folders(store)) {
-            read(store, folder)
-                    .map(MetadataBackup::topics)
-                    .filter(topics -> !topics.isEmpty())
-                    .ifPresent(topics -> found.put(folder, topics));
+    static void checkFolder(MetadataImage image, String folder, String what) throws IOException {
+        if (!folder.equals(image.clusterId())) {
+            throw new IOException(
+                    what + " belongs to cluster " + image.clusterId() + ", so its folder must have that name");
         }
-        return found;
     }
 
     static List<String> topics(MetadataImage image) {
@@ -128,7 +118,7 @@ final class MetadataBackup {
     }
 
     /** Reads one page of each folder at most: they may hold millions of objects. */
-    private static Set<String> folders(ObjectStore store) throws IOException {
+    static Set<String> folders(ObjectStore store) throws IOException {
         Set<String> folders = new TreeSet<>();
         String after = "";
         for (List<String> keys = store.list("", after); !keys.isEmpty(); keys = store.list("", after)) {

@@ -3,9 +3,13 @@ package io.sluice.cluster.backup;
 
 import io.sluice.actors.group.GroupAccess;
 import io.sluice.cluster.StartupException;
+import io.sluice.cluster.backup.catalog.BackupInfo;
 import io.sluice.cluster.controller.ControllerRequest;
 import io.sluice.cluster.metadata.ClusterImage;
+import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
+import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.cluster.metadata.MetadataLevels;
+import io.sluice.cluster.metadata.RestoreSource;
 import io.sluice.cluster.service.Service;
 import io.sluice.cluster.service.ServiceContext;
 import io.sluice.cluster.tier.StoreLocation;
@@ -14,21 +18,21 @@ import io.sluice.log.OffsetJumps;
 import io.sluice.log.tier.ObjectStore;
 import io.sluice.log.tier.Tier;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
-import java.util.SortedMap;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The steps of a node's start that restore a cluster. The metadata comes back in the cluster's first batch, which also says that a
- * restore is under way. Until the controller has ended it, no node becomes ready and no tiered partition gets a leader. So an interrupted
+ * restore is under way. Until the controller has ended it, no node becomes ready. So an interrupted
  * restore continues at the next start, with or without {@code --restore}.
  */
 public final class Restore {
@@ -36,19 +40,24 @@ public final class Restore {
     private static final long RETRY_MS = 200;
     private static final long REPORT_MS = 10_000;
     private static final int CONTROLLER_TIMEOUT_MS = 10_000;
-    private static final int TOPICS_SHOWN = 3;
 
     private final ServiceContext node;
     private final Supplier<Tier> tier;
     private final GroupAccess groups;
     private final BooleanSupplier isController;
     private final List<Service.Instance> services;
+    private final RestoreGate gate;
 
     /** Null before the first attempt. Only one runs at a time. */
     private PartitionJumps jumps;
 
     /** Null unless this node was asked to restore, and has no data. */
-    private volatile ClusterImage backup;
+    private volatile RestorePlan plan;
+
+    /** Null unless this node takes part in the restore of a whole backup. */
+    private volatile LogDownloads downloads;
+
+    private volatile CompletableFuture<Void> downloaded = CompletableFuture.completedFuture(null);
 
     private volatile String obstacle = "the controller has not finished; see its log";
 
@@ -57,12 +66,14 @@ public final class Restore {
             Supplier<Tier> tier,
             GroupAccess groups,
             BooleanSupplier isController,
-            List<Service.Instance> services) {
+            List<Service.Instance> services,
+            RestoreGate gate) {
         this.node = node;
         this.tier = tier;
         this.groups = groups;
         this.isController = isController;
         this.services = services;
+        this.gate = gate;
     }
 
     /**
@@ -78,17 +89,14 @@ public final class Restore {
             LOG.warn("--restore is ignored, because the data folder already belongs to cluster {}", ownCluster);
             return CompletableFuture.completedFuture(null);
         }
-        return CompletableFuture.runAsync(() -> backup = read(wanted), node.background());
+        return CompletableFuture.runAsync(() -> plan = read(wanted), node.background());
     }
 
-    private ClusterImage read(String wanted) {
+    private RestorePlan read(String wanted) {
         StoreLocation location = new StoreLocation(node.options());
         try (ObjectStore store = location.open()) {
-            String id = wanted.equalsIgnoreCase("true") ? onlyCluster(store) : wanted;
-            ClusterImage found = MetadataBackup.read(store, id)
-                    .orElseThrow(() -> new IOException(
-                            "it has no backup of cluster " + id + "; --restore without an id lists the clusters"));
-            short level = MetadataLevels.of(found);
+            RestorePlan found = RestorePlan.of(store, BackupChoice.of(store, wanted), node);
+            short level = MetadataLevels.of(found.saved());
             if (!node.options().levels().has(level)) {
                 throw new IOException(node.options().levels().against(level));
             }
@@ -98,53 +106,59 @@ public final class Restore {
         }
     }
 
-    private static String onlyCluster(ObjectStore store) throws IOException {
-        SortedMap<String, List<String>> clusters = MetadataBackup.search(store);
-        if (clusters.isEmpty()) {
-            throw new IOException(
-                    "it has no backup of a tiered topic; give sluice.tier.store the value that the lost cluster had");
-        } else if (clusters.size() > 1) {
-            throw new IOException("it has backups of several clusters; choose one with --restore=ID: "
-                    + clusters.entrySet().stream()
-                            .map(one -> one.getKey() + " (" + some(one.getValue()) + ")")
-                            .collect(Collectors.joining(", ")));
-        }
-        return clusters.firstKey();
-    }
-
-    private static String some(List<String> topics) {
-        return String.join(", ", topics.subList(0, Math.min(TOPICS_SHOWN, topics.size())))
-                + (topics.size() > TOPICS_SHOWN ? " and " + (topics.size() - TOPICS_SHOWN) + " more" : "");
-    }
-
     /** What to ask the controller first. */
     public ControllerRequest<ErrorCode> firstRequest(ControllerRequest.Bootstrap plain) {
-        return backup == null
+        return plan == null
                 ? plain
                 : new ControllerRequest.Restore(
-                        new ControllerRequest.Bootstrap(backup.clusterId(), plain.placementGroups(), plain.brokers()),
-                        backup.records());
+                        new ControllerRequest.Bootstrap(
+                                plan.saved().clusterId(), plain.placementGroups(), plain.brokers()),
+                        plan.records());
     }
 
     /** @throws StartupException if another cluster was there before the {@link #firstRequest} */
     public void checkCluster() {
-        String id = node.images().image().clusterId();
-        if (backup != null && !backup.clusterId().equals(id)) {
-            throw new StartupException(
-                    "can't restore cluster " + backup.clusterId() + ", because these nodes are already cluster " + id
-                            + ": start all nodes with --restore and empty data folders, or leave --restore out to join it");
+        if (plan == null) {
+            return;
+        }
+        ClusterImage image = node.images().image();
+        ClusterImage saved = plan.saved();
+        // With sluice.cluster.id, an empty cluster may have the same id, but not the same store.
+        if (!saved.clusterId().equals(image.clusterId())
+                || !Objects.equals(saved.tier().storeId(), image.tier().storeId())) {
+            throw new StartupException("can't restore cluster " + saved.clusterId()
+                    + ", because these nodes are already cluster " + image.clusterId()
+                    + ": start all nodes with --restore and empty data folders, or leave --restore out to join it");
+        }
+        String wanted = plan.whole().map(BackupInfo::name).orElse(BackupChoice.TIERED);
+        String chosen = RestoreSource.of(image).map(RestoreSource::name).orElse(BackupChoice.TIERED);
+        if (!image.tier().restoring()) {
+            LOG.warn("--restore is ignored, because cluster {} is already running", image.clusterId());
+        } else if (!wanted.equals(chosen)) {
+            throw new StartupException("can't restore " + wanted + ", because another node has begun to restore "
+                    + chosen + ": give all nodes the same --restore, and empty all data folders to change it");
         }
     }
 
-    /** Completes when no restore is under way. */
+    /** Completes when no restore is under way. It has no time limit. */
     public CompletionStage<Void> finish(BooleanSupplier stopping) {
-        CompletableFuture<Void> finished = new CompletableFuture<>();
-        if (node.images().image().tier().restoring()) {
-            retry(finished, stopping, node.options().clock().millis() + REPORT_MS);
-        } else {
-            finished.complete(null);
+        ClusterImage image = node.images().image();
+        if (!image.tier().restoring()) {
+            return CompletableFuture.completedFuture(null);
         }
-        return finished;
+        if (plan != null) {
+            plan.whole()
+                    .ifPresent(backup -> LOG.warn(
+                            "restoring backup {}, made at {}", backup.name(), Instant.ofEpochMilli(backup.timeMs())));
+            new RestoreWarnings(plan, image, node).lines().forEach(LOG::warn);
+        }
+        if (gate.beginDownloads()) {
+            downloads = new LogDownloads(node, tier.get(), image, stopping);
+            downloaded = downloads.start().thenRun(gate::open);
+        }
+        CompletableFuture<Void> finished = new CompletableFuture<>();
+        retry(finished, stopping, node.options().clock().millis() + REPORT_MS);
+        return finished.thenCompose(ended -> downloaded).thenRun(() -> report(image));
     }
 
     private void retry(CompletableFuture<Void> finished, BooleanSupplier stopping, long reportMs) {
@@ -159,11 +173,13 @@ public final class Restore {
                                 "the node was stopped during the restore, which continues at the next start"));
                     } else if (failure != null) {
                         finished.completeExceptionally(failure);
-                    } else if (!node.images().image().tier().restoring()) {
-                        report();
+                    } else if (downloaded.isDone()
+                            && !node.images().image().tier().restoring()) {
                         finished.complete(null);
                     } else if (nowMs >= reportMs) {
-                        LOG.warn("the restore is still under way: {}", obstacle);
+                        LOG.warn(
+                                "the restore is still under way: {}",
+                                downloaded.isDone() ? obstacle : downloads.progress());
                         retry(finished, stopping, nowMs + REPORT_MS);
                     } else {
                         retry(finished, stopping, reportMs);
@@ -172,19 +188,22 @@ public final class Restore {
     }
 
     private void attempt() {
+        if (!downloaded.isDone()) {
+            return;
+        }
+        downloaded.join();
         ClusterImage image = node.images().image();
         if (!isController.getAsBoolean() || !image.tier().restoring()) {
             return;
         }
         try {
-            if (jumps == null) {
-                jumps = new PartitionJumps(image, tier.get());
+            if (RestoreSource.of(image).isPresent()) {
+                requireLeaders(image);
+                restoreServices();
+            } else {
+                restoreTiered(image);
             }
-            jumps.run();
-            for (Service.Instance service : services) {
-                service.restore(tier.get().store());
-            }
-            new OffsetsRestore(node.images()::image, tier.get(), groups).run();
+            Restores.record(tier.get().store(), image);
             // A second restore must start beyond the ids and offsets that this cluster is about to give out.
             tier.get()
                     .store()
@@ -199,29 +218,46 @@ public final class Restore {
         }
     }
 
-    private void report() {
-        ClusterImage image = node.images().image();
+    private void restoreTiered(ClusterImage image) throws IOException {
+        if (jumps == null) {
+            jumps = new PartitionJumps(image, tier.get());
+        }
+        jumps.run();
+        restoreServices();
+        new OffsetsRestore(node.images()::image, tier.get(), groups).run();
+    }
+
+    private void restoreServices() throws IOException {
+        for (Service.Instance service : services) {
+            service.restore(tier.get().store());
+        }
+    }
+
+    /** The first election of a restored partition needs all its replicas, so a leader shows that they have their logs. */
+    private void requireLeaders(ClusterImage image) throws IOException {
+        for (TopicInfo topic : image.topics().values()) {
+            for (PartitionInfo partition : topic.partitions()) {
+                if (node.leaderships().leader(topic.id(), partition.partition()).broker() < 0) {
+                    throw new IOException(topic.name() + "-" + partition.partition()
+                            + " has no leader yet; see the logs of the nodes " + partition.replicas());
+                }
+            }
+        }
+    }
+
+    /** @param image from the time of the restore */
+    private static void report(ClusterImage image) {
+        String content = RestoreSource.of(image)
+                .map(source -> "from backup " + source.name() + ". What was written after it is lost")
+                .orElseGet(() -> "with its tiered topics (" + RestoreWarnings.some(MetadataBackup.topics(image))
+                        + "). Other topics, users and records that were not uploaded are lost");
         LOG.warn(
-                "restored cluster {} with its tiered topics ({}). Other topics, users and records that were not uploaded are lost. New records get offsets from {} on",
+                "restored cluster {} {}. New records get offsets from {} on",
                 image.clusterId(),
-                some(MetadataBackup.topics(image)),
+                content,
                 OffsetJumps.target(0, Restores.count(image)));
         if (Restores.count(image) > OffsetJumps.EXACT_RESTORES_MAX) {
             LOG.warn("these offsets are too large for JavaScript and the console; mirror the topics to a new cluster");
         }
-        List<String> reduced = backup == null
-                ? List.of()
-                : MetadataBackup.topics(backup).stream()
-                        .filter(name -> image.topic(name).isPresent() && replicas(image, name) < replicas(backup, name))
-                        .toList();
-        if (!reduced.isEmpty()) {
-            LOG.warn(
-                    "these topics have fewer replicas than before, because there are too few voters; check their min.insync.replicas: {}",
-                    some(reduced));
-        }
-    }
-
-    private static int replicas(ClusterImage image, String topic) {
-        return image.topic(topic).orElseThrow().partitions().get(0).replicas().size();
     }
 }

@@ -64,17 +64,6 @@ public final class SavedMetadata {
         return new ImageSnapshot(ClusterImage.EMPTY.with(records, 1), 0).encode();
     }
 
-    /** Whether a restore makes the same of both. Replicas may have moved, and producers may have got ids. */
-    public static boolean isSame(ClusterImage one, ClusterImage other) {
-        return topics(one).equals(topics(other)) && settings(one, true).equals(settings(other, true));
-    }
-
-    private static List<?> topics(ClusterImage image) {
-        return image.topics().values().stream()
-                .map(topic -> List.<Object>of(topic.id(), topic.partitions().size(), topic.configs()))
-                .toList();
-    }
-
     /** @param encrypted whether a key has authenticated the bytes */
     public static ClusterImage decode(ByteBuffer content, boolean encrypted) throws IOException {
         ClusterImage image;

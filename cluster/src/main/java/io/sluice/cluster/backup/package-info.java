@@ -1,3 +1,3 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** Saves what a new cluster needs to continue the tiered topics of a lost one, and restores it. */
+/** Saves the metadata of a cluster, and restores a lost one from a whole backup or from its tiered topics. */
 package io.sluice.cluster.backup;

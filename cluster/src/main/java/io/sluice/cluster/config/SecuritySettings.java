@@ -118,9 +118,12 @@ public final class SecuritySettings {
         return cluster.secret("sluice.security.bootstrap.users");
     }
 
-    /** Whether a new node was given no first users. The findings then name each listener that needs some. */
+    /** Whether a new node was given neither first users nor a backup. The findings then name each listener that needs some. */
     public boolean lacksFirstUsers() {
-        return isNew && bootstrapFile().isEmpty() && bootstrapUsers().isEmpty();
+        return isNew
+                && settings.string("sluice.tier.restore").equalsIgnoreCase("false")
+                && bootstrapFile().isEmpty()
+                && bootstrapUsers().isEmpty();
     }
 
     /** The passwords from a JAAS text or file that a listener accepts, by user. */

@@ -32,8 +32,9 @@ final class TierChecks {
 
     static void checkStart(BrokerSettings settings, Findings findings) {
         findings.check(settings::tierLocation);
-        if (!settings.string(RESTORE).matches("[\\w-]+")) {
-            findings.refuse(RESTORE + "=" + settings.string(RESTORE) + ": must be true, false or the id of a cluster");
+        if (!settings.string(RESTORE).matches("([\\w-]+/)?[\\w-][\\w.-]*")) {
+            findings.refuse(RESTORE + "=" + settings.string(RESTORE)
+                    + ": must be true, false, the name of a backup, or CLUSTER_ID[/NAME]");
         }
         String key = settings.string(BackupKey.SETTING);
         if (key != null && !key.isEmpty() && key.length() < BackupKey.CHARACTERS_MIN) {

@@ -32,7 +32,8 @@ final class Balancing {
             ClusterImage image, ControllerRequest.ContinueBalancing request, ConfigRules rules) {
         Set<Integer> draining = image.draining();
         boolean rebalances = image.isRebalancing();
-        if (draining.isEmpty() && !rebalances) {
+        // During a restore, each node must know for good which logs it has to download.
+        if ((draining.isEmpty() && !rebalances) || image.tier().restoring()) {
             return Decision.nothing(ErrorCode.NONE);
         }
         Set<Integer> targets = new TreeSet<>(image.brokers().keySet());

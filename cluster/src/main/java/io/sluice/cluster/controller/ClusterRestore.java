@@ -5,19 +5,22 @@ import io.sluice.cluster.metadata.ClusterImage;
 import io.sluice.cluster.metadata.ConfigRules;
 import io.sluice.cluster.metadata.Controller;
 import io.sluice.cluster.metadata.InternalTopic;
+import io.sluice.cluster.metadata.InternalTopics;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataRecord;
+import io.sluice.cluster.metadata.RestoreSource;
 import io.sluice.log.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 
 /**
  * Creates a cluster from a backup. The topics are in the cluster's first batch, so they are older than every data directory
  * ({@link ClusterImage#isYounger}). No replica is then taken for new: each partition begins with an unclean election, which
- * continues its log where the store's ends.
+ * takes an epoch above those of the lost cluster. In a tiered restore, it also continues the log where the store's ends.
  */
 final class ClusterRestore {
     private ClusterRestore() {}
@@ -27,11 +30,12 @@ final class ClusterRestore {
         ClusterImage empty = ClusterImage.EMPTY.with(bootstrap, 0);
         Groups groups = new Groups(empty);
         List<MetadataRecord> restored = new ArrayList<>();
+        boolean whole = backup.stream().anyMatch(RestoreSource::isSetBy);
         try {
             for (MetadataRecord record : backup) {
                 if (record instanceof MetadataRecord.TopicCreated topic) {
-                    restored.add(placed(empty, groups, topic, rules));
-                } else if (isTakenOver(record)) {
+                    restored.add(placed(empty, groups, topic, rules, whole));
+                } else if (whole || isTakenOver(record)) {
                     restored.add(record);
                 }
             }
@@ -41,13 +45,19 @@ final class ClusterRestore {
         List<MetadataRecord> records = new ArrayList<>(bootstrap);
         // Groups keep their partitions of __consumer_offsets, and so their objects in the backup.
         records.removeIf(MetadataRecord.KafkaGroupPlacement.class::isInstance);
+        if (restored.stream()
+                .anyMatch(record -> record instanceof MetadataRecord.UserSet user
+                        && !user.credentials().isEmpty())) {
+            // A first user that was deleted must not come back.
+            records.removeIf(MetadataRecord.UserSet.class::isInstance);
+        }
         groups.change().ifPresent(records::add);
         records.addAll(restored);
         records.add(new MetadataRecord.RestoringSet(true));
         return new Decision<>(records, ErrorCode.NONE);
     }
 
-    /** Whoever can write to the store must not be able to plant a user or the cluster secret. */
+    /** Whoever can write to the store must not be able to plant a user or the cluster secret. Only a whole backup has a key to prevent that. */
     private static boolean isTakenOver(MetadataRecord record) {
         return record instanceof MetadataRecord.TierRecord
                 || record instanceof MetadataRecord.ProducerIdsAllocated
@@ -59,11 +69,19 @@ final class ClusterRestore {
 
     /** Only the voters are known so far. Other brokers get their share when they register. */
     private static MetadataRecord placed(
-            ClusterImage image, Groups groups, MetadataRecord.TopicCreated topic, ConfigRules rules) throws Refusal {
+            ClusterImage image, Groups groups, MetadataRecord.TopicCreated topic, ConfigRules rules, boolean whole)
+            throws Refusal {
         Set<Integer> voters = Placement.brokers(image);
-        int replicas = topic.internal()
-                ? rules.replicationFactor(InternalTopic.CONSUMER_OFFSETS)
-                : topic.partitions().get(0).replicas().size();
+        var saved = new MetadataImage.TopicInfo(
+                topic.id(), topic.name(), topic.internal(), topic.partitions(), topic.configs());
+        int replicas = rules.internalTopics()
+                .named(topic.name())
+                .or(() -> InternalTopics.ofEngine(saved))
+                .or(() -> Optional.ofNullable(
+                                rules.internalTopics().unreserved().get(topic.name()))
+                        .filter(one -> one.isOwnedWith(topic.configs())))
+                .map(rules::replicationFactor)
+                .orElse(topic.partitions().get(0).replicas().size());
         List<MetadataImage.PartitionInfo> partitions = Placement.spread(
                 image,
                 groups,
@@ -72,17 +90,24 @@ final class ClusterRestore {
                 0,
                 topic.partitions().size(),
                 Math.min(replicas, voters.size()));
-        Map<String, String> configs =
-                topic.internal() ? Map.copyOf(rules.configs(InternalTopic.CONSUMER_OFFSETS)) : topic.configs();
+        Map<String, String> configs = topic.internal() && !whole
+                ? Map.copyOf(rules.configs(InternalTopic.CONSUMER_OFFSETS))
+                : topic.configs();
         return new MetadataRecord.TopicCreated(topic.id(), topic.name(), topic.internal(), partitions, configs);
     }
 
     /** Whether the elections of a topic must wait, because the restore may still move the ends in the store. */
-    static boolean holdsBack(MetadataImage image, UUID topicId) {
-        return image.tier().restoring() && image.tier().generation(topicId) > 0;
+    static boolean holdsBack(ClusterImage image, UUID topicId) {
+        return image.tier().restoring()
+                && RestoreSource.of(image).isEmpty()
+                && image.tier().generation(topicId) > 0;
     }
 
-    static Decision<ErrorCode> finish(MetadataImage image) {
+    static Decision<ErrorCode> finish(ClusterImage image) {
+        if (RestoreSource.of(image).isPresent()) {
+            return new Decision<>(
+                    List.of(RestoreSource.removal(), new MetadataRecord.RestoringSet(false)), ErrorCode.NONE);
+        }
         return image.tier().restoring()
                 ? new Decision<>(List.of(new MetadataRecord.RestoringSet(false)), ErrorCode.NONE)
                 : Decision.nothing(ErrorCode.NONE);

@@ -42,7 +42,8 @@ final class NodeHealth {
         if (!metadata.ready()) {
             return metadata;
         } else if (!started) {
-            return Health.notYet("opening its partitions");
+            return Health.notYet(
+                    parts.images.image().tier().restoring() ? "restoring a backup" : "opening its partitions");
         }
         Health replicas = replicas();
         return replicas.ready() ? catchingUp().orElse(replicas) : replicas;

@@ -24,6 +24,7 @@ import io.sluice.actors.subscription.SubscriptionMeters;
 import io.sluice.actors.subscription.Subscriptions;
 import io.sluice.actors.transaction.TransactionCoordinators;
 import io.sluice.cluster.NodeOptions;
+import io.sluice.cluster.backup.RestoreGate;
 import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.config.CatalogConfigRules;
 import io.sluice.cluster.config.ConfigResolver;
@@ -139,6 +140,7 @@ final class NodeParts {
     final LocalReplicas localReplicas;
     final PartitionSharding sharding;
     final PartitionKeeper keeper;
+    final RestoreGate restoreGate;
     final ControllerClient controllerClient;
     final ReplicaReporter reporter;
     final MissingReplicas missingReplicas;
@@ -194,16 +196,14 @@ final class NodeParts {
         ReplicaHome home = new ReplicaHome(directory.directoryId(), BootId.read());
         this.localReplicas = new LocalReplicas(system, partitionContext, home, partitions, folders, rules);
         this.router = ReplicaRouter.start(system, peers, leaderships, replicas::deliver);
-        ActorRef<SnapshotCourier.Command> courier =
-                SnapshotCourier.start(system, peers, new SnapshotTransfers(snapshots));
-        snapshots.connect(
-                (broker, endOffsetMin, done) -> courier.tell(new SnapshotCourier.Fetch(broker, endOffsetMin, done)));
+        connectSnapshots();
         this.sharding = PartitionSharding.init(
                 system, partitions, images, settings.cluster().voters());
         if (settings.cluster().hasSeeds()) {
             PartitionSharding.keepRegistered(system);
         }
         this.keeper = new PartitionKeeper(settings.nodeId(), sharding, localReplicas, partitions, rules, states);
+        this.restoreGate = new RestoreGate(keeper);
         replicas.connect(
                 router,
                 options.replicaFetches(),
@@ -214,6 +214,13 @@ final class NodeParts {
         this.leaderWaits = new LeaderWaits(leaderships, Duration.ofMillis(settings.leaderWaitMaxMs()));
         this.elections = new PreferredElections(leaderships, images::image, this::seekLeader);
         listen();
+    }
+
+    private void connectSnapshots() {
+        ActorRef<SnapshotCourier.Command> courier =
+                SnapshotCourier.start(system, peers, new SnapshotTransfers(snapshots));
+        snapshots.connect(
+                (broker, endOffsetMin, done) -> courier.tell(new SnapshotCourier.Fetch(broker, endOffsetMin, done)));
     }
 
     private int replicasMax() {
@@ -298,7 +305,8 @@ final class NodeParts {
         partitions.onResign(this::resigned);
         partitions.onConfirm(this::confirmSet);
         partitions.onFailure((partition, reason) -> leaderships.failed(partition.topicId(), partition.partition()));
-        images.onChange(keeper);
+        images.onChange((before, after) -> partitions.setRestoring(after.tier().restoring()));
+        images.onChange(restoreGate);
         images.onChange(reporter::changed);
         images.onChange(this::forgetDeleted);
     }

@@ -60,7 +60,8 @@ public final class NodeStart {
                 parts.tier::get,
                 parts.groups.access,
                 parts.controllers::isHere,
-                parts.services.instances());
+                parts.services.instances(),
+                parts.restoreGate);
     }
 
     /** Opens a node, and has it enter its cluster under the address in the options. */
@@ -152,6 +153,13 @@ public final class NodeStart {
                 settings.cluster().voters());
         return node.registration
                 .askUntilAnswered(restore.firstRequest(bootstrap), METADATA_TIMEOUT_MS)
+                // Metadata that is too large to be relayed is restored by the controller's own node.
+                .thenCompose(error -> error == ErrorCode.INVALID_REQUEST
+                        ? parts.images
+                                .atLeast(1)
+                                .thenCompose(
+                                        created -> node.registration.askUntilAnswered(bootstrap, METADATA_TIMEOUT_MS))
+                        : CompletableFuture.completedFuture(error))
                 .thenAccept(NodeStart::check)
                 .thenRun(restore::checkCluster)
                 .thenRun(() -> parts.directory.joinCluster(parts.images.image().clusterId()))

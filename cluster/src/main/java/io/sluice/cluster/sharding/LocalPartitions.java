@@ -39,6 +39,7 @@ public final class LocalPartitions implements PartitionObserver {
     private final Object idle = new Object();
     private final List<CompletableFuture<Void>> emptied = new ArrayList<>();
     private volatile boolean stopping;
+    private volatile boolean restoring;
 
     /** The leader on this node, or null. */
     public PartitionHandle leader(UUID topicId, int partition) {
@@ -232,6 +233,15 @@ public final class LocalPartitions implements PartitionObserver {
     public void stopped(TopicPartition partition) {
         damaged.remove(partition);
         forget(partition.topicId(), partition.partition());
+    }
+
+    @Override
+    public boolean isRestoring() {
+        return restoring;
+    }
+
+    public void setRestoring(boolean now) {
+        restoring = now;
     }
 
     /** The actors of one topic. */

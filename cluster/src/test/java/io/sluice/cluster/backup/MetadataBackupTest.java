@@ -154,7 +154,7 @@ class MetadataBackupTest {
             Files.createFile(other.resolve("object-" + i));
         }
 
-        assertThat(MetadataBackup.search(store)).isEqualTo(Map.of("c", List.of("tiered")));
+        assertThat(BackupChoice.of(store, "true").clusterId()).isEqualTo("c");
     }
 
     @Test
@@ -183,7 +183,7 @@ class MetadataBackupTest {
         var options = NodeOptions.of(settings, Path.of("target", "unused"));
         var images = Publishers.of(new MetadataRecord.ClusterCreated("other", 8));
         var node = new ServiceContext(options, null, null, null, images, null, null, null, null, Runnable::run);
-        Restore restore = new Restore(node, () -> null, GroupAccess.NONE, () -> false, List.of());
+        Restore restore = new Restore(node, () -> null, GroupAccess.NONE, () -> false, List.of(), null);
         restore.prepare(null).toCompletableFuture().join();
 
         assertThatThrownBy(restore::checkCluster)

@@ -102,7 +102,7 @@ class KafkaConfigurationTest {
                 "sluice.tier.store=s3:/archive | must be a folder or s3://bucket/prefix",
                 "sluice.tier.store=s3://archive/../other | must be a folder or s3://bucket/prefix",
                 "sluice.tier.store=s3://key:secret@archive | must be a folder or s3://bucket/prefix",
-                "sluice.tier.restore=../a | must be true, false or the id of a cluster",
+                "sluice.tier.restore=../a | must be true, false, the name of a backup",
                 THREE_VOTERS + " sluice.tier.default=true | set sluice.tier.store on every node",
                 "listener.name.plaintext.principal.builder.class=a.B | DefaultKafkaPrincipalBuilder",
                 "create.topic.policy.class.name=a.B | what the policy forbids",

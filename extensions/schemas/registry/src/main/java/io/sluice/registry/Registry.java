@@ -47,7 +47,7 @@ public record Registry(
                     changes,
                     limits,
                     new SchemasBackup(node, context, follower),
-                    new SchemasRestore(node, context, changes),
+                    new SchemasRestore(node, context, changes, follower),
                     List.of(new SchemaEncoding(node, context, schemas), new SchemaValidation(node, context, schemas)));
         }
     };

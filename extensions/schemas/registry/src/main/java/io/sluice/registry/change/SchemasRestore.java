@@ -4,10 +4,12 @@ package io.sluice.registry.change;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.backup.Restores;
 import io.sluice.cluster.metadata.Controller;
+import io.sluice.cluster.metadata.RestoreSource;
 import io.sluice.cluster.service.ServiceContext;
 import io.sluice.log.ErrorCode;
 import io.sluice.log.LogCorruptException;
 import io.sluice.log.tier.ObjectStore;
+import io.sluice.registry.store.ImageFollower;
 import io.sluice.registry.store.SavedSchemas;
 import io.sluice.registry.store.SchemasTopic;
 import io.sluice.registry.store.StoredRecord;
@@ -19,7 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Writes {@link SavedSchemas} to the topic of a cluster that is being restored. It blocks, and can be repeated. */
-public record SchemasRestore(Node node, ServiceContext context, Changes changes) {
+public record SchemasRestore(Node node, ServiceContext context, Changes changes, ImageFollower follower) {
     private static final Logger LOG = LoggerFactory.getLogger(SchemasRestore.class);
 
     /** A change is one batch. A larger record is written alone. */
@@ -27,10 +29,14 @@ public record SchemasRestore(Node node, ServiceContext context, Changes changes)
 
     public void run(ObjectStore store) throws IOException {
         if (SchemasTopic.isForeign(node.metadata())) {
-            return; // An earlier attempt has taken the last step.
+            return; // An earlier attempt has taken the last step, or a whole backup has another registry's topic.
         }
         try {
-            restore(SavedSchemas.decode(store.get(SavedSchemas.KEY, 0).bytes()));
+            if (RestoreSource.of(context.images().image()).isPresent()) {
+                raiseNextId(store);
+            } else {
+                restore(read(store));
+            }
         } catch (ObjectStore.NoSuchObjectException none) {
             LOG.info("The store has no schemas. If the lost cluster had some, import them with their ids.");
         } catch (LogCorruptException damaged) {
@@ -38,6 +44,32 @@ public record SchemasRestore(Node node, ServiceContext context, Changes changes)
         } catch (CompletionException refused) {
             throw new IOException(
                     "the schemas can't be written: " + refused.getCause().getMessage(), refused);
+        }
+    }
+
+    private static SavedSchemas read(ObjectStore store) throws IOException {
+        return SavedSchemas.decode(store.get(SavedSchemas.KEY, 0).bytes());
+    }
+
+    /** A whole backup has brought the topic back, but the lost cluster may have imported higher ids since. */
+    private void raiseNextId(ObjectStore store) throws IOException {
+        if (!changes.catchUp().join()) {
+            throw new IOException("the schemas are still being loaded");
+        }
+        int usedId = follower.image().highestId();
+        try {
+            usedId = Math.max(usedId, read(store).highestId());
+        } catch (ObjectStore.NoSuchObjectException none) {
+            LOG.debug("The store has no schemas beside those of the backup.");
+        } catch (LogCorruptException damaged) {
+            LOG.warn(
+                    "If schemas were imported after the backup, import them again before you register new ones: {}",
+                    damaged.getMessage());
+        }
+        int restores = Restores.count(context.images().image());
+        int highestId = LostIds.highestAfter(usedId, restores);
+        if (highestId > LostIds.highest(restores)) {
+            write(List.of(StoredRecord.highestId(highestId)));
         }
     }
 
