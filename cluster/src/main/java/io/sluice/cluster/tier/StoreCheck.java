@@ -73,7 +73,7 @@ final class StoreCheck {
 
     /** The id is drawn for the store and not taken from the metadata, so two stores never get the same. */
     private UUID createId() throws IOException {
-        writes(idKey, UUID.randomUUID(), null);
+        write(idKey, null);
         UUID id = readId();
         if (id == null) {
             throw new IOException("object " + idKey + " is missing just after it was written");
@@ -95,12 +95,16 @@ final class StoreCheck {
 
     private void probe() throws IOException {
         store.delete(probeKey);
-        String first = store.replace(probeKey, text(UUID.randomUUID()), null);
-        if (!writes(probeKey, UUID.randomUUID(), first)) {
+        String first = write(probeKey, null);
+        if (first == null) {
+            throw new IOException("it refuses a conditional write (If-None-Match) of an object that was just deleted."
+                    + " If this lasts, use a store that supports them");
+        }
+        if (write(probeKey, first) == null) {
             throw new IOException("it refuses a conditional write (If-Match) with the ETag that it has just returned."
                     + " If this lasts, use a store that supports them");
         }
-        boolean ignores = writes(probeKey, UUID.randomUUID(), null) || writes(probeKey, UUID.randomUUID(), first);
+        boolean ignores = write(probeKey, null) != null || write(probeKey, first) != null;
         store.delete(probeKey);
         if (ignores) {
             throw new IOException(
@@ -109,12 +113,15 @@ final class StoreCheck {
         }
     }
 
-    private boolean writes(String key, UUID content, String version) throws IOException {
+    /** Writes a new random id. Returns its version, or null if the store refuses. */
+    private String write(String key, String version) throws IOException {
+        UUID id = UUID.randomUUID();
         try {
-            store.replace(key, text(content), version);
-            return true;
+            return store.replace(key, text(id), version);
         } catch (ObjectStore.ConflictException refused) {
-            return false;
+            // A request that is repeated after a lost answer conflicts with its own first attempt.
+            ObjectStore.Versioned found = store.get(key, 0);
+            return found.bytes().equals(text(id)) ? found.version() : null;
         }
     }
 

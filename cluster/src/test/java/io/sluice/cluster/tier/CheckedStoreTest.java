@@ -134,6 +134,16 @@ class CheckedStoreTest {
     }
 
     @Test
+    void aProbeWhoseAnswersAreLostDoesNotConflictWithItself() throws IOException {
+        bucket.repeatsWrites = true;
+
+        store.put("a", CONTENT);
+
+        assertThat(bucket.objects.keys()).containsExactly("c/a", "c/store-id");
+        assertThat(log.containing(STORE)).isEmpty();
+    }
+
+    @Test
     void severalNodesDoNotAdoptTheDefaultFolderOfOne() {
         assertRefused(node(1, "", bucket), "only this node reaches it");
 

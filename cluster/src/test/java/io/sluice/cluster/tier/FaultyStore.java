@@ -14,6 +14,7 @@ final class FaultyStore implements ObjectStore {
     boolean refusesPuts;
     boolean ignoresIfMatch;
     boolean ignoresIfNoneMatch;
+    boolean repeatsWrites;
     int requests;
 
     private MemoryStore reach() throws IOException {
@@ -37,6 +38,9 @@ final class FaultyStore implements ObjectStore {
         if (version == null ? ignoresIfNoneMatch : ignoresIfMatch) {
             objects.delete(key);
             return reach().replace(key, bytes, null);
+        }
+        if (repeatsWrites) {
+            reach().replace(key, bytes.duplicate(), version);
         }
         return reach().replace(key, bytes, version);
     }
