@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.deploy.command;
 
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
+import org.apache.kafka.common.KafkaException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +22,7 @@ import org.apache.kafka.common.errors.TimeoutException;
  */
 final class Reading {
     private static final Duration POLL = Duration.ofMillis(500);
+    private static final Pattern WRONG_CRC = Pattern.compile("partition (\\S+) at offset (\\d+) is invalid.*stored crc");
 
     private final Consumer<byte[], byte[]> consumer;
     private final Map<TopicPartition, Long> ends;
@@ -53,7 +57,7 @@ final class Reading {
 
     /** What has come; perhaps nothing yet. */
     List<ConsumerRecord<byte[], byte[]>> next() {
-        ConsumerRecords<byte[], byte[]> polled = consumer.poll(POLL);
+        ConsumerRecords<byte[], byte[]> polled = poll();
         if (polled.isEmpty() && !endless) {
             Set<TopicPartition> lost = standstill.partitions(
                     consumer.assignment().stream().collect(Collectors.toMap(partition -> partition, this::position)));
@@ -70,6 +74,24 @@ final class Reading {
             }
         }
         return records;
+    }
+
+    /** The consumer names a wrong CRC only in the text of a cause, and advises to skip the records. */
+    private ConsumerRecords<byte[], byte[]> poll() {
+        try {
+            return consumer.poll(POLL);
+        } catch (KafkaException failure) {
+            for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+                Matcher batch = WRONG_CRC.matcher(String.valueOf(cause.getMessage()));
+                if (batch.find()) {
+                    throw CommandFailure.failed(
+                            "the batch at offset " + batch.group(2) + " of " + batch.group(1)
+                                    + " has a wrong CRC; run sluice cluster scrub to repair it",
+                            failure);
+                }
+            }
+            throw failure;
+        }
     }
 
     /** Where the consumer is; after a change of leader that takes an answer of the new one. */
