@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.log.append;
 
+import io.sluice.log.recovery.Truncation;
 import io.sluice.log.LogConfig;
 import io.sluice.log.LogContext;
 import io.sluice.log.LogCorruptException;
@@ -59,7 +60,7 @@ public final class LogWriter {
         this.segments = segments;
         this.checkpoints = checkpoints;
         this.durability = new Durability(
-                context, folder.path(), recovered.recoveryPoint(), recovered.listed(), checkpoints::planEpochs);
+                context, folder.path(), recovered.recoveryPoint(), recovered.listed(), checkpoints);
         this.logEndOffset = recovered.logEndOffset();
         this.lastEpoch = recovered.lastEpoch();
         if (recovered.recoveryPoint() < logEndOffset) {
@@ -371,7 +372,9 @@ public final class LogWriter {
                 ? Math.min(offset, segments.array()[0].baseOffset())
                 : Math.min(offset, kept.get(kept.size() - 1).endOffset());
         checkpoints.beforeCut(end);
+        Truncation truncation = new Truncation(context.files(), folder.path(), end);
         if (durability.listsBeyond(end)) {
+            truncation.begin();
             durability.planList(segments.array(), logEndOffset, kept, true).run();
         }
         durability.truncatedTo(end);
@@ -381,7 +384,7 @@ public final class LogWriter {
         lastEpoch = checkpoints.epochs().lastEpoch();
         // What was cut must not come back after a power loss and be taken for what was written in its place.
         segments.active().force();
-        context.files().forceDirectory(folder.path());
+        truncation.end();
         replay(logStartOffset);
     }
 

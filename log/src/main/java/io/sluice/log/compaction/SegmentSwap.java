@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.log.compaction;
 
-import io.sluice.log.file.LogFile;
 import io.sluice.log.file.LogFiles;
 import io.sluice.log.segment.SegmentFiles;
 import io.sluice.log.segment.SegmentList;
@@ -92,9 +91,7 @@ final class SegmentSwap {
                 // deleted for it.
                 files.forceDirectory(folder);
                 long end = Long.parseLong(swap.group(2));
-                try (LogFile cleaned = files.open(folder.resolve(name))) {
-                    new SegmentList(files, folder).swap(base, end, cleaned.size());
-                }
+                new SegmentList(files, folder).swap(base, end, folder.resolve(name));
                 clear(files, folder, base, end, names);
                 files.forceDirectory(folder);
                 files.replace(folder.resolve(name), folder.resolve(SegmentFiles.log(base)));

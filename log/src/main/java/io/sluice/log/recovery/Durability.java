@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,7 +34,7 @@ public final class Durability {
     private final LogContext context;
     private final Path folder;
     private final SegmentList list;
-    private final Supplier<Listing> epochs;
+    private final Checkpoints checkpoints;
     private final Object forcing = new Object();
 
     private volatile long forcedUpTo;
@@ -68,10 +67,10 @@ public final class Durability {
 
     /**
      * @param forcedUpTo the recovery point: everything below is on disk
-     * @param epochs plans to force the leader epochs, with which recovery compares the listed batches
+     * @param checkpoints has the leader epochs, with which recovery compares the listed batches
      */
-    public Durability(LogContext context, Path folder, long forcedUpTo, List<Extent> listed, Supplier<Listing> epochs) {
-        this.epochs = epochs;
+    public Durability(LogContext context, Path folder, long forcedUpTo, List<Extent> listed, Checkpoints checkpoints) {
+        this.checkpoints = checkpoints;
         this.list = new SegmentList(context.files(), folder);
         this.listed = listed;
         this.context = context;
@@ -140,7 +139,8 @@ public final class Durability {
         listFailed = false;
         long number = ++listsPlanned;
         List<Segment> unforced = extents.isEmpty() ? List.of() : unforced(segments);
-        Listing forceEpochs = extents.isEmpty() ? () -> {} : epochs.get();
+        Listing forceEpochs = extents.isEmpty() ? () -> {} : checkpoints.planEpochs();
+        SegmentList.Content content = new SegmentList.Content(extents, checkpoints.epochs());
         long upTo = extents.isEmpty() ? 0 : logEndOffset;
         int cutsNow = cuts;
         return () -> {
@@ -151,7 +151,7 @@ public final class Durability {
                 throw e;
             }
             requireIntact();
-            writeList(number, extents, replaces, forceEpochs);
+            writeList(number, content, replaces, forceEpochs);
         };
     }
 
@@ -175,18 +175,18 @@ public final class Durability {
         }
     }
 
-    private void writeList(long number, List<Extent> planned, boolean replaces, Listing forceEpochs)
+    private void writeList(long number, SegmentList.Content planned, boolean replaces, Listing forceEpochs)
             throws IOException {
         synchronized (list) {
-            List<Extent> extents = number > listsBeforeDeletion ? planned : SegmentList.from(deletedBelow, planned);
+            SegmentList.Content content = number > listsBeforeDeletion ? planned : planned.from(deletedBelow);
             if (number > listWritten) {
                 boolean written = false;
                 try {
                     forceEpochs.run();
                     if (replaces) {
-                        written = list.replace(extents);
+                        written = list.replace(content);
                     } else {
-                        list.update(extents);
+                        list.update(content);
                         written = true;
                     }
                     listWritten = number;
@@ -211,7 +211,7 @@ public final class Durability {
     /** Everything is forced, and this list is the last. */
     public void closeWith(List<Extent> extents) throws IOException {
         close();
-        list.updateQuickly(extents);
+        list.updateQuickly(new SegmentList.Content(extents, checkpoints.epochs()));
     }
 
     /** No list is written from now on: the folder may be deleted, or opened again. */

@@ -22,25 +22,32 @@ import java.util.TreeMap;
  * @param mayHaveGrown the list has no later segment
  */
 record FoundSegment(int fileBytes, Extent listed, boolean mayHaveGrown) {
-    /** Lists a folder, after it has completed an interrupted repair and deleted temporary files. */
+    /** Lists a folder, after it has completed an interrupted repair or truncation, and deleted temporary files. */
     static NavigableMap<Long, Long> sizes(LogFiles files, Path folder, List<LogFiles.Entry> entries)
             throws IOException {
         NavigableMap<Long, Long> sizes = new TreeMap<>();
+        Truncation truncation = null;
         for (LogFiles.Entry entry : entries) {
             Path file = folder.resolve(entry.name());
             long base = SegmentFiles.baseOffset(entry.name(), SegmentFiles.LOG_ENDING);
             long repaired = SegmentFiles.baseOffset(entry.name(), SegmentFiles.REPAIRED_ENDING);
+            long truncated = SegmentFiles.baseOffset(entry.name(), Truncation.ENDING);
             if (base >= 0) {
                 sizes.putIfAbsent(base, entry.sizeBytes());
             } else if (repaired >= 0) {
                 files.forceDirectory(folder);
-                new SegmentList(files, folder).swap(repaired, repaired + 1, entry.sizeBytes());
+                new SegmentList(files, folder).swap(repaired, repaired + 1, file);
                 files.replace(file, folder.resolve(SegmentFiles.log(repaired)));
                 files.forceDirectory(folder);
                 sizes.put(repaired, entry.sizeBytes());
+            } else if (truncated >= 0) {
+                truncation = new Truncation(files, folder, truncated);
             } else if (entry.name().endsWith(".tmp") && !entry.name().equals(SegmentList.FILE)) {
                 files.delete(file);
             }
+        }
+        if (truncation != null) {
+            truncation.complete(sizes);
         }
         return sizes;
     }

@@ -93,13 +93,10 @@ public final class LogFolder {
         files.delete(folder.resolve(CLEAN_STOP));
     }
 
-    /** @return -1 if the file is damaged */
+    /** @return 0 if the file is missing or damaged */
     long readLogStart() throws IOException {
         long[] values = readValues(LOG_START, 1);
-        if (values != null) {
-            return values[0];
-        }
-        return files.readWhole(folder.resolve(LOG_START)) == null ? 0 : -1;
+        return values == null ? 0 : values[0];
     }
 
     /** @param durable after a power loss too */
@@ -137,7 +134,23 @@ public final class LogFolder {
 
     /** Any thread may call this. */
     void forceEpochs() throws IOException {
-        try (LogFile file = files.open(folder.resolve(EPOCHS))) {
+        force(EPOCHS);
+    }
+
+    /** Whether the file is there, intact or not. */
+    boolean hasEpochs() throws IOException {
+        return files.readWhole(folder.resolve(EPOCHS)) != null;
+    }
+
+    /** A killed process may have left the file in the page cache only. */
+    void forceLogStart() throws IOException {
+        if (readLogStart() > 0) {
+            force(LOG_START);
+        }
+    }
+
+    private void force(String name) throws IOException {
+        try (LogFile file = files.open(folder.resolve(name))) {
             file.force();
         }
         files.forceDirectory(folder);

@@ -48,6 +48,11 @@ public final class Recovery {
     private long endOffset;
     private int lastEpoch = -1;
     private long recoveryPoint;
+
+    /** The stored history has all epochs below this offset. Later ones are learnt from the batches. */
+    private long epochsKnownBelow;
+
+    private boolean hasList;
     private boolean gapsAreTears;
     private boolean mayHaveLostEnd;
 
@@ -77,23 +82,25 @@ public final class Recovery {
 
     private Recovered run(List<LogFiles.Entry> entries, boolean compacted) throws IOException {
         NavigableMap<Long, Long> sizes = FoundSegment.sizes(files, path, entries);
-        List<Extent> listed = new SegmentList(files, path).read();
-        gapsAreTears = !compacted && !listed.isEmpty();
+        SegmentList.Content list = new SegmentList(files, path).read();
+        List<Extent> listed = list.extents();
+        hasList = !listed.isEmpty();
+        gapsAreTears = !compacted && hasList;
         TierFile tier = folder.readTier();
-        long storedStart = folder.readLogStart();
-        logStart = Math.max(storedStart, tier.logStartOffset());
+        logStart = Math.max(folder.readLogStart(), tier.logStartOffset());
         long localStart = Math.max(logStart, tier.evictedBefore());
-        // Without the log start, the oldest segments count as deleted if they are gone.
-        boolean startIsLost = storedStart < 0 && !sizes.isEmpty();
-        logs.addAll(
-                FoundSegment.match(sizes, listed, startIsLost ? Math.max(localStart, sizes.firstKey()) : localStart));
+        logs.addAll(FoundSegment.match(sizes, listed, localStart));
         dropBelow(localStart);
         LeaderEpochHistory stored = folder.readEpochs();
+        // A log that starts over deletes the file on purpose.
+        boolean usesCopy = stored == null && list.epochs().lastEpoch() >= 0 && folder.hasEpochs();
+        stored = usesCopy ? list.epochs() : stored;
         epochs = stored == null ? LeaderEpochHistory.EMPTY : stored;
         storedEpochs = epochs;
         LogFolder.CleanStop stop = folder.readCleanStop();
-        boolean clean = stop != null && fits(stop);
+        boolean clean = stop != null && fits(stop) && !usesCopy;
         recoveryPoint = clean ? stop.logEndOffset() : folder.readRecoveryPoint();
+        epochsKnownBelow = usesCopy ? Math.min(recoveryPoint, list.endOffset()) : recoveryPoint;
         openAll(clean ? stop : null);
         long forcedUpTo = Math.min(recoveryPoint, endOffset);
         logStart = settleStart(tier.evictedBefore());
@@ -161,6 +168,9 @@ public final class Recovery {
     private long settleStart(long evictedBefore) throws IOException {
         boolean hasHistory = evictedBefore > logStart;
         if (hasHistory ? endOffset <= evictedBefore : endOffset < logStart) {
+            if (!segments.isEmpty()) {
+                folder.forceLogStart();
+            }
             for (Segment segment : segments) {
                 segment.delete();
             }
@@ -175,6 +185,9 @@ public final class Recovery {
 
     /** Completes an interrupted deletion, which may have left some segments and removed others between them. */
     private void dropBelow(long localStart) throws IOException {
+        if (logs.size() > 1 && logs.get(1).baseOffset() <= localStart) {
+            folder.forceLogStart();
+        }
         while (logs.size() > 1 && logs.get(1).baseOffset() <= localStart) {
             SegmentFiles.delete(files, path, logs.remove(0).baseOffset(), "");
         }
@@ -196,7 +209,9 @@ public final class Recovery {
         for (int i = 0; i < logs.size(); i++) {
             FoundSegment log = logs.get(i);
             long end = i < logs.size() - 1 ? log.endBefore(logs.get(i + 1).baseOffset()) : lastEnd;
-            if (end <= recoveryPoint && !log.isSuspicious()) {
+            // Bytes that were forced but not listed yet need their fingerprint.
+            boolean hasGrown = hasList && stop == null && log.fileBytes() > log.listed().sizeBytes();
+            if (end <= epochsKnownBelow && !log.isSuspicious() && !hasGrown) {
                 add(log.extent(end));
                 lastEpoch = -1;
             } else {
@@ -247,8 +262,9 @@ public final class Recovery {
     }
 
     private Findings inspect(FoundSegment log, long limit, long quickBelow) throws IOException {
-        // Only listed batches are compared with the history, which was on disk before the list.
-        LongToIntFunction epochAt = storedEpochsBelow(Long.MAX_VALUE);
+        // The history was on disk before the list, and before the recovery point.
+        long listedEnd = log.listed().hasKnownEpochs() && log.listed().sizeBytes() > 0 ? log.listed().endOffset() : 0;
+        LongToIntFunction epochAt = storedEpochsBelow(Math.max(epochsKnownBelow, listedEnd));
         Findings found;
         try (LogFile file = log.fileBytes() == 0 ? null : files.open(fileOf(log.baseOffset()))) {
             found = new Inspection(log.listed(), epochAt)
@@ -318,10 +334,10 @@ public final class Recovery {
         if (run.lastOffset() < logStart) {
             return;
         }
-        if (run.lastOffset() >= recoveryPoint && !run.agreesWith(epochs::epochAt)) {
+        if (run.lastOffset() >= epochsKnownBelow && !run.agreesWith(epochs::epochAt)) {
             // A power loss may have brought back epochs that were truncated. The batches know better.
             long higherFrom = epochs.endOfEpoch(run.epoch(), run.firstOffset()).endOffset();
-            epochs = epochs.truncateFromEnd(Math.max(recoveryPoint, Math.min(higherFrom, run.firstOffset())));
+            epochs = epochs.truncateFromEnd(Math.max(epochsKnownBelow, Math.min(higherFrom, run.firstOffset())));
         }
         if (lastEpoch > epochs.lastEpoch()) {
             epochs = epochs.assign(lastEpoch, run.firstOffset());

@@ -236,14 +236,6 @@ public final class SegmentRepair {
         }
     }
 
-    /** Of the new file. Holes count as batches, so a segment without gaps stays one. */
-    long fingerprint() {
-        return findings.intactFingerprint()
-                + holes.stream()
-                        .mapToLong(left -> Extent.fingerprintOf(left.from(), left.to()))
-                        .sum();
-    }
-
     void close() throws IOException {
         draft.close();
     }

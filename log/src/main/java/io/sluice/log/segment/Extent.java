@@ -31,6 +31,11 @@ public record Extent(long baseOffset, long endOffset, int sizeBytes, long finger
         return fingerprint != UNKNOWN;
     }
 
+    /** Whether the log's history has the exact epoch of each batch. */
+    public boolean hasKnownEpochs() {
+        return hasFingerprint() || damaged;
+    }
+
     /** Whether the batches are known to leave no offset out. */
     public boolean isDense() {
         return fingerprint == fingerprintOf(baseOffset, endOffset);

@@ -36,6 +36,11 @@ public record Findings(
         return epochs.stream().allMatch(run -> run.agreesWith(epochAt));
     }
 
+    /** Holes count as batches, so a segment without gaps stays one. */
+    public long fingerprintWith(List<Hole> left) {
+        return intactFingerprint + left.stream().mapToLong(hole -> Extent.fingerprintOf(hole.from(), hole.to())).sum();
+    }
+
     /** Whether the same bytes are damaged. */
     public boolean confirms(List<Hole> known) {
         return holes.stream().allMatch(hole -> hole.isWithin(known))

@@ -201,14 +201,15 @@ public final class Inspection {
             }
             return Fault.OFFSET;
         }
-        int epoch =
-                listed && (expected.hasFingerprint() || expected.damaged()) ? epochAt.applyAsInt(batch.to() - 1) : -1;
-        if ((epoch >= 0 && batch.epoch() != epoch) || epochFalls(accepted, batch)) {
+        int epoch = epochAt.applyAsInt(batch.to() - 1);
+        // The history of an earlier version can be too high, after an unclean election.
+        boolean exact = epoch >= 0 && listed && expected.hasKnownEpochs();
+        if ((epoch >= 0 && batch.epoch() > epoch) || (exact && batch.epoch() < epoch) || epochFalls(accepted, batch)) {
             return Fault.EPOCH;
         }
         if (epochFalls(last, batch)) {
             reject(Fault.EPOCH);
-            return epoch >= 0 ? null : Fault.EPOCH;
+            return exact ? null : Fault.EPOCH;
         }
         return null;
     }
@@ -225,7 +226,7 @@ public final class Inspection {
         long first = isFollowed(damaged, true)
                 ? damaged + window.header(damaged, true).sizeInBytes()
                 : damaged + 1L;
-        SkippedHeaders skipped = new SkippedHeaders(window, damaged, offset);
+        SkippedHeaders skipped = new SkippedHeaders(window, damaged, offset, expected.isDense() && damaged < expected.sizeBytes());
         for (long position = first; position <= window.size() - BatchHeader.SIZE; position++) {
             Batch header = window.header(position, true);
             if (!isPlausible(header) || header.baseOffset() < accepted.to() || header.baseOffset() >= offsetLimit) {

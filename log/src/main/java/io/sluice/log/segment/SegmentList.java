@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.log.segment;
 
+import io.sluice.log.epoch.LeaderEpochHistory;
 import io.sluice.log.LogCorruptException;
 import io.sluice.log.file.DiskFullException;
 import io.sluice.log.file.LogFile;
@@ -21,8 +22,9 @@ import org.slf4j.LoggerFactory;
  * segment may have grown, and others may follow it. Big-endian.
  *
  * <pre>
- *    0  header of {@link CheckedFormat}: "SLSG", version 1
- *   12  then for each segment, oldest first:
+ *    0  header of {@link CheckedFormat}: "SLSG", version 2
+ *   12  length int32 and content of a {@link LeaderEpochHistory}; not in version 1
+ *       then for each segment, oldest first:
  *       baseOffset int64 | endOffset int64 | bytes int32 | fingerprint int64 | damaged int8
  * </pre>
  */
@@ -31,11 +33,31 @@ public final class SegmentList {
     public static final String FILE = "segments.list.tmp";
 
     private static final Logger LOG = LoggerFactory.getLogger(SegmentList.class);
-    private static final CheckedFormat FORMAT = new CheckedFormat("list of segments", 0x534C5347, (short) 1);
+    private static final CheckedFormat FORMAT = new CheckedFormat("list of segments", 0x534C5347, (short) 2);
+    private static final CheckedFormat VERSION_1 = new CheckedFormat(FORMAT.name(), FORMAT.magic(), (short) 1);
     private static final int ENTRY_BYTES = 29;
 
     private final LogFiles files;
     private final Path path;
+
+    /** @param epochs of all listed batches, or empty. Their own file is often replaced, so a power loss can tear it */
+    public record Content(List<Extent> extents, LeaderEpochHistory epochs) {
+        static final Content NONE = new Content(List.of(), LeaderEpochHistory.EMPTY);
+
+        /** 0 if nothing is listed. */
+        public long endOffset() {
+            return extents.isEmpty() ? 0 : extents.get(extents.size() - 1).endOffset();
+        }
+
+        /** Without the segments that begin below an offset. */
+        public Content from(long baseOffset) {
+            return new Content(extents.stream().filter(extent -> extent.baseOffset() >= baseOffset).toList(), epochs);
+        }
+
+        boolean hasDamage() {
+            return extents.stream().anyMatch(Extent::damaged);
+        }
+    }
 
     public SegmentList(LogFiles files, Path folder) {
         this.files = files;
@@ -43,30 +65,37 @@ public final class SegmentList {
     }
 
     /** Empty if the file is missing or damaged. */
-    public List<Extent> read() throws IOException {
+    public Content read() throws IOException {
         ByteBuffer content = files.readWhole(path);
         if (content == null) {
-            return List.of();
+            return Content.NONE;
         }
         try {
-            ByteBuffer in = FORMAT.open(content, 0, path.toString());
+            boolean hasEpochs = !VERSION_1.isVersionOf(content);
+            ByteBuffer in = (hasEpochs ? FORMAT : VERSION_1).open(content, 0, path.toString());
+            LeaderEpochHistory epochs = LeaderEpochHistory.EMPTY;
+            if (hasEpochs) {
+                int length = in.getInt();
+                epochs = LeaderEpochHistory.decode(in.slice(in.position(), length), path.toString());
+                in.position(in.position() + length);
+            }
             List<Extent> extents = new ArrayList<>();
             while (in.remaining() >= ENTRY_BYTES) {
                 extents.add(new Extent(in.getLong(), in.getLong(), in.getInt(), in.getLong(), in.get() != 0));
             }
-            return extents;
+            return new Content(extents, epochs);
         } catch (LogCorruptException e) {
             LOG.warn("{}; it is rebuilt from the segments that are there", e.getMessage());
-            return List.of();
+            return Content.NONE;
         }
     }
 
     /** For a log that has only grown, so that the old list stays true. A power loss leaves one of the two. */
-    public void update(List<Extent> extents) throws IOException {
+    public void update(Content list) throws IOException {
         Path draft = path.resolveSibling(FILE + ".tmp");
         try (LogFile out = files.create(draft)) {
             out.truncate(0);
-            for (ByteBuffer content = encode(extents); content.hasRemaining(); ) {
+            for (ByteBuffer content = encode(list); content.hasRemaining(); ) {
                 out.append(content);
             }
             out.force();
@@ -75,8 +104,8 @@ public final class SegmentList {
     }
 
     /** The same for a shutdown, which waits for the disk only to keep known damage. A power loss may leave no list. */
-    public void updateQuickly(List<Extent> extents) throws IOException {
-        files.writeAtomically(path, encode(extents), extents.stream().anyMatch(Extent::damaged));
+    public void updateQuickly(Content list) throws IOException {
+        files.writeAtomically(path, encode(list), list.hasDamage());
     }
 
     /**
@@ -84,12 +113,12 @@ public final class SegmentList {
      *
      * @return false if there was no space for the new one
      */
-    public boolean replace(List<Extent> extents) throws IOException {
+    public boolean replace(Content list) throws IOException {
         try {
-            files.essential().writeAtomically(path, encode(extents), true);
+            files.essential().writeAtomically(path, encode(list), true);
             return true;
         } catch (DiskFullException full) {
-            if (extents.stream().anyMatch(Extent::damaged)) {
+            if (list.hasDamage()) {
                 throw full;
             }
             files.delete(path);
@@ -100,33 +129,44 @@ public final class SegmentList {
 
     /** The segments that begin below an offset were deleted. A power loss brings back neither them nor their entries. */
     public void dropBelow(long baseOffset) throws IOException {
-        replace(from(baseOffset, read()));
-    }
-
-    public static List<Extent> from(long baseOffset, List<Extent> extents) {
-        return extents.stream()
-                .filter(extent -> extent.baseOffset() >= baseOffset)
-                .toList();
+        replace(read().from(baseOffset));
     }
 
     /** Recovery is about to put a file in place of the segments that begin in a range. */
-    public void swap(long from, long to, long sizeBytes) throws IOException {
+    public void swap(long from, long to, Path file) throws IOException {
+        Content old = read();
         NavigableMap<Long, Extent> all = new TreeMap<>();
-        read().forEach(extent -> all.put(extent.baseOffset(), extent));
+        old.extents().forEach(extent -> all.put(extent.baseOffset(), extent));
         NavigableMap<Long, Extent> gone = all.subMap(from, true, to, false);
         if (!gone.isEmpty()) {
+            LeaderEpochHistory epochs = to <= old.endOffset() ? old.epochs() : LeaderEpochHistory.EMPTY;
             Extent last = gone.lastEntry().getValue();
             gone.clear();
-            all.put(
-                    from,
-                    new Extent(from, Math.max(to, last.endOffset()), (int) sizeBytes, Extent.UNKNOWN, last.damaged()));
-            replace(List.copyOf(all.values()));
+            all.put(from, measure(file, from, Math.max(to, last.endOffset()), epochs));
+            replace(new Content(List.copyOf(all.values()), epochs));
         }
     }
 
-    private static ByteBuffer encode(List<Extent> extents) {
-        ByteBuffer out = FORMAT.begin(ENTRY_BYTES * extents.size());
-        for (Extent extent : extents) {
+    /** The process that knew the fingerprint has died. Without one, a later change of a header could stay hidden. */
+    private Extent measure(Path file, long from, long to, LeaderEpochHistory epochs) throws IOException {
+        try (LogFile open = files.open(file)) {
+            Extent bare = new Extent(from, to, (int) open.size(), Extent.UNKNOWN, false);
+            Findings found = new Inspection(bare, offset -> -1).quickBelow(to).run(open, bytes -> {});
+            boolean damaged = !found.holes().isEmpty();
+            if (damaged) {
+                found = new Inspection(bare, offset -> -1).run(open, bytes -> {});
+            }
+            boolean agrees = epochs.lastEpoch() >= 0 && found.agreesWith(epochs::epochAt);
+            return new Extent(
+                    from, to, bare.sizeBytes(), agrees ? found.fingerprintWith(found.holes()) : Extent.UNKNOWN, damaged);
+        }
+    }
+
+    private static ByteBuffer encode(Content list) {
+        ByteBuffer epochs = list.epochs().truncateFromEnd(list.endOffset()).encode();
+        ByteBuffer out = FORMAT.begin(Integer.BYTES + epochs.remaining() + ENTRY_BYTES * list.extents().size());
+        out.putInt(epochs.remaining()).put(epochs);
+        for (Extent extent : list.extents()) {
             out.putLong(extent.baseOffset()).putLong(extent.endOffset()).putInt(extent.sizeBytes());
             out.putLong(extent.fingerprint()).put((byte) (extent.damaged() ? 1 : 0));
         }

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.log.segment;
 
+import java.util.stream.Stream;
+import java.util.List;
 import io.sluice.log.batch.Batch;
 import io.sluice.log.batch.BatchHeader;
 import java.io.IOException;
@@ -13,32 +15,64 @@ final class SkippedHeaders {
         UNKNOWN
     }
 
+    private static final int OFFSETS_MAX = 8;
+
     private final FileWindow window;
-    private int position;
-    private long offset;
+    private final boolean dense;
+
+    private final int position;
+
+    /** Where the search for the next header continues; 0 before the first one is read. */
+    private long searched;
+
+    /** What may follow the last header. There are several if its number of records and its last offset disagree. */
+    private List<Long> offsets;
 
     /** Begins where the last intact batch ends. */
-    SkippedHeaders(FileWindow window, int position, long offset) {
+    SkippedHeaders(FileWindow window, int position, long offset, boolean dense) {
         this.window = window;
         this.position = position;
-        this.offset = offset;
+        this.offsets = List.of(offset);
+        this.dense = dense;
     }
 
     /** Judges the offset of a batch behind the start of the hole. The positions must not fall from call to call. */
     Verdict judge(int start, long baseOffset) throws IOException {
-        Batch header = window.header(position, false);
-        while (header.sizeInBytes() >= BatchHeader.SIZE && header.sizeInBytes() < start - position) {
-            // A bare header stands for a whole range that a repair has left.
-            offset = header.sizeInBytes() == BatchHeader.SIZE ? header.lastOffset() + 1 : offset + span(header);
-            position += header.sizeInBytes();
-            header = window.header(position, false);
+        if (searched == 0) {
+            pass(position);
         }
-        if (baseOffset == offset + span(header)
-                || baseOffset == offset + header.recordCount()
-                || baseOffset == header.lastOffset() + 1) {
-            return Verdict.CONFIRMED;
+        while (searched < start) {
+            if (isHeader(window.header(searched, true))) {
+                pass((int) searched);
+            } else {
+                searched++;
+            }
         }
-        return header.sizeInBytes() == start - position ? Verdict.CONTRADICTED : Verdict.UNKNOWN;
+        return offsets.contains(baseOffset) ? Verdict.CONFIRMED : Verdict.CONTRADICTED;
+    }
+
+    private void pass(int start) throws IOException {
+        Batch header = window.header(start, false);
+        long base = header.baseOffset();
+        // A bare header stands for a whole range that a repair has left.
+        Stream<Long> bases = offsets.contains(base) || header.sizeInBytes() == BatchHeader.SIZE
+                ? Stream.of(base)
+                : Stream.concat(dense ? Stream.empty() : Stream.of(base), offsets.stream());
+        offsets = bases.flatMap(one -> Stream.of(one + span(header), one + header.recordCount()))
+                .distinct()
+                .limit(OFFSETS_MAX)
+                .toList();
+        long end = (long) start + Math.max(BatchHeader.SIZE, header.sizeInBytes());
+        Batch next = window.header(end, false);
+        // If the length is right, the records are not searched: a value may look like a batch.
+        searched = next != null && offsets.contains(next.baseOffset()) && isHeader(next) ? end : start + BatchHeader.SIZE;
+    }
+
+    /** Two of three signs are enough, because it may be damaged too. */
+    private boolean isHeader(Batch header) {
+        boolean hasMagic = header.magic() == BatchHeader.MAGIC_V2;
+        boolean countFits = header.recordCount() > 0 && header.recordCount() == span(header);
+        return hasMagic == countFits ? hasMagic : offsets.contains(header.baseOffset());
     }
 
     private static long span(Batch header) {

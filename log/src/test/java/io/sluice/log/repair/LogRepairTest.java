@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.log.repair;
 
+import io.sluice.log.format.CheckedFormat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
@@ -301,6 +302,122 @@ class LogRepairTest {
         replica.log.truncateTo(1);
 
         assertThat(old.offsetForTimestamp(0, LogView.Bound.LOG_END).offset()).isZero();
+    }
+
+    @Test
+    void aRaisedEpochIsFoundInASegmentWithoutAFingerprint() throws IOException {
+        Replica closed = written();
+        closed.log.close();
+        closed.files.delete(Replica.FOLDER.resolve(SegmentList.FILE));
+        closed.files.damage(segment(4), 3 * BATCH_BYTES + 14);
+        Replica replica = closed.copy();
+
+        replica.scrub();
+
+        assertDamage(replica, 7, 8);
+    }
+
+    @Test
+    void aSegmentThatWasForcedButNotListedGetsItsFingerprintAtTheStart() throws IOException {
+        Replica replica = written(new TestConfig(), 5);
+        for (int i = 0; i < 4; i++) {
+            replica.append(batch(-1), 1);
+        }
+        new LogFolder(replica.files, Replica.FOLDER).writeRecoveryPoint(8);
+
+        assertThat(replica.copy().view().mayHaveGaps(4)).isFalse();
+    }
+
+    @Test
+    void aRepairThatRecoveryCompletesKeepsTheFingerprint() throws IOException {
+        Replica replica = written();
+        replica.log.close();
+
+        replica.files.replace(segment(4), Replica.FOLDER.resolve(SegmentFiles.name(4, SegmentFiles.REPAIRED_ENDING)));
+
+        assertThat(replica.copy().view().mayHaveGaps(4)).isFalse();
+    }
+
+    @Test
+    void anInterruptedTruncationDoesNotForgetDamage() throws IOException {
+        Replica damaged = written();
+        damaged.files.damage(segment(8), 3 * BATCH_BYTES + 14);
+        damaged.scrub();
+
+        for (int operations = 0; ; operations++) {
+            Replica replica = damaged.copy();
+            replica.files.crashAfter(operations);
+            try {
+                replica.log.truncateTo(6);
+                return;
+            } catch (MemoryFiles.Crash crash) {
+                assertThat(replica.copy().served().keySet()).contains(5L).doesNotContain(11L);
+            }
+        }
+    }
+
+    @Test
+    void aTornHistoryDoesNotLoseAnEpochThatBeginsInDamage() throws IOException {
+        Replica replica = written();
+        replica.append(batch(-1), 2);
+        replica.append(batch(-1), 2);
+        replica.settle();
+        replica.files.damage(segment(12), 100);
+        replica.scrub();
+
+        replica.files.open(Replica.FOLDER.resolve("leader-epochs")).truncate(0);
+
+        assertThat(replica.copy().view().epochAt(12)).isEqualTo(2);
+    }
+
+    @Test
+    void anIntactBatchBetweenSeveralWrongHeadersIsKept() throws IOException {
+        Replica replica = written();
+        replica.files.damage(segment(4), 25);
+        replica.files.damage(segment(4), BATCH_BYTES + 3);
+        replica.files.damage(segment(4), 3 * BATCH_BYTES + 3);
+
+        replica.scrub();
+
+        assertThat(replica.served().subMap(4L, 8L)).containsOnlyKeys(6L);
+    }
+
+    @Test
+    void aChangedOffsetBetweenAWrongLengthAndOtherDamageIsFound() throws IOException {
+        Replica replica = written();
+        replica.files.damage(segment(4), 8);
+        replica.change(segment(4), BATCH_BYTES + 7, 5 ^ 6);
+        replica.files.damage(segment(4), 2 * BATCH_BYTES + 100);
+        replica.files.damage(segment(4), 3 * BATCH_BYTES + 100);
+
+        replica.scrub();
+
+        assertDamage(replica, 4, 8);
+    }
+
+    @Test
+    void aDamagedLogStartDoesNotMakeALostSegmentADeletedOne() throws IOException {
+        Replica replica = written();
+        replica.log.advanceHighWatermark(4);
+        replica.log.deleteRecordsBefore(4);
+
+        replica.files.damage(Replica.FOLDER.resolve("log-start"), 18);
+        replica.files.delete(segment(4));
+
+        assertDamage(replica.copy(), 4, 8);
+    }
+
+    @Test
+    void aListWithoutEpochsStillProtectsItsSegments() throws IOException {
+        Replica replica = written();
+        CheckedFormat version1 = new CheckedFormat("list", 0x534C5347, (short) 1);
+        ByteBuffer list = version1.begin(29).putLong(0).putLong(4).putInt(4 * BATCH_BYTES);
+        list.putLong(Long.MIN_VALUE).put((byte) 0);
+        replica.files.writeAtomically(Replica.FOLDER.resolve(SegmentList.FILE), version1.seal(list), true);
+
+        replica.files.delete(segment(0));
+
+        assertDamage(replica.copy(), 0, 4);
     }
 
     private static void assertDamage(Replica replica, long from, long to) {

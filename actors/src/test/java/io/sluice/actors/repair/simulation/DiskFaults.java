@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.repair.simulation;
 
+import io.sluice.log.LogView;
+import io.sluice.log.Damage;
+import java.util.function.Predicate;
+import java.util.Collections;
 import static io.sluice.actors.repair.simulation.History.MAGIC_AT;
 
 import io.sluice.actors.simulation.Violation;
@@ -96,7 +100,7 @@ final class DiskFaults {
         try {
             List<Path> files = segments(machine);
             if (simulation.weather.compacted
-                    || new SegmentList(machine.disk, Machine.FOLDER).read().isEmpty()) {
+                    || new SegmentList(machine.disk, Machine.FOLDER).read().extents().isEmpty()) {
                 for (int i = 0; i < files.size() - 1; i++) {
                     machine.disk.writeBack(files.get(i));
                 }
@@ -137,6 +141,39 @@ final class DiskFaults {
         }
     }
 
+    /** By the bytes on a disk: the producers whose last transactional batch below an offset is no marker. */
+    int openTransactions(Machine machine, long offset) {
+        Map<Long, Boolean> open = new HashMap<>();
+        for (Path file : segments(machine)) {
+            for (Batch batch : search(content(machine, file), one -> one.isTransactional() && one.isCrcValid())) {
+                if (batch.baseOffset() < offset
+                        && (simulation.history.find(batch) != null || History.isSubstitute(batch))) {
+                    open.put(batch.producerId(), !batch.isControl());
+                }
+            }
+        }
+        return Collections.frequency(open.values(), true);
+    }
+
+    /** Each committed batch that the faults have spared is still on some disk. */
+    void requireCopies() {
+        Set<History.Written> left = copies(null).keySet();
+        History history = simulation.history;
+        for (long offset = history.start; offset < history.end(); offset++) {
+            if (!left.contains(history.at(offset))) {
+                history.requireDispensable(offset, offset + 1, "every disk");
+            }
+        }
+    }
+
+    /** No disk has an intact batch of this part of a log. */
+    boolean isLost(LogView log, Damage range) {
+        return copies(null).keySet().stream()
+                .map(one -> one.batch)
+                .noneMatch(batch -> range.overlaps(batch.baseOffset(), batch.lastOffset() + 1)
+                        && batch.leaderEpoch() == log.epochAt(batch.lastOffset()));
+    }
+
     private Map<History.Written, Integer> copies(Machine except) {
         Map<History.Written, Integer> copies = new HashMap<>();
         for (Machine machine : simulation.machines) {
@@ -154,12 +191,16 @@ final class DiskFaults {
     }
 
     private List<Batch> intact(byte[] bytes) {
+        return search(bytes, batch -> simulation.history.find(batch) != null);
+    }
+
+    private static List<Batch> search(byte[] bytes, Predicate<Batch> wanted) {
         List<Batch> found = new ArrayList<>();
         ByteBuffer buffer = ByteBuffer.wrap(bytes);
         for (int at = 0; at <= bytes.length - BatchHeader.SIZE; ) {
             Batch batch = new Batch(buffer, at);
             int size = batch.sizeInBytes();
-            if (size >= BatchHeader.SIZE && size <= bytes.length - at && simulation.history.find(batch) != null) {
+            if (size >= BatchHeader.SIZE && size <= bytes.length - at && wanted.test(batch)) {
                 found.add(batch);
                 at += size;
             } else {
@@ -189,7 +230,7 @@ final class DiskFaults {
     private static int listedBytes(Machine machine, Path file) throws IOException {
         long base = SegmentFiles.baseOffset(file.toString(), SegmentFiles.LOG_ENDING);
         return new SegmentList(machine.disk, Machine.FOLDER)
-                .read().stream()
+                .read().extents().stream()
                         .filter(extent -> extent.baseOffset() == base)
                         .mapToInt(Extent::sizeBytes)
                         .sum();

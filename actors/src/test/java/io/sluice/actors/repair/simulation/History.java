@@ -90,7 +90,7 @@ final class History {
         return one.batch.baseOffset() < end() && at(one.batch.baseOffset()).equals(one);
     }
 
-    private Written at(long offset) {
+    Written at(long offset) {
         return committed.get((int) offset);
     }
 

@@ -16,5 +16,7 @@ enum Occurrence {
     HAND_OVER,
     CRASH_DURING_A_REPAIR,
     REPAIRED_RANGE,
-    GIVEN_UP_RANGE
+    GIVEN_UP_RANGE,
+    /** Too rare for a short series of runs. */
+    UNDECIDABLE_RANGE
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.repair.simulation;
 
+import io.sluice.log.Damage;
 import io.sluice.actors.repair.RepairStatus;
 import io.sluice.actors.simulation.Violation;
 import io.sluice.log.LogView;
@@ -36,7 +37,12 @@ final class Peace {
             settle();
         }
         scrub(machines);
-        awaitHealth();
+        if (!heals()) {
+            Violation.unless(machines.stream().anyMatch(this::isUndecidable), "no healing: %s", machines);
+            simulation.faults.requireCopies();
+            simulation.count(Occurrence.UNDECIDABLE_RANGE);
+            return;
+        }
         machines.forEach(machine -> machine.run(this::requireWhole));
 
         Machine restarted = simulation.anyMachine();
@@ -44,7 +50,7 @@ final class Peace {
         restarted.wasDamaged = false;
         restarted.start();
         scrub(List.of(restarted));
-        awaitHealth();
+        Violation.unless(heals(), "no healing: %s", machines);
         restarted.run(this::requireWhole);
     }
 
@@ -57,7 +63,7 @@ final class Peace {
         replica.repairs.giveUp(0, Long.MAX_VALUE, result -> simulation.note(replica.self(), result));
     }
 
-    private void awaitHealth() {
+    private boolean heals() {
         for (int round = 0; round < ROUNDS_MAX; round++) {
             machines.forEach(simulation::seekLeader);
             settle();
@@ -68,7 +74,7 @@ final class Peace {
             machines.forEach(machine -> machine.run(SimulatedReplica::spread));
             settle();
             if (machines.stream().allMatch(machine -> isHealthy(machine.replica))) {
-                return;
+                return true;
             }
             simulation
                     .anyWith(replica -> replica.repairs.status().state() == RepairStatus.State.NO_GOOD_COPY)
@@ -77,7 +83,21 @@ final class Peace {
                 machine.run(replica -> replica.log.maintain());
             }
         }
-        throw new Violation("no healing: " + machines);
+        return false;
+    }
+
+    /**
+     * Nobody has the range, so nobody can tell which transactions have ended in it, and it has too few offsets to abort
+     * them all. The replica must refuse to give it up.
+     */
+    private boolean isUndecidable(Machine machine) {
+        LogView view = machine.replica.log.view();
+        if (machine.replica.repairs.status().state() == RepairStatus.State.HEALTHY) {
+            return false;
+        }
+        Damage range = view.damage().get(0);
+        return simulation.faults.isLost(view, range)
+                && simulation.faults.openTransactions(machine, range.from()) > range.to() - range.from();
     }
 
     private void finish(SimulatedReplica leader) throws IOException {
