@@ -1,18 +1,18 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.deploy.command;
 
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
-import org.apache.kafka.common.KafkaException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 
@@ -22,7 +22,8 @@ import org.apache.kafka.common.errors.TimeoutException;
  */
 final class Reading {
     private static final Duration POLL = Duration.ofMillis(500);
-    private static final Pattern WRONG_CRC = Pattern.compile("partition (\\S+) at offset (\\d+) is invalid.*stored crc");
+    private static final Pattern WRONG_CRC =
+            Pattern.compile("partition (\\S+) at offset (\\d+) is invalid.*stored crc");
 
     private final Consumer<byte[], byte[]> consumer;
     private final Map<TopicPartition, Long> ends;

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.log.append;
 
-import io.sluice.log.recovery.Truncation;
 import io.sluice.log.LogConfig;
 import io.sluice.log.LogContext;
 import io.sluice.log.LogCorruptException;
@@ -14,6 +13,7 @@ import io.sluice.log.recovery.Durability;
 import io.sluice.log.recovery.LogFolder;
 import io.sluice.log.recovery.Recovered;
 import io.sluice.log.recovery.Replay;
+import io.sluice.log.recovery.Truncation;
 import io.sluice.log.segment.Extent;
 import io.sluice.log.segment.Segment;
 import io.sluice.log.segment.SegmentSet;
@@ -59,8 +59,8 @@ public final class LogWriter {
         this.folder = folder;
         this.segments = segments;
         this.checkpoints = checkpoints;
-        this.durability = new Durability(
-                context, folder.path(), recovered.recoveryPoint(), recovered.listed(), checkpoints);
+        this.durability =
+                new Durability(context, folder.path(), recovered.recoveryPoint(), recovered.listed(), checkpoints);
         this.logEndOffset = recovered.logEndOffset();
         this.lastEpoch = recovered.lastEpoch();
         if (recovered.recoveryPoint() < logEndOffset) {

@@ -210,7 +210,8 @@ public final class Recovery {
             FoundSegment log = logs.get(i);
             long end = i < logs.size() - 1 ? log.endBefore(logs.get(i + 1).baseOffset()) : lastEnd;
             // Bytes that were forced but not listed yet need their fingerprint.
-            boolean hasGrown = hasList && stop == null && log.fileBytes() > log.listed().sizeBytes();
+            boolean hasGrown =
+                    hasList && stop == null && log.fileBytes() > log.listed().sizeBytes();
             if (end <= epochsKnownBelow && !log.isSuspicious() && !hasGrown) {
                 add(log.extent(end));
                 lastEpoch = -1;
@@ -263,7 +264,9 @@ public final class Recovery {
 
     private Findings inspect(FoundSegment log, long limit, long quickBelow) throws IOException {
         // The history was on disk before the list, and before the recovery point.
-        long listedEnd = log.listed().hasKnownEpochs() && log.listed().sizeBytes() > 0 ? log.listed().endOffset() : 0;
+        long listedEnd = log.listed().hasKnownEpochs() && log.listed().sizeBytes() > 0
+                ? log.listed().endOffset()
+                : 0;
         LongToIntFunction epochAt = storedEpochsBelow(Math.max(epochsKnownBelow, listedEnd));
         Findings found;
         try (LogFile file = log.fileBytes() == 0 ? null : files.open(fileOf(log.baseOffset()))) {

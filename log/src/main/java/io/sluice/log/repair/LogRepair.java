@@ -232,7 +232,9 @@ public final class LogRepair {
         repair.close();
         Extent old = repair.extent;
         LeaderEpochHistory epochs = learnEpochs(repair, logStartOffset);
-        long fingerprint = repair.findings.agreesWith(epochs::epochAt) ? repair.findings.fingerprintWith(repair.holes) : Extent.UNKNOWN;
+        long fingerprint = repair.findings.agreesWith(epochs::epochAt)
+                ? repair.findings.fingerprintWith(repair.holes)
+                : Extent.UNKNOWN;
         Extent extent = new Extent(old.baseOffset(), old.endOffset(), repair.sizeBytes, fingerprint, false);
         boolean sameBatches = old.hasFingerprint() ? fingerprint == old.fingerprint() : extent.isDense() && !compacted;
         if (!sameBatches || extent.sizeBytes() != old.sizeBytes()) {

@@ -38,7 +38,10 @@ public record Findings(
 
     /** Holes count as batches, so a segment without gaps stays one. */
     public long fingerprintWith(List<Hole> left) {
-        return intactFingerprint + left.stream().mapToLong(hole -> Extent.fingerprintOf(hole.from(), hole.to())).sum();
+        return intactFingerprint
+                + left.stream()
+                        .mapToLong(hole -> Extent.fingerprintOf(hole.from(), hole.to()))
+                        .sum();
     }
 
     /** Whether the same bytes are damaged. */

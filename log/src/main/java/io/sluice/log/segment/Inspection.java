@@ -226,7 +226,8 @@ public final class Inspection {
         long first = isFollowed(damaged, true)
                 ? damaged + window.header(damaged, true).sizeInBytes()
                 : damaged + 1L;
-        SkippedHeaders skipped = new SkippedHeaders(window, damaged, offset, expected.isDense() && damaged < expected.sizeBytes());
+        SkippedHeaders skipped =
+                new SkippedHeaders(window, damaged, offset, expected.isDense() && damaged < expected.sizeBytes());
         for (long position = first; position <= window.size() - BatchHeader.SIZE; position++) {
             Batch header = window.header(position, true);
             if (!isPlausible(header) || header.baseOffset() < accepted.to() || header.baseOffset() >= offsetLimit) {

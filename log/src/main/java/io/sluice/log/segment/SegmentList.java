@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.log.segment;
 
-import io.sluice.log.epoch.LeaderEpochHistory;
 import io.sluice.log.LogCorruptException;
+import io.sluice.log.epoch.LeaderEpochHistory;
 import io.sluice.log.file.DiskFullException;
 import io.sluice.log.file.LogFile;
 import io.sluice.log.file.LogFiles;
@@ -51,7 +51,11 @@ public final class SegmentList {
 
         /** Without the segments that begin below an offset. */
         public Content from(long baseOffset) {
-            return new Content(extents.stream().filter(extent -> extent.baseOffset() >= baseOffset).toList(), epochs);
+            return new Content(
+                    extents.stream()
+                            .filter(extent -> extent.baseOffset() >= baseOffset)
+                            .toList(),
+                    epochs);
         }
 
         boolean hasDamage() {
@@ -158,13 +162,19 @@ public final class SegmentList {
             }
             boolean agrees = epochs.lastEpoch() >= 0 && found.agreesWith(epochs::epochAt);
             return new Extent(
-                    from, to, bare.sizeBytes(), agrees ? found.fingerprintWith(found.holes()) : Extent.UNKNOWN, damaged);
+                    from,
+                    to,
+                    bare.sizeBytes(),
+                    agrees ? found.fingerprintWith(found.holes()) : Extent.UNKNOWN,
+                    damaged);
         }
     }
 
     private static ByteBuffer encode(Content list) {
         ByteBuffer epochs = list.epochs().truncateFromEnd(list.endOffset()).encode();
-        ByteBuffer out = FORMAT.begin(Integer.BYTES + epochs.remaining() + ENTRY_BYTES * list.extents().size());
+        ByteBuffer out = FORMAT.begin(Integer.BYTES
+                + epochs.remaining()
+                + ENTRY_BYTES * list.extents().size());
         out.putInt(epochs.remaining()).put(epochs);
         for (Extent extent : list.extents()) {
             out.putLong(extent.baseOffset()).putLong(extent.endOffset()).putInt(extent.sizeBytes());

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.log.segment;
 
-import java.util.stream.Stream;
-import java.util.List;
 import io.sluice.log.batch.Batch;
 import io.sluice.log.batch.BatchHeader;
 import java.io.IOException;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** Follows the headers in a hole. Most of their fields are still right, and tell which offset comes after it. */
 final class SkippedHeaders {
@@ -65,7 +65,8 @@ final class SkippedHeaders {
         long end = (long) start + Math.max(BatchHeader.SIZE, header.sizeInBytes());
         Batch next = window.header(end, false);
         // If the length is right, the records are not searched: a value may look like a batch.
-        searched = next != null && offsets.contains(next.baseOffset()) && isHeader(next) ? end : start + BatchHeader.SIZE;
+        searched =
+                next != null && offsets.contains(next.baseOffset()) && isHeader(next) ? end : start + BatchHeader.SIZE;
     }
 
     /** Two of three signs are enough, because it may be damaged too. */

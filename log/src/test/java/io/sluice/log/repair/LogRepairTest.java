@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.log.repair;
 
-import io.sluice.log.format.CheckedFormat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
@@ -19,6 +18,7 @@ import io.sluice.log.VerifiedBatches;
 import io.sluice.log.batch.BatchBuilder;
 import io.sluice.log.batch.BatchHeader;
 import io.sluice.log.compaction.MemoryFiles;
+import io.sluice.log.format.CheckedFormat;
 import io.sluice.log.recovery.LogFolder;
 import io.sluice.log.segment.SegmentFiles;
 import io.sluice.log.segment.SegmentList;

@@ -1,13 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.repair.simulation;
 
-import io.sluice.log.LogView;
-import io.sluice.log.Damage;
-import java.util.function.Predicate;
-import java.util.Collections;
 import static io.sluice.actors.repair.simulation.History.MAGIC_AT;
 
 import io.sluice.actors.simulation.Violation;
+import io.sluice.log.Damage;
+import io.sluice.log.LogView;
 import io.sluice.log.batch.Batch;
 import io.sluice.log.batch.BatchHeader;
 import io.sluice.log.segment.Extent;
@@ -19,10 +17,12 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Damages segments, and finds out by their bytes alone of which batches a good copy is left. */
@@ -100,7 +100,10 @@ final class DiskFaults {
         try {
             List<Path> files = segments(machine);
             if (simulation.weather.compacted
-                    || new SegmentList(machine.disk, Machine.FOLDER).read().extents().isEmpty()) {
+                    || new SegmentList(machine.disk, Machine.FOLDER)
+                            .read()
+                            .extents()
+                            .isEmpty()) {
                 for (int i = 0; i < files.size() - 1; i++) {
                     machine.disk.writeBack(files.get(i));
                 }

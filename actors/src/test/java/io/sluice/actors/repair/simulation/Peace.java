@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.repair.simulation;
 
-import io.sluice.log.Damage;
 import io.sluice.actors.repair.RepairStatus;
 import io.sluice.actors.simulation.Violation;
+import io.sluice.log.Damage;
 import io.sluice.log.LogView;
 import java.io.IOException;
 import java.util.List;
