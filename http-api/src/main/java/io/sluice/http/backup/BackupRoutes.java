@@ -11,6 +11,7 @@ import io.sluice.cluster.backup.job.BackupService;
 import io.sluice.cluster.security.acl.Operation;
 import io.sluice.http.route.Answers;
 import io.sluice.http.route.Endpoint;
+import io.sluice.http.route.ErrorProblems;
 import io.sluice.http.route.Exchange;
 import io.sluice.http.route.Json;
 import io.sluice.http.route.JsonBody;
@@ -109,7 +110,8 @@ final class BackupRoutes implements Routes {
     private static <T> CompletionStage<T> withProblems(CompletionStage<T> answer) {
         return answer.exceptionally(failure -> {
             if (cause(failure) instanceof BackupException refusal) {
-                throw Problem.of(kind(refusal.reason()), refusal.getMessage()).asException();
+                throw Problem.of(kind(refusal.reason()), ErrorProblems.sentence(refusal.getMessage()))
+                        .asException();
             }
             throw new CompletionException(cause(failure));
         });

@@ -61,9 +61,13 @@ class BackupRoutesIT {
             DELETE | /missing  | ''                  | 404 | unknown-backup
             GET    | /jobs/1-0 | ''                  | 404 | unknown-backup
             """)
-    void aRefusalHasItsKind(String method, String path, String body, int status, String kind) {
+    void aRefusalHasItsKind(String method, String path, String body, int status, String kind) throws Exception {
         // On a slow machine a job is accepted before the store has answered, and fails later.
-        await().untilAsserted(() -> problem(web.send(method, PATH + path, body), status, kind));
+        var response = await().until(
+                        () -> web.send(method, PATH + path, body),
+                        one -> one.statusCode() != 202 && !one.body().contains("is running"));
+
+        problem(response, status, kind);
     }
 
     private static JsonNode succeed(String method, String path, String body) throws Exception {

@@ -35,7 +35,18 @@ final class NewUser {
 
     /** Types the commands and compares what they print. The terminal stays open if they keep running. */
     void follow(Step step) throws Exception {
-        Terminal terminal = type(step.commands());
+        compare(step, type(step.commands()));
+    }
+
+    /** The same for each step, outside the private network. */
+    void followOnline(List<Step> steps) throws Exception {
+        assertThat(steps).isNotEmpty();
+        for (Step step : steps) {
+            compare(step, typeOnline(step.commands()));
+        }
+    }
+
+    private static void compare(Step step, Terminal terminal) throws Exception {
         if (step.keepsRunning()) {
             terminal.awaitOutput(step.shown());
         } else {

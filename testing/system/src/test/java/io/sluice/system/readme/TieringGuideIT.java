@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.system.readme;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.system.broker.JvmOptions;
@@ -80,16 +79,6 @@ class TieringGuideIT {
     }
 
     private void follow(String from, String to) throws Exception {
-        List<Step> steps = Step.of(guide.substring(guide.indexOf(from), guide.indexOf(to)));
-        assertThat(steps).isNotEmpty();
-        for (Step step : steps) {
-            Terminal terminal = user.typeOnline(step.commands());
-            if (step.keepsRunning()) {
-                terminal.awaitOutput(step.shown());
-            } else {
-                terminal.awaitEnd();
-                assertThat(terminal.screen()).as(step.commands()).matches(step.shown());
-            }
-        }
+        user.followOnline(Step.of(guide.substring(guide.indexOf(from), guide.indexOf(to))));
     }
 }
