@@ -22,19 +22,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 
 /**
  * The object {@code backup/metadata}: an {@link ImageSnapshot} of only what a restore brings back. It has no users, no cluster
  * secret and no settings of brokers, so it contains nothing secret. Its offset is always 1, so that equal content has equal bytes.
  */
-final class MetadataBackup {
-    static final String KEY = "backup/metadata";
+public final class MetadataBackup {
+    public static final String KEY = "backup/metadata";
 
     private MetadataBackup() {}
 
-    static ByteBuffer encode(ClusterImage image, ConfigRules rules) {
+    public static ByteBuffer encode(ClusterImage image, ConfigRules rules) {
         List<MetadataRecord> records = new ArrayList<>();
         records.add(new MetadataRecord.ClusterCreated(image.clusterId(), image.placementGroupCount()));
         records.add(new MetadataRecord.FeatureLevelSet(MetadataLevels.FEATURE, MetadataLevels.of(image)));
@@ -61,7 +59,7 @@ final class MetadataBackup {
         return new ImageSnapshot(ClusterImage.EMPTY.with(records, 1), 0).encode();
     }
 
-    static boolean isSaved(TopicInfo topic) {
+    public static boolean isSaved(TopicInfo topic) {
         return TierImage.isEnabled(topic.configs());
     }
 
@@ -76,7 +74,7 @@ final class MetadataBackup {
         return configs;
     }
 
-    static MetadataRecord created(TopicInfo topic, Map<String, String> configs) {
+    public static MetadataRecord created(TopicInfo topic, Map<String, String> configs) {
         List<PartitionInfo> partitions = topic.partitions().stream()
                 .map(one -> new PartitionInfo(
                         one.partition(),
@@ -89,7 +87,7 @@ final class MetadataBackup {
     }
 
     /** @param store the whole store, with the folders of all clusters */
-    static Optional<ClusterImage> read(ObjectStore store, String clusterId) throws IOException {
+    public static Optional<ClusterImage> read(ObjectStore store, String clusterId) throws IOException {
         String key = clusterId + "/" + KEY;
         ClusterImage image;
         try {
@@ -103,33 +101,17 @@ final class MetadataBackup {
         return Optional.of(image);
     }
 
-    static void checkFolder(MetadataImage image, String folder, String what) throws IOException {
+    public static void checkFolder(MetadataImage image, String folder, String what) throws IOException {
         if (!folder.equals(image.clusterId())) {
             throw new IOException(
                     what + " belongs to cluster " + image.clusterId() + ", so its folder must have that name");
         }
     }
 
-    static List<String> topics(MetadataImage image) {
+    public static List<String> topics(MetadataImage image) {
         return image.topics().values().stream()
                 .filter(MetadataBackup::isSaved)
                 .map(TopicInfo::name)
                 .toList();
-    }
-
-    /** Reads one page of each folder at most: they may hold millions of objects. */
-    static Set<String> folders(ObjectStore store) throws IOException {
-        Set<String> folders = new TreeSet<>();
-        String after = "";
-        for (List<String> keys = store.list("", after); !keys.isEmpty(); keys = store.list("", after)) {
-            for (String key : keys) {
-                int slash = key.indexOf('/');
-                if (slash > 0 && key.substring(0, slash).matches("[\\w-]+")) {
-                    folders.add(key.substring(0, slash));
-                }
-                after = slash < 0 ? key : key.substring(0, slash) + (char) ('/' + 1);
-            }
-        }
-        return folders;
     }
 }

@@ -19,18 +19,18 @@ import java.util.UUID;
  *   12  list of: string group, list of (uuid topicId, i32 partition, i64 offset, string metadata)
  * </pre>
  */
-record OffsetsBackup(List<Group> groups) {
+public record OffsetsBackup(List<Group> groups) {
     private static final CheckedFormat FORMAT = new CheckedFormat("backup of offsets", 0x534C424F, (short) 1);
 
-    record Group(String id, List<Offset> offsets) {}
+    public record Group(String id, List<Offset> offsets) {}
 
-    record Offset(UUID topicId, int partition, long offset, String metadata) {}
+    public record Offset(UUID topicId, int partition, long offset, String metadata) {}
 
-    static String key(int partition) {
+    public static String key(int partition) {
         return "backup/offsets/" + partition;
     }
 
-    ByteBuffer encode() {
+    public ByteBuffer encode() {
         byte[] body = new ByteWriter()
                 .list(groups, (out, group) -> out.string(group.id()).list(group.offsets(), OffsetsBackup::write))
                 .toBytes();
@@ -41,7 +41,7 @@ record OffsetsBackup(List<Group> groups) {
         out.uuid(one.topicId()).i32(one.partition()).i64(one.offset()).string(one.metadata());
     }
 
-    static OffsetsBackup decode(ByteBuffer content, String key) throws LogCorruptException {
+    public static OffsetsBackup decode(ByteBuffer content, String key) throws LogCorruptException {
         return new OffsetsBackup(new ByteReader(FORMAT.open(content, Integer.BYTES, key))
                 .list(group -> new Group(
                         group.string(), group.list(in -> new Offset(in.uuid(), in.i32(), in.i64(), in.string())))));

@@ -82,7 +82,7 @@ public final class SavedMetadata {
     }
 
     /** Everything but the topics and the producer ids. */
-    static List<MetadataRecord> settings(ClusterImage image, boolean withSecrets) {
+    public static List<MetadataRecord> settings(ClusterImage image, boolean withSecrets) {
         Map<String, String> ofBrokers = new HashMap<>(image.brokerConfig(null));
         ofBrokers.remove(MetadataImage.REBALANCE);
         return Stream.concat(
@@ -122,7 +122,7 @@ public final class SavedMetadata {
     }
 
     /** The {@link #cleanupDefaults} of the lost cluster, where those of this node differ. */
-    static Map<String, String> formerDefaults(ClusterImage saved, ConfigRules rules) {
+    public static Map<String, String> formerDefaults(ClusterImage saved, ConfigRules rules) {
         Map<String, String> former = new HashMap<>(saved.brokerConfig(DEFAULTS));
         cleanupDefaults(saved, rules).forEach(former::remove);
         return former;

@@ -1,3 +1,3 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** Saves the metadata of a cluster, and restores a lost one from a whole backup or from its tiered topics. */
+/** Saves the metadata and the offsets that a new cluster needs to continue a lost one. */
 package io.sluice.cluster.backup;

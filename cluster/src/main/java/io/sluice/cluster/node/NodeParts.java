@@ -24,7 +24,7 @@ import io.sluice.actors.subscription.SubscriptionMeters;
 import io.sluice.actors.subscription.Subscriptions;
 import io.sluice.actors.transaction.TransactionCoordinators;
 import io.sluice.cluster.NodeOptions;
-import io.sluice.cluster.backup.RestoreGate;
+import io.sluice.cluster.backup.restore.RestoreGate;
 import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.config.CatalogConfigRules;
 import io.sluice.cluster.config.ConfigResolver;

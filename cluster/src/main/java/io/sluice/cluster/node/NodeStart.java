@@ -10,7 +10,7 @@ import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.cluster.NodeOptions;
 import io.sluice.cluster.SluiceNode;
 import io.sluice.cluster.StartupException;
-import io.sluice.cluster.backup.Restore;
+import io.sluice.cluster.backup.restore.Restore;
 import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.config.InvalidConfigException;
 import io.sluice.cluster.controller.ControllerRequest;

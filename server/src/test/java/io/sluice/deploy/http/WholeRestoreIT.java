@@ -106,7 +106,7 @@ class WholeRestoreIT {
                         "fourth",
                         KEY,
                         "sluice.tier.restore=older",
-                        "listeners=SASL_PLAINTEXT://127.0.0.1:0",
+                        "listener.security.protocol.map=PLAINTEXT:SASL_PLAINTEXT",
                         "sasl.enabled.mechanisms=SCRAM-SHA-256",
                         "sluice.security.bootstrap.users=SCRAM-SHA-256=[name=first,password=unused]");
                 var alice = producer(

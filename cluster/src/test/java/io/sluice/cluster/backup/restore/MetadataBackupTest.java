@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.cluster.backup;
+package io.sluice.cluster.backup.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.sluice.actors.group.GroupAccess;
 import io.sluice.cluster.NodeOptions;
 import io.sluice.cluster.StartupException;
+import io.sluice.cluster.backup.MetadataBackup;
 import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.controller.ControllerRequest;
 import io.sluice.cluster.controller.TieredMetadata;

@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.cluster.backup;
+package io.sluice.cluster.backup.restore;
 
 import io.sluice.actors.group.GroupAccess;
 import io.sluice.actors.group.GroupCoordinators;
 import io.sluice.actors.group.GroupRequest;
 import io.sluice.actors.group.GroupResponse;
 import io.sluice.actors.replication.ReplicaKey;
+import io.sluice.cluster.backup.OffsetsBackup;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.log.ErrorCode;
 import io.sluice.log.LogCorruptException;

@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.cluster.backup;
+package io.sluice.cluster.backup.restore;
 
 import io.sluice.actors.group.GroupAccess;
 import io.sluice.cluster.StartupException;
+import io.sluice.cluster.backup.MetadataBackup;
+import io.sluice.cluster.backup.Restores;
 import io.sluice.cluster.backup.catalog.BackupInfo;
 import io.sluice.cluster.controller.ControllerRequest;
 import io.sluice.cluster.metadata.ClusterImage;
@@ -203,7 +205,7 @@ public final class Restore {
             } else {
                 restoreTiered(image);
             }
-            Restores.record(tier.get().store(), image);
+            RestoreHistory.record(tier.get().store(), image);
             // A second restore must start beyond the ids and offsets that this cluster is about to give out.
             tier.get()
                     .store()

@@ -1,11 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.cluster.backup;
+package io.sluice.cluster.backup.restore;
 
 import io.sluice.log.LogCorruptException;
 import io.sluice.log.tier.ObjectStore;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** A folder of a store, whose {@link #get} may be repeated during an outage. Closing it leaves the store open. */
 record StoreView(ObjectStore store, String folder, Observer observer) implements ObjectStore {
@@ -72,4 +74,20 @@ record StoreView(ObjectStore store, String folder, Observer observer) implements
 
     @Override
     public void close() {}
+
+    /** Reads one page of each folder at most: they may hold millions of objects. */
+    static Set<String> folders(ObjectStore store) throws IOException {
+        Set<String> folders = new TreeSet<>();
+        String after = "";
+        for (List<String> keys = store.list("", after); !keys.isEmpty(); keys = store.list("", after)) {
+            for (String key : keys) {
+                int slash = key.indexOf('/');
+                if (slash > 0 && key.substring(0, slash).matches("[\\w-]+")) {
+                    folders.add(key.substring(0, slash));
+                }
+                after = slash < 0 ? key : key.substring(0, slash) + (char) ('/' + 1);
+            }
+        }
+        return folders;
+    }
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.cluster.backup;
+package io.sluice.cluster.backup.restore;
 
 import io.sluice.actors.replication.ReplicaKey;
 import io.sluice.actors.transaction.TransactionCoordinators;
@@ -7,6 +7,8 @@ import io.sluice.actors.transaction.TransactionState;
 import io.sluice.actors.transaction.record.Transaction;
 import io.sluice.actors.transaction.record.TransactionEvent;
 import io.sluice.actors.transaction.record.TransactionRecords;
+import io.sluice.cluster.backup.MetadataBackup;
+import io.sluice.cluster.backup.SavedMetadata;
 import io.sluice.cluster.backup.catalog.BackupInfo;
 import io.sluice.cluster.backup.catalog.BackupManifest;
 import io.sluice.cluster.config.BrokerSettings;

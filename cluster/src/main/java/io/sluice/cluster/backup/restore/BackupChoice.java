@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.cluster.backup;
+package io.sluice.cluster.backup.restore;
 
+import io.sluice.cluster.backup.MetadataBackup;
 import io.sluice.cluster.backup.catalog.BackupCatalog;
 import io.sluice.cluster.backup.catalog.BackupInfo;
 import io.sluice.log.tier.ObjectStore;
@@ -27,7 +28,7 @@ record BackupChoice(String clusterId, Optional<BackupInfo> whole) {
         if (slash >= 0) {
             return in(store, wanted.substring(0, slash), wanted.substring(slash + 1));
         }
-        Set<String> folders = MetadataBackup.folders(store);
+        Set<String> folders = StoreView.folders(store);
         return folders.contains(wanted) && !wanted.equals(TIERED)
                 ? in(store, wanted, NEWEST)
                 : in(store, onlyCluster(store, folders), wanted);

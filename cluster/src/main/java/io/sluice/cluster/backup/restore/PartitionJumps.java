@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.cluster.backup;
+package io.sluice.cluster.backup.restore;
 
+import io.sluice.cluster.backup.MetadataBackup;
+import io.sluice.cluster.backup.Restores;
 import io.sluice.cluster.metadata.ClusterImage;
 import io.sluice.log.LogCorruptException;
 import io.sluice.log.tier.JumpSegment;

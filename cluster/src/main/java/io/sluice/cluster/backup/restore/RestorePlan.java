@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.cluster.backup;
+package io.sluice.cluster.backup.restore;
 
+import io.sluice.cluster.backup.MetadataBackup;
+import io.sluice.cluster.backup.SavedMetadata;
 import io.sluice.cluster.backup.catalog.BackupInfo;
 import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.config.ConfigKey;
@@ -62,7 +64,7 @@ record RestorePlan(
         List<MetadataRecord> records = new ArrayList<>(saved.records());
         // With this record, the controller would take over users that no key has authenticated.
         records.removeIf(RestoreSource::isSetBy);
-        records.add(Restores.firstProducerId(StoreView.of(store, clusterId), saved.nextProducerId()));
+        records.add(RestoreHistory.firstProducerId(StoreView.of(store, clusterId), saved.nextProducerId()));
         return new RestorePlan(saved, records, Optional.empty(), MetadataBackup.topics(saved));
     }
 
@@ -93,7 +95,7 @@ record RestorePlan(
             }
         }
         latest.tier().ended().forEach(ended -> records.add(new MetadataRecord.TierEnded(ended)));
-        records.add(Restores.firstProducerId(folder, Math.max(saved.nextProducerId(), latest.nextProducerId())));
+        records.add(RestoreHistory.firstProducerId(folder, Math.max(saved.nextProducerId(), latest.nextProducerId())));
         records.add(new RestoreSource(
                         info.name(), info.serial(), node.options().clock().millis())
                 .record());
@@ -139,7 +141,7 @@ record RestorePlan(
         Map<UUID, Integer> used = new HashMap<>(saved.tier().generations());
         latest.tier().generations().forEach((topic, generation) -> used.merge(topic, generation, Math::max));
         latest.tier().ended().forEach(ended -> used.merge(ended.topicId(), ended.generation(), Math::max));
-        for (String name : MetadataBackup.folders(StoreView.of(folder, "topics"))) {
+        for (String name : StoreView.folders(StoreView.of(folder, "topics"))) {
             Matcher parts = GENERATION.matcher(name);
             if (parts.matches()) {
                 used.merge(UUID.fromString(parts.group(1)), Integer.parseInt(parts.group(2)), Math::max);

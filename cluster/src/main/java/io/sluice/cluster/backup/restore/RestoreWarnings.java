@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.cluster.backup;
+package io.sluice.cluster.backup.restore;
 
 import io.sluice.actors.group.GroupCoordinators;
 import io.sluice.cluster.metadata.ClusterImage;
+import io.sluice.cluster.metadata.InternalTopics;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.cluster.security.SecurityImage;
 import io.sluice.cluster.service.ServiceContext;
@@ -74,7 +75,7 @@ record RestoreWarnings(RestorePlan plan, ClusterImage image, ServiceContext node
     }
 
     private boolean hasFewerReplicas(TopicInfo topic) {
-        return !topic.internal()
+        return !InternalTopics.isShownAsInternal(topic.name())
                 && plan.saved()
                         .topic(topic.id())
                         .filter(saved -> replicas(topic) < replicas(saved))

@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.cluster.backup;
+package io.sluice.cluster.backup.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.cluster.NodeOptions;
+import io.sluice.cluster.backup.MetadataBackup;
+import io.sluice.cluster.backup.SavedMetadata;
 import io.sluice.cluster.backup.catalog.BackupCatalog;
 import io.sluice.cluster.backup.catalog.BackupInfo;
 import io.sluice.cluster.backup.catalog.BackupManifest;
