@@ -9,6 +9,7 @@ import io.sluice.actors.share.ShareResponse.Done;
 import io.sluice.actors.share.core.Locks.Lock;
 import io.sluice.actors.share.core.Runs.Run;
 import io.sluice.log.ErrorCode;
+import io.sluice.log.OffsetJumps;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -164,8 +165,10 @@ public final class DeliveryWindow {
         return config.maxLocks() - locks.records() - writes.records();
     }
 
+    /** The jump of a restore does not count, or one unfinished record before it would hold back all new ones. */
     long lastOffset() {
-        return stored.startOffset() + Math.min(maxSpan - 1L, LAST_OFFSET - stored.startOffset());
+        long jumped = stored.finished() - OffsetJumps.without(stored.finished());
+        return stored.startOffset() + Math.min(jumped + maxSpan - 1L, LAST_OFFSET - stored.startOffset());
     }
 
     long firstAvailable(long from) {

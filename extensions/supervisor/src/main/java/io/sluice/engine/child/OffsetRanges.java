@@ -3,7 +3,8 @@ package io.sluice.engine.child;
 
 /** Counts offsets as the broker's {@code OffsetJumps} does, which is not on the class path of a child. */
 public final class OffsetRanges {
-    private static final long JUMP = 100_000_000_000_000L;
+    /** Each restore adds this to the offsets of new records. */
+    public static final long JUMP = 100_000_000_000_000L;
 
     private OffsetRanges() {}
 

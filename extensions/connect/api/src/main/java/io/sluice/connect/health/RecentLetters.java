@@ -37,7 +37,7 @@ final class RecentLetters {
     synchronized long moveTo(long newStart, long newEnd) {
         start = Math.max(start, newStart);
         end = Math.max(end, newEnd);
-        long first = Math.max(start, end - LETTERS_MAX);
+        long first = OffsetJumps.between(start, end) <= LETTERS_MAX ? start : end - LETTERS_MAX;
         while (!letters.isEmpty() && letters.peek().offset() < first) {
             byOrigin.compute(
                     letters.remove().origin(),

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.actors.subscription.SubscriptionEvent;
+import io.sluice.log.OffsetJumps;
 import io.sluice.log.batch.Record;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +42,11 @@ class RecentLettersTest {
         assertThat(from).isEqualTo(1_000_000 - RecentLetters.LETTERS_MAX);
         assertThat(all).hasSize(Refusals.TOPICS_MAX + 1);
         assertThat(all.stream().mapToLong(Refusals::records).sum()).isEqualTo(1_000_000);
+    }
+
+    @Test
+    void lettersFromBeforeARestoreAreRead() {
+        assertThat(letters.moveTo(2, OffsetJumps.SIZE + 5)).isEqualTo(2);
     }
 
     @ParameterizedTest

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
+import io.sluice.engine.child.OffsetRanges;
 import io.sluice.sql.broker.Client;
 import io.sluice.sql.broker.Clients;
 import io.sluice.sql.broker.Connection;
@@ -12,13 +13,14 @@ import io.sluice.sql.broker.Deadline;
 import io.sluice.sql.broker.Names;
 import io.sluice.sql.definition.PersistentQuery;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -65,21 +67,29 @@ public final class ErrorTopics {
         if (clients.engine().topic(partition.topic()).isEmpty()) {
             return List.of();
         }
-        Deque<RawValue> found = new ArrayDeque<>();
         try (KafkaConsumer<byte[], byte[]> reader =
                 Connection.reader(clients.connection().ofJob(query.origin().login(), query.job()))) {
-            long end = reader.endOffsets(List.of(partition)).get(partition);
-            reader.assign(List.of(partition));
+            return newest(reader, partition);
+        }
+    }
+
+    static List<RawValue> newest(Consumer<byte[], byte[]> reader, TopicPartition partition) {
+        NavigableMap<Long, RawValue> found = new TreeMap<>();
+        reader.assign(List.of(partition));
+        Deadline deadline = Deadline.after(Duration.ofSeconds(30));
+        // Errors from before a restore are one jump lower.
+        for (long end = reader.endOffsets(List.of(partition)).get(partition);
+                end > 0 && found.size() < NEWEST;
+                end -= OffsetRanges.JUMP) {
             reader.seek(partition, Math.max(0, end - NEWEST));
-            Deadline deadline = Deadline.after(Duration.ofSeconds(30));
             while (reader.position(partition, deadline.left()) < end) {
                 if (deadline.hasPassed()) {
                     throw new TimeoutException("The topic " + partition.topic() + " can't be read. Try again");
                 }
                 reader.poll(Duration.ofMillis(100))
-                        .forEach(record -> found.addFirst(new RawValue(new String(record.value(), UTF_8))));
+                        .forEach(record -> found.put(record.offset(), new RawValue(new String(record.value(), UTF_8))));
             }
         }
-        return found.stream().limit(NEWEST).toList();
+        return found.descendingMap().values().stream().limit(NEWEST).toList();
     }
 }
