@@ -144,13 +144,17 @@ class StoredDataIT {
 
     @Test
     void theStoredLoginOfAConnectorStillReadsItsOffsets(@TempDir Path data) throws Exception {
-        // Given a mechanism, a JAAS text, a token and a key
         StoredVersion.unpack("version-1-level-7", data);
-        List<String> derived = Files.readAllLines(StoredVersion.resource("version-1-level-7-login.txt"));
 
-        // When
-        try (SluiceBroker broker = start(data);
-                var consumer = new KafkaConsumer<>(
+        try (SluiceBroker broker = start(data)) {
+            assertConnectorReadsItsOffsets(broker);
+        }
+    }
+
+    /** The data of level 7 comes with a mechanism, a JAAS text, a token and a key. */
+    static void assertConnectorReadsItsOffsets(SluiceBroker broker) throws Exception {
+        List<String> derived = Files.readAllLines(StoredVersion.resource("version-1-level-7-login.txt"));
+        try (var consumer = new KafkaConsumer<>(
                         Map.<String, Object>of(
                                 "bootstrap.servers", broker.bootstrap(),
                                 "security.protocol", "SASL_PLAINTEXT",
@@ -160,8 +164,6 @@ class StoredDataIT {
                         new StringDeserializer(),
                         new StringDeserializer())) {
             consumer.assign(List.of(new TopicPartition("__connect_offsets", 0)));
-
-            // Then
             assertThat(consumer.poll(Patience.WITHIN))
                     .extracting(ConsumerRecord::value)
                     .containsExactly("stored");
