@@ -45,6 +45,24 @@ record BackupIndex(boolean encrypted, int generation, List<CopiedSegment> histor
         String name() {
             return BackupObjects.name(serial, digest, "segment");
         }
+
+        /** Whether an object has its length and its trailer. */
+        boolean isAt(ObjectStore store, String key) throws IOException {
+            try {
+                return Digest.of(store.get(key, entry.bytes()).bytes()).equals(digest);
+            } catch (ObjectStore.NoSuchObjectException | LogCorruptException missingOrShort) {
+                return false;
+            }
+        }
+
+        /** A server that does not know copies may store an empty object, and report success. */
+        void copy(ObjectStore store, String from, String to) throws IOException {
+            store.copy(from, to);
+            if (!isAt(store, to)) {
+                throw new IOException(
+                        "the copy of object " + from + " differs from it. Check that the store supports CopyObject");
+            }
+        }
     }
 
     /**

@@ -5,7 +5,6 @@ import io.sluice.log.TierMark;
 import io.sluice.log.backup.BackupIndex.CopiedSegment;
 import io.sluice.log.backup.BackupIndex.Part;
 import io.sluice.log.tier.Manifest;
-import io.sluice.log.tier.ObjectName;
 import io.sluice.log.tier.ObjectStore;
 import io.sluice.log.tier.PartitionObjects;
 import io.sluice.log.tier.Trailer;
@@ -14,7 +13,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.zip.CRC32C;
 
 /**
@@ -134,13 +132,12 @@ public final class BackupReader {
     }
 
     private Manifest copyHistory(PartitionObjects target, int lastEpoch) throws IOException {
-        Set<ObjectName> copied = target.unlisted(Manifest.EMPTY);
         Manifest manifest = Manifest.EMPTY.claimedBy(0).startingAt(backup.startOffset());
         for (CopiedSegment segment : index().history()) {
-            if (!copied.contains(segment.entry().name())) {
-                store.copy(
-                        backup.prefix() + segment.name(),
-                        target.key(segment.entry().name()));
+            String restoredKey = target.key(segment.entry().name());
+            if (!segment.isAt(store, restoredKey)) {
+                trailer(segment); // A damaged backup must not be blamed on the copy.
+                segment.copy(store, backup.prefix() + segment.name(), restoredKey);
             }
             manifest = manifest.plus(new Upload.Result(segment.entry(), lastEpoch, 0));
             List<Manifest.Entry> folded =

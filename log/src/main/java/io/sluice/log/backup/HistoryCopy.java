@@ -104,10 +104,10 @@ final class HistoryCopy {
             upload.progress().advanced(entry.bytes(), 0);
             return known;
         }
-        CopiedSegment copy = new CopiedSegment(upload.serial(), trailerDigest(segment), entry);
-        upload.tier().store().copy(source.key(segment.name()), upload.prefix() + copy.name());
+        CopiedSegment saved = new CopiedSegment(upload.serial(), trailerDigest(segment), entry);
+        saved.copy(upload.tier().store(), source.key(segment.name()), upload.prefix() + saved.name());
         upload.progress().advanced(entry.bytes(), entry.bytes());
-        return copy;
+        return saved;
     }
 
     private Digest trailerDigest(Manifest.Entry segment) throws IOException {

@@ -15,6 +15,9 @@ import io.sluice.log.backup.PartitionBackup;
 import io.sluice.log.backup.PinnedLog;
 import io.sluice.log.compaction.MemoryFiles;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -107,6 +110,36 @@ class TieredBackupTest {
         rig.store.delete(lost);
 
         assertThatThrownBy(() -> save(pin(rig), null, BackupProgress.NONE)).hasMessageContaining(lost);
+    }
+
+    @Test
+    void aStoreThatMakesEmptyCopiesFailsTheBackupAndTheRestore() throws IOException {
+        fill(50);
+        PartitionBackup backup = save(pin(rig), null, BackupProgress.NONE);
+        ObjectStore faulty = withEmptyCopies(rig.store);
+
+        rig.open(rig.files.afterProcessDeath(), faulty);
+
+        assertThatThrownBy(() -> save(pin(rig), null, BackupProgress.NONE)).hasMessageContaining("CopyObject");
+        assertThatThrownBy(() -> new BackupReader(faulty, backup, null).restoreHistory(rig.tiered.objects(2)))
+                .hasMessageContaining("CopyObject");
+        assertThat(batches(restore(backup), 0)).as("the empty copy is replaced").hasSize(50);
+    }
+
+    private static ObjectStore withEmptyCopies(ObjectStore store) {
+        InvocationHandler handler = (proxy, method, arguments) -> {
+            if (method.getName().equals("copy")) {
+                store.put((String) arguments[1], ObjectStore.Content.of(ByteBuffer.allocate(0)));
+                return null;
+            }
+            try {
+                return method.invoke(store, arguments);
+            } catch (InvocationTargetException failure) {
+                throw failure.getCause();
+            }
+        };
+        return (ObjectStore)
+                Proxy.newProxyInstance(ObjectStore.class.getClassLoader(), new Class<?>[] {ObjectStore.class}, handler);
     }
 
     @Test

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.deploy.stored;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.sluice.cluster.backup.job.BackupJob;
 import io.sluice.cluster.backup.job.BackupService;
 import io.sluice.cluster.metadata.MetadataLevels;
@@ -14,7 +16,6 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.FeatureUpdate;
 import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
 import org.awaitility.Awaitility;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** Makes a store with two encrypted backups, and a data folder that was restored from it. Run by hand. */
 public final class SampleBackup {
@@ -30,7 +31,9 @@ public final class SampleBackup {
                         .start();
                 Admin admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrap()))) {
             var level = new FeatureUpdate(MetadataLevels.TIERING, FeatureUpdate.UpgradeType.UPGRADE);
-            admin.updateFeatures(Map.of(MetadataLevels.FEATURE, level), new UpdateFeaturesOptions()).all().get();
+            admin.updateFeatures(Map.of(MetadataLevels.FEATURE, level), new UpdateFeaturesOptions())
+                    .all()
+                    .get();
             SampleTier.main(new String[] {broker.bootstrap()});
             run(broker, backups -> backups.create("older"));
             try (SampleTransactions transactions = new SampleTransactions(broker.bootstrap())) {
@@ -38,7 +41,9 @@ public final class SampleBackup {
                 run(broker, backups -> backups.create("newer"));
             }
         }
-        try (SluiceBroker broker = builder(folder, "data").config("sluice.tier.restore", "true").start();
+        try (SluiceBroker broker = builder(folder, "data")
+                        .config("sluice.tier.restore", "true")
+                        .start();
                 SampleTransactions transactions = new SampleTransactions(broker.bootstrap())) {
             transactions.commit("restored", 6);
             transactions.readUntil("restored");
@@ -60,7 +65,9 @@ public final class SampleBackup {
     static void run(SluiceBroker broker, Function<BackupService, CompletableFuture<BackupJob>> start) {
         BackupService backups = broker.broker().node().service(BackupService.class);
         String id = start.apply(backups).join().id();
-        BackupJob ended = Awaitility.await("the job").atMost(Patience.WITHIN).until(() -> backups.job(id).join(), job -> job.state() != BackupJob.State.RUNNING);
+        BackupJob ended = Awaitility.await("the job")
+                .atMost(Patience.WITHIN)
+                .until(() -> backups.job(id).join(), job -> job.state() != BackupJob.State.RUNNING);
         assertThat(ended.state()).as("%s", ended).isEqualTo(BackupJob.State.SUCCEEDED);
     }
 }

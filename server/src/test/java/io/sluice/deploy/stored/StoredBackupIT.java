@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.deploy.stored;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.sluice.deploy.testing.SluiceBroker;
 import java.nio.file.Path;
 import java.util.Map;
@@ -10,7 +12,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** What {@link SampleBackup} has written with the first version of whole backups is still restored and opened. */
 @Tag("slow")
@@ -25,11 +26,14 @@ class StoredBackupIT {
 
     @Test
     void anEncryptedBackupIsRestoredASecondTime() throws Exception {
-        try (SluiceBroker broker = SampleBackup.builder(folder, "empty").config("sluice.tier.restore", "true").start();
+        try (SluiceBroker broker = SampleBackup.builder(folder, "empty")
+                        .config("sluice.tier.restore", "true")
+                        .start();
                 Admin admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrap()));
                 SampleTransactions transactions = new SampleTransactions(broker.bootstrap())) {
             assertThat(transactions.committedOffset()).isEqualTo(4);
-            assertThat(SampleTier.offset(admin, SampleTransactions.PARTITION, OffsetSpec.latest())).isEqualTo(200_000_000_000_010L);
+            assertThat(SampleTier.offset(admin, SampleTransactions.PARTITION, OffsetSpec.latest()))
+                    .isEqualTo(200_000_000_000_010L);
             assertThat(admin.describeUserScramCredentials().users().get()).containsExactly("ann");
             StoredDataIT.assertConnectorReadsItsOffsets(broker);
 

@@ -155,14 +155,14 @@ class StoredDataIT {
     static void assertConnectorReadsItsOffsets(SluiceBroker broker) throws Exception {
         List<String> derived = Files.readAllLines(StoredVersion.resource("version-1-level-7-login.txt"));
         try (var consumer = new KafkaConsumer<>(
-                        Map.<String, Object>of(
-                                "bootstrap.servers", broker.bootstrap(),
-                                "security.protocol", "SASL_PLAINTEXT",
-                                "sasl.mechanism", derived.get(0),
-                                "sasl.jaas.config", derived.get(1),
-                                "auto.offset.reset", "earliest"),
-                        new StringDeserializer(),
-                        new StringDeserializer())) {
+                Map.<String, Object>of(
+                        "bootstrap.servers", broker.bootstrap(),
+                        "security.protocol", "SASL_PLAINTEXT",
+                        "sasl.mechanism", derived.get(0),
+                        "sasl.jaas.config", derived.get(1),
+                        "auto.offset.reset", "earliest"),
+                new StringDeserializer(),
+                new StringDeserializer())) {
             consumer.assign(List.of(new TopicPartition("__connect_offsets", 0)));
             assertThat(consumer.poll(Patience.WITHIN))
                     .extracting(ConsumerRecord::value)
