@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.partition;
 
+import java.nio.file.Path;
+import io.sluice.log.backup.PinnedLog;
 import io.sluice.log.AbortedTransaction;
 import io.sluice.log.AppendOrigin;
 import io.sluice.log.AppendResult;
@@ -40,6 +42,7 @@ final class MemoryStore implements PartitionStore {
     volatile LogConfig config;
     volatile int epoch = -1;
     volatile int maintained;
+    volatile long pinnedEnd = -1;
     volatile Thread preparedBy;
     volatile CompactionRun compaction;
     volatile CountDownLatch closing = new CountDownLatch(0);
@@ -103,6 +106,13 @@ final class MemoryStore implements PartitionStore {
     @Override
     public void discard() {
         prepared = 0;
+    }
+
+    @Override
+    public PinnedLog pin(Path folder, PinnedLog earlier) throws IOException {
+        mayFail("pin");
+        pinnedEnd = logEnd;
+        return null;
     }
 
     @Override
