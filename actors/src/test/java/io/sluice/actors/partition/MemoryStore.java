@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.partition;
 
-import java.nio.file.Path;
-import io.sluice.log.backup.PinnedLog;
 import io.sluice.log.AbortedTransaction;
 import io.sluice.log.AppendOrigin;
 import io.sluice.log.AppendResult;
@@ -11,6 +9,7 @@ import io.sluice.log.LogConfig;
 import io.sluice.log.LogSlice;
 import io.sluice.log.LogView;
 import io.sluice.log.OffsetOutOfRangeException;
+import io.sluice.log.backup.PinnedLog;
 import io.sluice.log.batch.EndMarker;
 import io.sluice.log.batch.RecordValidator;
 import io.sluice.log.file.DiskFullException;
@@ -18,6 +17,7 @@ import io.sluice.log.repair.SegmentCheck;
 import io.sluice.log.repair.SegmentRepair;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.partition;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import akka.actor.typed.ActorRef;
 import io.sluice.log.AppendOrigin;
 import io.sluice.log.AppendResult;
@@ -16,8 +19,6 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** The pause for a backup at a real leader. */
 class WritePauseTest {
@@ -49,7 +50,8 @@ class WritePauseTest {
         leader.append(ByteBuffer.allocate(1), AppendOrigin.COORDINATOR, (short) 1, 1_000, coordinator::complete);
         var marker = new CompletableFuture<AppendResult>();
         leader.endTransaction(
-                new TransactionMarker(leader.partition(), leader.leaderEpoch(), 7, (short) 0, false, (short) 1, 0, 1), marker::complete);
+                new TransactionMarker(leader.partition(), leader.leaderEpoch(), 7, (short) 0, false, (short) 1, 0, 1),
+                marker::complete);
         assertThat(settledEnd()).isEqualTo(rig.store(0).pinnedEnd).isOne();
 
         resume.complete(null);
@@ -62,7 +64,12 @@ class WritePauseTest {
     @Test
     void aBatchThatItsCoordinatorAllowsDuringThePauseWaitsToo() throws Exception {
         var batch = new CompletableFuture<AppendResult>();
-        leader.append(ByteBuffer.allocate(1), new Enrolment("a", 7, (short) 0, Enrolment.Mode.VERIFY), (short) 1, 1_000, batch::complete);
+        leader.append(
+                ByteBuffer.allocate(1),
+                new Enrolment("a", 7, (short) 0, Enrolment.Mode.VERIFY),
+                (short) 1,
+                1_000,
+                batch::complete);
         pause(resume);
 
         PartitionRig.next(enrolments).accept(Enroller.Verdict.enrolled(new TransactionNumber(0, 1)));

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.backup.cut;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.sluice.actors.partition.DataWaiter;
 import io.sluice.cluster.FakeLeader;
 import io.sluice.log.LogView;
@@ -9,8 +12,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** What a leader must show before its pinned end counts. The test plays its replicas. */
 class PartitionCutTest {
@@ -65,10 +66,11 @@ class PartitionCutTest {
 
         @Override
         public LogView view() {
-            return (LogView) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {LogView.class}, (view, method, arguments) -> {
-                assertThat(method.getName()).isEqualTo("highWatermark");
-                return highWatermark;
-            });
+            return (LogView) Proxy.newProxyInstance(
+                    getClass().getClassLoader(), new Class<?>[] {LogView.class}, (view, method, arguments) -> {
+                        assertThat(method.getName()).isEqualTo("highWatermark");
+                        return highWatermark;
+                    });
         }
 
         @Override

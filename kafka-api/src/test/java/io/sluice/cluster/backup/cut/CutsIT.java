@@ -1,7 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.backup.cut;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+
 import io.sluice.actors.partition.PartitionCommand;
 import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.actors.partition.TopicPartition;
@@ -37,10 +42,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 /** Cuts of real clusters. The test is in this module because replicas need its listeners. */
 class CutsIT {
@@ -69,13 +70,15 @@ class CutsIT {
         start(3, ENDLESS);
         AtomicLong written = new AtomicLong();
         AtomicBoolean enough = new AtomicBoolean();
-        CompletableFuture<Void> writer = CompletableFuture.runAsync(() -> {
-            while (!enough.get()) {
-                assertWritten(append((int) (written.get() % PARTITIONS)));
-                written.incrementAndGet();
-                LockSupport.parkNanos(50_000);
-            }
-        }, OwnThread::start);
+        CompletableFuture<Void> writer = CompletableFuture.runAsync(
+                () -> {
+                    while (!enough.get()) {
+                        assertWritten(append((int) (written.get() % PARTITIONS)));
+                        written.incrementAndGet();
+                        LockSupport.parkNanos(50_000);
+                    }
+                },
+                OwnThread::start);
 
         try {
             for (int round = 0; round < 20; round++) {
@@ -87,8 +90,10 @@ class CutsIT {
                 // Then the cut has the first n writes, and no other
                 long count = ends.stream().mapToLong(end -> end).sum();
                 assertThat(count).isGreaterThanOrEqualTo(before);
-                assertThat(ends).isEqualTo(IntStream.range(0, PARTITIONS)
-                        .mapToObj(partition -> (count + PARTITIONS - 1 - partition) / PARTITIONS).toList());
+                assertThat(ends)
+                        .isEqualTo(IntStream.range(0, PARTITIONS)
+                                .mapToObj(partition -> (count + PARTITIONS - 1 - partition) / PARTITIONS)
+                                .toList());
                 cuts(coordinator).release(serial.get());
             }
         } finally {
@@ -110,7 +115,8 @@ class CutsIT {
     void aLeaderThatIsDeposedDuringThePauseInvalidatesTheCut() throws Exception {
         start(3, ENDLESS);
         PartitionHandle leader = leader(0);
-        Node follower = cluster.otherThan(controller().leadership(topic, 0).brokerId()).node();
+        Node follower =
+                cluster.otherThan(controller().leadership(topic, 0).brokerId()).node();
 
         assertThat(failureWith(Step.RESUME, () -> {
                     follower.service(LocalPartitions.class).tell(topic, 0, PartitionCommand.Campaign.INSTANCE);
@@ -130,8 +136,11 @@ class CutsIT {
 
         // When
         assertThat(failureWith(Step.RESUME, () -> {
-int elsewhere = IntStream.range(0, PARTITIONS).filter(index -> coordinator.leader(topic, index) == null).findFirst().orElseThrow();
-held.add(append(elsewhere));
+                    int elsewhere = IntStream.range(0, PARTITIONS)
+                            .filter(index -> coordinator.leader(topic, index) == null)
+                            .findFirst()
+                            .orElseThrow();
+                    held.add(append(elsewhere));
                     cluster.member(coordinator.id()).stop();
                 }))
                 .isInstanceOf(IOException.class);
@@ -147,7 +156,8 @@ held.add(append(elsewhere));
     void aTopicThatIsCreatedJustBeforeThePauseInvalidatesTheCut() throws Exception {
         start(1, ENDLESS);
 
-        assertThat(failureWith(Step.PAUSE, () -> cluster.topic("late", 1, 1))).hasMessageContaining("topics were created");
+        assertThat(failureWith(Step.PAUSE, () -> cluster.topic("late", 1, 1)))
+                .hasMessageContaining("topics were created");
 
         assertWritten(append(0));
     }
@@ -176,7 +186,8 @@ held.add(append(elsewhere));
     @Test
     @Tag("slow")
     void aNodeWithoutBackupsIsNamed() throws Exception {
-        Service service = (node, context) -> new WithCuts(node.id() == 3 ? List.of() : List.of(new Cuts(node, context, ENDLESS)));
+        Service service =
+                (node, context) -> new WithCuts(node.id() == 3 ? List.of() : List.of(new Cuts(node, context, ENDLESS)));
         cluster = new Cluster(folder, 3, id -> Map.of()).withNodes(options -> options.withServices(List.of(service)));
         cluster.startWithoutInternalTopics(3);
 
@@ -198,18 +209,23 @@ held.add(append(elsewhere));
     }
 
     private void start(int nodes, Duration pauseMax) throws Exception {
-        Service service = (node, context) -> new WithCuts(List.of(new Cuts(node, context, pauseMax), context.partitions()));
-        cluster = new Cluster(folder, nodes, id -> Map.of()).withNodes(options -> options.withServices(List.of(service)));
+        Service service =
+                (node, context) -> new WithCuts(List.of(new Cuts(node, context, pauseMax), context.partitions()));
+        cluster =
+                new Cluster(folder, nodes, id -> Map.of()).withNodes(options -> options.withServices(List.of(service)));
         cluster.start().topic("t", PARTITIONS, nodes);
         topic = controller().metadata().topic("t").orElseThrow().id();
     }
 
     /** The controller may still move to its preferred node. */
     private Cut take() {
-        return await().ignoreException(IOException.class).until(() -> {
-            coordinator = controller();
-            return cuts(coordinator).take(serial.incrementAndGet());
-        }, Objects::nonNull);
+        return await().ignoreException(IOException.class)
+                .until(
+                        () -> {
+                            coordinator = controller();
+                            return cuts(coordinator).take(serial.incrementAndGet());
+                        },
+                        Objects::nonNull);
     }
 
     private void attempt(long number) throws Exception {
@@ -220,16 +236,18 @@ held.add(append(elsewhere));
     /** Runs the action just before a step, in the first attempt that gets so far. Returns that attempt's failure, or null. */
     private Throwable failureWith(Step step, Executable action) {
         AtomicBoolean done = new AtomicBoolean();
-        return await().until(() -> {
-            coordinator = controller();
-            Cuts cuts = cuts(coordinator);
-            return catchThrowable(() -> cuts.attempt(serial.incrementAndGet(), 1, (node, request) -> {
-                if (request.step() == step && !done.getAndSet(true)) {
-                    assertDoesNotThrow(action);
-                }
-                return cuts.calls.ask(node, request);
-            }));
-        }, failure -> done.get());
+        return await().until(
+                        () -> {
+                            coordinator = controller();
+                            Cuts cuts = cuts(coordinator);
+                            return catchThrowable(() -> cuts.attempt(serial.incrementAndGet(), 1, (node, request) -> {
+                                if (request.step() == step && !done.getAndSet(true)) {
+                                    assertDoesNotThrow(action);
+                                }
+                                return cuts.calls.ask(node, request);
+                            }));
+                        },
+                        failure -> done.get());
     }
 
     private List<Long> ends(Cut cut) {
@@ -237,18 +255,30 @@ held.add(append(elsewhere));
         cut.partitionsByNode().forEach((node, partitions) -> partitions.stream()
                 .filter(partition -> partition.topicId().equals(topic))
                 .map(TopicPartition::partition)
-                .forEach(index -> ends.put(index, cuts(cluster.member(node).node()).pinned(serial.get(), topic, index).orElseThrow().endOffset())));
+                .forEach(index -> ends.put(
+                        index,
+                        cuts(cluster.member(node).node())
+                                .pinned(serial.get(), topic, index)
+                                .orElseThrow()
+                                .endOffset())));
         return List.copyOf(ends.values());
     }
 
     private void awaitNoPins() {
         await().untilAsserted(() -> cluster.nodes()
-                .forEach(node -> assertThat(folder.resolve("node-" + node.id() + "/backup-pins")).doesNotExist()));
+                .forEach(node -> assertThat(folder.resolve("node-" + node.id() + "/backup-pins"))
+                        .doesNotExist()));
     }
 
     private CompletableFuture<AppendResult> append(int partition) {
         CompletableFuture<AppendResult> result = new CompletableFuture<>();
-        leader(partition).append(BatchBuilder.create().add(0, null, null).build(), AppendOrigin.CLIENT, (short) 1, 0, result::complete);
+        leader(partition)
+                .append(
+                        BatchBuilder.create().add(0, null, null).build(),
+                        AppendOrigin.CLIENT,
+                        (short) 1,
+                        0,
+                        result::complete);
         return result;
     }
 
@@ -257,12 +287,20 @@ held.add(append(elsewhere));
     }
 
     private PartitionHandle leader(int partition) {
-        return cluster.nodes().stream().map(node -> node.leader(topic, partition)).filter(Objects::nonNull).findFirst().orElseThrow();
+        return cluster.nodes().stream()
+                .map(node -> node.leader(topic, partition))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElseThrow();
     }
 
     private Node controller() {
         return await("a controller")
-                .until(() -> cluster.nodes().stream().filter(node -> node.controllerId() == node.id()).findFirst(), Optional::isPresent)
+                .until(
+                        () -> cluster.nodes().stream()
+                                .filter(node -> node.controllerId() == node.id())
+                                .findFirst(),
+                        Optional::isPresent)
                 .orElseThrow();
     }
 
