@@ -2,6 +2,7 @@
 package io.sluice.connect;
 
 import io.sluice.cluster.Node;
+import io.sluice.cluster.backup.Restores;
 import io.sluice.cluster.service.Service;
 import io.sluice.cluster.service.ServiceContext;
 import io.sluice.connect.health.ConnectorHealth;
@@ -39,7 +40,7 @@ public final class ConnectService implements Service.Instance {
         this.node = node;
         this.plugins = PluginFolder.of(node.settings(), context.options().dataDirectory());
         this.engine = Engine.open(
-                new WorkerProgram(node, context.options().dataDirectory(), plugins),
+                new WorkerProgram(node, context.options().dataDirectory(), plugins, () -> Restores.count(context.images().image()) > 0),
                 Timing.standard(node.settings().longValue("sluice.connect.idle.ms")),
                 context);
         this.proxy = new EngineProxy(engine, context.system(), Json.MAPPER);

@@ -2,6 +2,7 @@
 package io.sluice.connect.service;
 
 import io.sluice.cluster.Node;
+import java.util.function.BooleanSupplier;
 import io.sluice.cluster.config.SecuritySettings;
 import io.sluice.cluster.security.DerivedLogin;
 import io.sluice.cluster.security.EngineResources;
@@ -26,16 +27,18 @@ public final class WorkerProgram implements EngineProgram {
     private final Node node;
     private final Path data;
     private final PluginFolder plugins;
+    private final BooleanSupplier isRestored;
     private final WorkerSettings settings;
     private final EngineSetup setup;
     private final Optional<String> fixedObstacle;
     private Set<String> startedPlugins = Set.of();
     private List<Object> startedTrust = List.of();
 
-    public WorkerProgram(Node node, Path data, PluginFolder plugins) {
+    public WorkerProgram(Node node, Path data, PluginFolder plugins, BooleanSupplier isRestored) {
         this.node = node;
         this.data = data;
         this.plugins = plugins;
+        this.isRestored = isRestored;
         this.settings = new WorkerSettings(node.settings());
         this.setup = new EngineSetup(node, EngineResources.CONNECT, JAR);
         this.fixedObstacle = fixedObstacle();
@@ -95,6 +98,7 @@ public final class WorkerProgram implements EngineProgram {
         all.put("sluice.node.authorization", setup.logins().authorization(login));
         all.put("sluice.node.url", setup.nodeUrl());
         all.put("sluice.cluster.id", node.metadata().clusterId());
+        all.put("sluice.cluster.restored", Boolean.toString(isRestored.getAsBoolean()));
         all.put("sluice.secret.key", Base64.getEncoder().encodeToString(CipherKey.of(node.security())));
         all.put("sluice.secret.folders", node.settings().string("sluice.connect.secret.folders"));
         all.put("sluice.secret.variables", node.settings().string("sluice.connect.secret.variables"));

@@ -51,6 +51,7 @@ final class CheckedTask extends SourceTask {
     private final SourceMonitor monitor;
     private final UnsentRecords unsent;
     private final TruncateFilter truncates;
+    private final boolean isRestored;
     private final Map<String, String> forDebezium = new HashMap<>();
     private final Set<String> writers = new HashSet<>();
 
@@ -71,13 +72,14 @@ final class CheckedTask extends SourceTask {
             CoverageStore store,
             SourceMonitor monitor,
             UnsentRecords unsent,
-            TruncateFilter truncates) {
+            TruncateFilter truncates, boolean isRestored) {
         this.tasks = tasks;
         this.stream = tasks.get();
         this.store = store;
         this.monitor = monitor;
         this.unsent = unsent;
         this.truncates = truncates;
+        this.isRestored = isRestored;
     }
 
     @Override
@@ -121,10 +123,13 @@ final class CheckedTask extends SourceTask {
 
     private void prepare(SourceDatabase database) throws SQLException {
         requireUsableSlot(database);
+        // The slot follows the offset, so it is read first.
+        Optional<SourceDatabase.Slot> restoredSlot = isRestored ? database.slot() : Optional.empty();
         // These reads can take long, and the plan must be fresh when it is carried out.
         Optional<Coverage> stored = store.read(settings.name());
         Map<String, ?> offset =
                 context.offsetStorageReader().offset(Map.of("server", settings.get("topic.prefix", "")));
+        restoredSlot.ifPresent(slot -> SlotCheck.requireNoGap(settings, slot, offset));
         Plan plan = database.plan();
         if (!plan.canStart()) {
             throw new ConnectException("Nothing was published: "

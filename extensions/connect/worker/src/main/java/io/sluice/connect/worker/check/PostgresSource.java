@@ -75,7 +75,8 @@ record PostgresSource(DebeziumSettings settings, Connection connection) implemen
             SELECT slot_name, GREATEST(0,
                     CASE WHEN pg_is_in_recovery() THEN pg_last_wal_replay_lsn() ELSE pg_current_wal_lsn() END
                     - restart_lsn),
-                to_jsonb(s) ->> 'wal_status' = 'lost', active OR database IS DISTINCT FROM current_database()
+                to_jsonb(s) ->> 'wal_status' = 'lost', active OR database IS DISTINCT FROM current_database(),
+                COALESCE(confirmed_flush_lsn - '0/0'::pg_lsn, 0)
             FROM pg_replication_slots s WHERE slot_name = ?""";
 
     private static final String WRITERS = """
@@ -173,7 +174,7 @@ record PostgresSource(DebeziumSettings settings, Connection connection) implemen
             return Optional.empty();
         }
         return rows(connection, SLOT, settings.get("slot.name", "debezium")).stream()
-                .map(row -> new Slot(row.get(0), Long.parseLong(row.get(1)), isTrue(row, 2), isTrue(row, 3)))
+                .map(row -> new Slot(row.get(0), Long.parseLong(row.get(1)), isTrue(row, 2), isTrue(row, 3), Long.parseUnsignedLong(row.get(4))))
                 .findFirst();
     }
 

@@ -18,8 +18,12 @@ interface SourceDatabase extends AutoCloseable {
     int CONNECT_SECONDS = 20;
     int QUERY_SECONDS = 60;
 
-    /** A replication slot, and how much of the log the database keeps for it. */
-    record Slot(String name, long retainedBytes, boolean lost, boolean inUse) {}
+    /**
+     * A replication slot, and how much of the log the database keeps for it.
+     *
+     * @param confirmedLsn the database sends no transaction again that was committed before this position
+     */
+    record Slot(String name, long retainedBytes, boolean lost, boolean inUse, long confirmedLsn) {}
 
     /** Connects with the plugin's driver. */
     static SourceDatabase open(DebeziumSettings settings, ClassLoader plugin) throws SQLException {

@@ -27,8 +27,11 @@ public final class Sources {
     private final CoverageStore store;
     private final SourceMonitor monitor;
     private final UnsentRecords unsent = new UnsentRecords();
+    private final boolean isRestored;
 
-    public Sources(SourceHost host, OffsetBackingStore offsets) {
+    /** @param isRestored whether the offsets may come from a backup */
+    public Sources(SourceHost host, OffsetBackingStore offsets, boolean isRestored) {
+        this.isRestored = isRestored;
         this.host = host;
         this.store = new CoverageStore(offsets);
         this.monitor = new SourceMonitor(host, store);
@@ -45,7 +48,7 @@ public final class Sources {
     /** Returns one of the plugin's own tasks, or a checked one around those of Debezium. */
     public Task newTask(Class<?> type, Supplier<Task> tasks, TruncateFilter truncates) {
         return TASKS.contains(type.getName())
-                ? new CheckedTask(() -> (SourceTask) tasks.get(), store, monitor, unsent, truncates)
+                ? new CheckedTask(() -> (SourceTask) tasks.get(), store, monitor, unsent, truncates, isRestored)
                 : tasks.get();
     }
 

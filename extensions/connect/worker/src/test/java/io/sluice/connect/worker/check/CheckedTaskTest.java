@@ -27,7 +27,7 @@ class CheckedTaskTest {
                 null,
                 new SourceMonitor(null, null),
                 new UnsentRecords(),
-                new TruncateFilter(null, null));
+                new TruncateFilter(null, null), false);
 
         // When
         task.start(settings);
