@@ -38,17 +38,17 @@ class BackupRoutesIT {
     void eachJobIsAuditedAlsoIfItsBackupIsNamedLikeARoute() throws Exception {
         try (LogLines audit = new LogLines("sluice.audit")) {
             // Given
-            JsonNode created = succeed("POST", "", "{'name': 'verify'}").get("backup");
-            assertThat(succeed("POST", "/verify", "{'name': 'verify'}").get("backup"))
+            JsonNode created = succeed("POST", "", "{'name': 'jobs'}").get("backup");
+            assertThat(succeed("POST", "/verify", "{'name': 'jobs'}").get("backup"))
                     .isEqualTo(created);
             assertThat(json(web.get(PATH), 200).at("/backups/1")).isEqualTo(created);
 
             // When
-            succeed("DELETE", "/verify", "");
+            succeed("DELETE", "/jobs", "");
 
             // Then
             assertThat(json(web.get(PATH), 200).findValuesAsText("name")).containsExactly("kept");
-            assertThat(audit.containing("the backup verify")).hasSize(3);
+            assertThat(audit.containing("the backup jobs")).hasSize(3);
         }
     }
 

@@ -40,7 +40,11 @@ public final class ConnectService implements Service.Instance {
         this.node = node;
         this.plugins = PluginFolder.of(node.settings(), context.options().dataDirectory());
         this.engine = Engine.open(
-                new WorkerProgram(node, context.options().dataDirectory(), plugins, () -> Restores.count(context.images().image()) > 0),
+                new WorkerProgram(
+                        node,
+                        context.options().dataDirectory(),
+                        plugins,
+                        () -> Restores.count(context.images().image()) > 0),
                 Timing.standard(node.settings().longValue("sluice.connect.idle.ms")),
                 context);
         this.proxy = new EngineProxy(engine, context.system(), Json.MAPPER);

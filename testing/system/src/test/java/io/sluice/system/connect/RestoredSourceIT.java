@@ -2,9 +2,9 @@
 package io.sluice.system.connect;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.concurrent.atomic.AtomicLong;
-import com.fasterxml.jackson.databind.JsonNode;
 import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.system.clients.Postgres;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,11 +34,13 @@ class RestoredSourceIT {
     }
 
     @Test
-    void onlyTheSourceThatHasMissedChangesFails(@TempDir Path database, @TempDir Path store, @TempDir Path lost, @TempDir Path fresh) throws IOException {
+    void onlyTheSourceThatHasMissedChangesFails(
+            @TempDir Path database, @TempDir Path store, @TempDir Path lost, @TempDir Path fresh) throws IOException {
         // Given
         postgres = new Postgres(database);
         postgres.sql("postgres", "ALTER USER postgres PASSWORD '" + OwnConnectors.PASSWORD + "'");
-        ConnectNode.command("connect", "install", "postgres", "--data", lost.toString()).run("");
+        ConnectNode.command("connect", "install", "postgres", "--data", lost.toString())
+                .run("");
         Map<String, String> settings = new HashMap<>(Map.of(
                 "sluice.tier.store", store.toString(),
                 "sluice.backup.key", "a-key-that-only-the-operator-of-the-shop-has",
@@ -53,7 +56,8 @@ class RestoredSourceIT {
         run("backup", "create");
         insertAndAwaitTheSlot("busy", "item-missed");
         node.close();
-        Files.move(node.plugins(), Files.createDirectory(fresh.resolve("connect")).resolve("plugins"));
+        Files.move(
+                node.plugins(), Files.createDirectory(fresh.resolve("connect")).resolve("plugins"));
 
         // When
         settings.put("sluice.tier.restore", "true");
@@ -62,7 +66,8 @@ class RestoredSourceIT {
         // Then
         insert("quiet", "item-new");
         awaitItem("quiet", "item-new");
-        await().untilAsserted(() -> assertThat(node.get("/v1/connectors").body()).contains("The replication slot busy is ahead of the restored offset"));
+        await().untilAsserted(() -> assertThat(node.get("/v1/connectors").body())
+                .contains("The replication slot busy is ahead of the restored offset"));
         run("connect", "offsets", "busy", "--reset", "--yes");
         awaitItem("busy", "item-missed");
     }
@@ -71,16 +76,27 @@ class RestoredSourceIT {
         postgres.sql("postgres", "CREATE DATABASE " + name);
         postgres.sql(name, "CREATE TABLE stock (id serial PRIMARY KEY, item text)");
         insert(name, "item-first");
-        node.create(name, Map.of(
-                "connector.class", "io.debezium.connector.postgresql.PostgresConnector",
-                "database.hostname", "127.0.0.1",
-                "database.port", postgres.port(),
-                "database.user", "postgres",
-                "database.password", OwnConnectors.PASSWORD,
-                "database.dbname", name,
-                "plugin.name", "pgoutput",
-                "slot.name", name,
-                "topic.prefix", name));
+        node.create(
+                name,
+                Map.of(
+                        "connector.class",
+                        "io.debezium.connector.postgresql.PostgresConnector",
+                        "database.hostname",
+                        "127.0.0.1",
+                        "database.port",
+                        postgres.port(),
+                        "database.user",
+                        "postgres",
+                        "database.password",
+                        OwnConnectors.PASSWORD,
+                        "database.dbname",
+                        name,
+                        "plugin.name",
+                        "pgoutput",
+                        "slot.name",
+                        name,
+                        "topic.prefix",
+                        name));
     }
 
     private void insert(String source, String item) {
@@ -102,7 +118,8 @@ class RestoredSourceIT {
     private void awaitItem(String source, String item) {
         var offset = new AtomicLong();
         await().untilAsserted(() -> {
-            JsonNode page = node.get("/v1/topics/" + source + ".public.stock/partitions/0/records?offset=" + offset).json();
+            JsonNode page = node.get("/v1/topics/" + source + ".public.stock/partitions/0/records?offset=" + offset)
+                    .json();
             offset.set(page.path("next").asLong(offset.get()));
             assertThat(page.toString()).contains(item);
         });

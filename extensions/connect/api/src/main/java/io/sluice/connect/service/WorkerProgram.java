@@ -2,7 +2,6 @@
 package io.sluice.connect.service;
 
 import io.sluice.cluster.Node;
-import java.util.function.BooleanSupplier;
 import io.sluice.cluster.config.SecuritySettings;
 import io.sluice.cluster.security.DerivedLogin;
 import io.sluice.cluster.security.EngineResources;
@@ -19,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 
 /** The Connect worker as the supervisor sees it. */
 public final class WorkerProgram implements EngineProgram {

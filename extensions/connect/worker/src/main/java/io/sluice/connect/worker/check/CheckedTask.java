@@ -72,7 +72,8 @@ final class CheckedTask extends SourceTask {
             CoverageStore store,
             SourceMonitor monitor,
             UnsentRecords unsent,
-            TruncateFilter truncates, boolean isRestored) {
+            TruncateFilter truncates,
+            boolean isRestored) {
         this.tasks = tasks;
         this.stream = tasks.get();
         this.store = store;

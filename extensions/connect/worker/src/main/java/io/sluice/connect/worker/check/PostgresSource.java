@@ -174,7 +174,12 @@ record PostgresSource(DebeziumSettings settings, Connection connection) implemen
             return Optional.empty();
         }
         return rows(connection, SLOT, settings.get("slot.name", "debezium")).stream()
-                .map(row -> new Slot(row.get(0), Long.parseLong(row.get(1)), isTrue(row, 2), isTrue(row, 3), Long.parseUnsignedLong(row.get(4))))
+                .map(row -> new Slot(
+                        row.get(0),
+                        Long.parseLong(row.get(1)),
+                        isTrue(row, 2),
+                        isTrue(row, 3),
+                        Long.parseUnsignedLong(row.get(4))))
                 .findFirst();
     }
 

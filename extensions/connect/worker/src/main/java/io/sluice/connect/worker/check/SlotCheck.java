@@ -18,15 +18,20 @@ final class SlotCheck {
 
     /** @param offset null if the source has none */
     static void requireNoGap(DebeziumSettings settings, SourceDatabase.Slot slot, Map<String, ?> offset) {
-        if (offset == null || settings.snapshotMode().equals("always") || settings.choice(STRATEGY, "").matches("trust_slot|trust_greater_lsn")) {
+        if (offset == null
+                || settings.snapshotMode().equals("always")
+                || settings.choice(STRATEGY, "").matches("trust_slot|trust_greater_lsn")) {
             return;
         }
         // Transactions overlap, so the last change can lie before the last commit.
         long storedLsn = Stream.of("lsn", "lsn_proc", "lsn_commit")
                 .mapToLong(key -> offset.get(key) instanceof Number lsn ? lsn.longValue() : 0)
-                .max().orElseThrow();
+                .max()
+                .orElseThrow();
         if (slot.confirmedLsn() > storedLsn) {
-            throw new ConnectException("The replication slot " + slot.name() + " is ahead of the restored offset, so changes may be missing; empty the copies and take a new snapshot with sluice connect offsets --reset, or skip them with " + STRATEGY + "=trust_slot");
+            throw new ConnectException("The replication slot " + slot.name()
+                    + " is ahead of the restored offset, so changes may be missing; empty the copies and take a new snapshot with sluice connect offsets --reset, or skip them with "
+                    + STRATEGY + "=trust_slot");
         }
     }
 }

@@ -79,7 +79,8 @@ final class RedactingHerder extends DistributedHerder implements SourceHost, Sin
         this.sinks = new Sinks(parts.worker(), parts.configs(), client, known::hide);
         this.offsets = parts.offsets();
         this.known = known;
-        this.sources = new Sources(this, offsets, "true".equals(config.originals().get("sluice.cluster.restored")));
+        this.sources =
+                new Sources(this, offsets, "true".equals(config.originals().get("sluice.cluster.restored")));
     }
 
     @Override

@@ -27,7 +27,8 @@ class CheckedTaskTest {
                 null,
                 new SourceMonitor(null, null),
                 new UnsentRecords(),
-                new TruncateFilter(null, null), false);
+                new TruncateFilter(null, null),
+                false);
 
         // When
         task.start(settings);

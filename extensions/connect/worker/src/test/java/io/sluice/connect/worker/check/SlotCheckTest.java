@@ -3,6 +3,7 @@ package io.sluice.connect.worker.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
+
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,7 +20,8 @@ class SlotCheckTest {
             99,   90, always,  no_validation, false
             99,   90, initial, TRUST_SLOT,    false
             """)
-    void aSlotMayBeAheadOnlyIfTheSettingsAcceptIt(long change, Long commit, String snapshot, String strategy, boolean fails) {
+    void aSlotMayBeAheadOnlyIfTheSettingsAcceptIt(
+            long change, Long commit, String snapshot, String strategy, boolean fails) {
         // Given
         var settings = new DebeziumSettings(Map.of("snapshot.mode", snapshot, "offset.mismatch.strategy", strategy));
         var slot = new SourceDatabase.Slot("shop", 0, false, false, 100);
