@@ -50,13 +50,13 @@ public final class BatchHeader {
     /** The CRC covers everything from here on. */
     public static final int ATTRIBUTES_AT = 21;
 
-    static final int LAST_OFFSET_DELTA_AT = 23;
+    public static final int LAST_OFFSET_DELTA_AT = 23;
     static final int BASE_TIMESTAMP_AT = 27;
     static final int MAX_TIMESTAMP_AT = 35;
     static final int PRODUCER_ID_AT = 43;
     static final int PRODUCER_EPOCH_AT = 51;
     static final int BASE_SEQUENCE_AT = 53;
-    static final int RECORD_COUNT_AT = 57;
+    public static final int RECORD_COUNT_AT = 57;
 
     static final int CODEC_MASK = 0x07;
     static final int LOG_APPEND_TIME_BIT = 0x08;

@@ -98,7 +98,7 @@ public final class Recovery {
         epochs = stored == null ? LeaderEpochHistory.EMPTY : stored;
         storedEpochs = epochs;
         LogFolder.CleanStop stop = folder.readCleanStop();
-        boolean clean = stop != null && fits(stop) && !usesCopy;
+        boolean clean = stop != null && fits(stop) && hasIndex(stop, entries) && !usesCopy;
         recoveryPoint = clean ? stop.logEndOffset() : folder.readRecoveryPoint();
         epochsKnownBelow = usesCopy ? Math.min(recoveryPoint, list.endOffset()) : recoveryPoint;
         openAll(clean ? stop : null);
@@ -203,6 +203,12 @@ public final class Recovery {
                 && last.baseOffset() == stop.activeBaseOffset();
     }
 
+    /** Without it, each append would try to build the index, and fail at a damaged header. */
+    private static boolean hasIndex(LogFolder.CleanStop stop, List<LogFiles.Entry> entries) {
+        String name = SegmentFiles.index(stop.activeBaseOffset());
+        return entries.stream().anyMatch(entry -> entry.name().equals(name) && entry.sizeBytes() > 0);
+    }
+
     /** @param stop null unless it can be trusted */
     private void openAll(LogFolder.CleanStop stop) throws IOException {
         long lastEnd = stop == null ? Long.MAX_VALUE : stop.logEndOffset();
@@ -267,7 +273,7 @@ public final class Recovery {
         long listedEnd = log.listed().hasKnownEpochs() && log.listed().sizeBytes() > 0
                 ? log.listed().endOffset()
                 : 0;
-        LongToIntFunction epochAt = storedEpochsBelow(Math.max(epochsKnownBelow, listedEnd));
+        LongToIntFunction epochAt = storedEpochsBelow(hasList ? Math.max(epochsKnownBelow, listedEnd) : 0);
         Findings found;
         try (LogFile file = log.fileBytes() == 0 ? null : files.open(fileOf(log.baseOffset()))) {
             found = new Inspection(log.listed(), epochAt)

@@ -47,13 +47,28 @@ final class FileWindow {
     boolean isCrcValid(int position, int batchBytes) throws IOException {
         int expected = BatchHeader.crc(buffer, load(position, BatchHeader.SIZE, true));
         crc.reset();
-        for (int done = BatchHeader.ATTRIBUTES_AT; done < batchBytes; ) {
+        return continueCrc(position, BatchHeader.ATTRIBUTES_AT, batchBytes) == expected;
+    }
+
+    /** The same if its header said that it has so many records, without gaps. */
+    boolean isCrcValidWith(int records, int position, int batchBytes) throws IOException {
+        ByteBuffer header = ByteBuffer.allocate(BatchHeader.SIZE)
+                .put(0, buffer, load(position, BatchHeader.SIZE, true), BatchHeader.SIZE)
+                .putInt(BatchHeader.LAST_OFFSET_DELTA_AT, records - 1)
+                .putInt(BatchHeader.RECORD_COUNT_AT, records);
+        crc.reset();
+        crc.update(header.position(BatchHeader.ATTRIBUTES_AT));
+        return continueCrc(position, BatchHeader.SIZE, batchBytes) == BatchHeader.crc(header, 0);
+    }
+
+    private int continueCrc(int position, int from, int batchBytes) throws IOException {
+        for (int done = from; done < batchBytes; ) {
             int at = load(position + done, 1, true);
             int bytes = Math.min(batchBytes - done, buffer.limit() - at);
             crc.update(buffer.slice(at, bytes));
             done += bytes;
         }
-        return (int) crc.getValue() == expected;
+        return (int) crc.getValue();
     }
 
     private int load(int position, int bytes, boolean readAhead) throws IOException {

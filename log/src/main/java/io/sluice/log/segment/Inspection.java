@@ -202,9 +202,8 @@ public final class Inspection {
             return Fault.OFFSET;
         }
         int epoch = epochAt.applyAsInt(batch.to() - 1);
-        // The history of an earlier version can be too high, after an unclean election.
         boolean exact = epoch >= 0 && listed && expected.hasKnownEpochs();
-        if ((epoch >= 0 && batch.epoch() > epoch) || (exact && batch.epoch() < epoch) || epochFalls(accepted, batch)) {
+        if (isRaised(batch, epoch) || (exact && batch.epoch() < epoch) || epochFalls(accepted, batch)) {
             return Fault.EPOCH;
         }
         if (epochFalls(last, batch)) {
@@ -212,6 +211,15 @@ public final class Inspection {
             return exact ? null : Fault.EPOCH;
         }
         return null;
+    }
+
+    /** After a power loss, earlier versions could miss an epoch in their history, but only below its newest one. */
+    private boolean isRaised(Seen batch, int epoch) {
+        if (epoch < 0 || batch.epoch() <= epoch) {
+            return false;
+        }
+        int newest = epochAt.applyAsInt(Long.MAX_VALUE);
+        return expected.hasKnownEpochs() || (newest > epoch && batch.epoch() > newest);
     }
 
     /** Deleted records say nothing: an unclean election may have continued the log with a lower epoch. */

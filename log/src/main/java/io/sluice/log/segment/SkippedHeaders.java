@@ -58,15 +58,27 @@ final class SkippedHeaders {
         Stream<Long> bases = offsets.contains(base) || header.sizeInBytes() == BatchHeader.SIZE
                 ? Stream.of(base)
                 : Stream.concat(dense ? Stream.empty() : Stream.of(base), offsets.stream());
-        offsets = bases.flatMap(one -> Stream.of(one + span(header), one + header.recordCount()))
+        long end = (long) start + Math.max(BatchHeader.SIZE, header.sizeInBytes());
+        List<Integer> spans = spans(start, end, (int) span(header), header.recordCount());
+        offsets = bases.flatMap(one -> spans.stream().map(span -> one + span))
                 .distinct()
                 .limit(OFFSETS_MAX)
                 .toList();
-        long end = (long) start + Math.max(BatchHeader.SIZE, header.sizeInBytes());
         Batch next = window.header(end, false);
         // If the length is right, the records are not searched: a value may look like a batch.
         searched =
                 next != null && offsets.contains(next.baseOffset()) && isHeader(next) ? end : start + BatchHeader.SIZE;
+    }
+
+    /** If only one of the two fields has changed, the CRC tells which. */
+    private List<Integer> spans(int start, long end, int span, int records) throws IOException {
+        List<Integer> both = List.of(span, records);
+        for (int one : both) {
+            if (span != records && end <= window.size() && window.isCrcValidWith(one, start, (int) end - start)) {
+                return List.of(one);
+            }
+        }
+        return both;
     }
 
     /** Two of three signs are enough, because it may be damaged too. */

@@ -18,6 +18,7 @@ import io.sluice.log.VerifiedBatches;
 import io.sluice.log.batch.BatchBuilder;
 import io.sluice.log.batch.BatchHeader;
 import io.sluice.log.compaction.MemoryFiles;
+import io.sluice.log.epoch.LeaderEpochHistory;
 import io.sluice.log.format.CheckedFormat;
 import io.sluice.log.recovery.LogFolder;
 import io.sluice.log.segment.SegmentFiles;
@@ -305,8 +306,38 @@ class LogRepairTest {
     }
 
     @Test
+    void anEpochThatAnOlderBuildHasMissedIsNoDamage() throws IOException {
+        Replica old = written();
+        old.append(batch(-1), 4);
+        old.append(batch(-1), 4);
+        old.log.close();
+        old.files.delete(Replica.FOLDER.resolve(SegmentList.FILE));
+        LogFolder folder = new LogFolder(old.files, Replica.FOLDER);
+
+        folder.writeEpochs(LeaderEpochHistory.EMPTY.assign(1, 0).assign(5, 13), true);
+
+        assertThat(old.copy().scrub()).isEmpty();
+        folder.deleteCleanStop();
+        assertThat(old.copy().scrub()).isEmpty();
+    }
+
+    @Test
+    void aDamagedLastSegmentWithoutAnIndexDoesNotStopAppends() throws IOException {
+        Replica closed = written(new TestConfig(), 2);
+        closed.log.close();
+        closed.files.delete(Replica.FOLDER.resolve(SegmentFiles.index(0)));
+        closed.files.damage(segment(0), 5);
+        Replica replica = closed.copy();
+
+        replica.append(batch(-1), 1);
+
+        assertDamage(replica, 0, 1);
+    }
+
+    @Test
     void aRaisedEpochIsFoundInASegmentWithoutAFingerprint() throws IOException {
         Replica closed = written();
+        closed.append(batch(-1), 2);
         closed.log.close();
         closed.files.delete(Replica.FOLDER.resolve(SegmentList.FILE));
         closed.files.damage(segment(4), 3 * BATCH_BYTES + 14);
@@ -393,6 +424,17 @@ class LogRepairTest {
         replica.scrub();
 
         assertDamage(replica, 4, 8);
+    }
+
+    @Test
+    void aChangedNumberOfRecordsDoesNotConfirmAChangedOffset() throws IOException {
+        Replica replica = written();
+        replica.change(segment(4), 60, 1 ^ 2);
+        replica.change(segment(4), BATCH_BYTES + 7, 5 ^ 6);
+
+        replica.scrub();
+
+        assertDamage(replica, 4, 6);
     }
 
     @Test

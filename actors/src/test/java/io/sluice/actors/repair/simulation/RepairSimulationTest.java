@@ -35,8 +35,8 @@ class RepairSimulationTest {
 
     /** Where the rare mistakes showed last. The search begins there, so a stale entry only costs time. */
     private static final Map<RepairMistake, Long> FIRST_SEEDS = Map.of(
-            RepairMistake.REPLICATES_WITHOUT_A_CHECK, 136L,
-            RepairMistake.GIVES_UP_WHAT_ANY_SOURCE_LACKS, 409L,
+            RepairMistake.REPLICATES_WITHOUT_A_CHECK, 353L,
+            RepairMistake.GIVES_UP_WHAT_ANY_SOURCE_LACKS, 706L,
             RepairMistake.GIVES_UP_WITHOUT_ALL_ANSWERS, 2473L);
 
     private static final Map<Logger, Level> USUAL_LEVELS = new HashMap<>();
