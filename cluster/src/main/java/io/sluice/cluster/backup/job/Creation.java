@@ -70,7 +70,7 @@ final class Creation {
             throw failure;
         }
         try {
-            return begun.commit(backup, old -> schedule.expires(old, backup));
+            return begun.commit(backup, schedule.expired(begun.backups(), backup));
         } catch (IOException failure) {
             throw RunningJob.unconfirmed(failure);
         }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.backup.job;
 
+import java.util.function.Predicate;
 import io.sluice.cluster.backup.catalog.BackupInfo;
 import java.util.List;
 import java.util.stream.Stream;
@@ -92,12 +93,17 @@ final class Schedule {
         return Math.abs(nowMs - sinceMs) >= durationMs;
     }
 
-    boolean expires(BackupInfo old, BackupInfo created) {
-        return retentionMs >= 0
-                && created.scheduled()
-                && old.scheduled()
-                && created.timeMs() - old.timeMs() > retentionMs;
-    }
+    /**
+ * The retention is a recovery window: the newest backup from before it stays too. Otherwise, the first backup after a
+ * long outage or a restore would delete all the others.
+ */
+Predicate<BackupInfo> expired(List<BackupInfo> listed, BackupInfo created) {
+if (retentionMs < 0 || !created.scheduled()) { return old -> false; }
+long oldestKept = Stream.concat(listed.stream(), Stream.of(created))
+.filter(backup -> backup.scheduled() && !backup.damaged() && created.timeMs() - backup.timeMs() >= retentionMs)
+.mapToLong(BackupInfo::serial).max().orElse(0);
+return old -> old.scheduled() && old.serial() < oldestKept;
+}
 
     /** -1 if no backup is known here. */
     synchronized long ageSeconds(long nowMs) {

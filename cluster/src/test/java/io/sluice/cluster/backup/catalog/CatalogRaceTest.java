@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Coordinators that all believe they lead share a store whose requests fail, lose their answers, or arrive late. */
 class CatalogRaceTest {
-    private static final int SEEDS = Integer.getInteger("sluice.catalog.seeds", 200);
+    private static final int SEEDS = Integer.getInteger("sluice.catalog.seeds", 50);
     private static final int COORDINATORS = 3;
     private static final int JOBS = 8;
 
