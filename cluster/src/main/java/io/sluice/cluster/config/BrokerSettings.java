@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.config;
 
+import io.sluice.log.backup.BackupKey;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -194,6 +195,11 @@ public final class BrokerSettings {
     public boolean hasTierStore() {
         return !string(TierLocation.KEY).isBlank();
     }
+
+/** Without what editors and shells add around it, so that every copy of a key opens the same backups. */
+public Optional<String> backupKey() {
+return Optional.ofNullable(string(BackupKey.SETTING)).map(key -> key.replace("\uFEFF", "").strip()).filter(key -> !key.isEmpty());
+}
 
     /** Whether seeds and voters come from {@code controller.quorum.voters}. */
     boolean followsKafkaQuorum() {

@@ -36,8 +36,7 @@ final class TierChecks {
             findings.refuse(RESTORE + "=" + settings.string(RESTORE)
                     + ": must be true, false, the name of a backup, or CLUSTER_ID[/NAME]");
         }
-        String key = settings.string(BackupKey.SETTING);
-        if (key != null && !key.isEmpty() && key.length() < BackupKey.CHARACTERS_MIN) {
+        if (settings.backupKey().filter(key -> key.length() < BackupKey.CHARACTERS_MIN).isPresent()) {
             findings.refuse(BackupKey.SETTING + ": needs at least " + BackupKey.CHARACTERS_MIN
                     + " characters. Make one with: openssl rand -base64 32");
         }

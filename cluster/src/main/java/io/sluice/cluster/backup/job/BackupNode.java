@@ -63,8 +63,8 @@ record BackupNode(
 
     /** Null without {@code sluice.backup.key}. */
     BackupKey key() {
-        String secret = node.settings().string(BackupKey.SETTING);
-        return secret == null || secret.isEmpty()
+        String secret = node.settings().backupKey().orElse(null);
+return secret == null
                 ? null
                 : knownKey.updateAndGet(known ->
                         known == null ? BackupKey.of(secret, node.metadata().clusterId()) : known);

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.engine.node;
 
+import java.util.Set;
+import java.util.stream.Collectors;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.config.ClusterSettings;
 import io.sluice.cluster.metadata.InternalTopic;
@@ -50,14 +52,20 @@ public final class EngineSetup {
                         ownOptions + " " + node.settings().string("sluice." + resources.engine() + ".java.options"))
                 .filter(option -> !option.isEmpty())
                 .toList();
-        Launch launch = new Launch(jar.orElseThrow(), options, settings);
+        Launch launch = new Launch(jar.orElseThrow(), options, settings, variablesWithBackupKey());
         return new EngineClaim(node, resources)
                 .claim()
                 .thenRun(this::createCoordinators)
                 .thenApply(claimed -> launch);
     }
 
-    /** The engine's first requests would create these. Now they load while its JVM starts. */
+    /** An engine has no use for the key, and a plug-in may print its environment. */
+private Set<String> variablesWithBackupKey() {
+Optional<String> key = node.settings().backupKey();
+return System.getenv().entrySet().stream().filter(variable -> key.filter(variable.getValue()::contains).isPresent()).map(Map.Entry::getKey).collect(Collectors.toSet());
+}
+
+/** The engine's first requests would create these. Now they load while its JVM starts. */
     private void createCoordinators() {
         for (InternalTopic topic : List.of(InternalTopic.CONSUMER_OFFSETS, InternalTopic.TRANSACTION_STATE)) {
             if (node.metadata().topic(topic.topic()).isEmpty()) {

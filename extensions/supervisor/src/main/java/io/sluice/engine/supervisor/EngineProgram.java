@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.engine.supervisor;
 
+import java.util.Set;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -33,8 +34,9 @@ public interface EngineProgram {
      * @param jar its manifest names the main class and the class path
      * @param javaOptions win over the supervisor's own
      * @param settings go to the child's standard input, so they may be secret
+     * @param hiddenVariables of the node's environment, which the child does not inherit
      */
-    record Launch(Path jar, List<String> javaOptions, Map<String, String> settings) {
+    record Launch(Path jar, List<String> javaOptions, Map<String, String> settings, Set<String> hiddenVariables) {
         @Override
         public String toString() {
             return jar + " " + javaOptions;

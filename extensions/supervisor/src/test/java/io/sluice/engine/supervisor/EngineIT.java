@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.engine.supervisor;
 
+import java.util.Set;
 import static io.sluice.engine.proxy.EngineProxy.IfStopped.REFUSE;
 import static io.sluice.engine.proxy.EngineProxy.IfStopped.START;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -75,7 +76,7 @@ class EngineIT {
 
         @Override
         public CompletionStage<Launch> prepare() {
-            return CompletableFuture.completedFuture(new Launch(jar, options, Map.of("secret", "sesäme")));
+            return CompletableFuture.completedFuture(new Launch(jar, options, Map.of("secret", "sesäme"), Set.of()));
         }
 
         @Override

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.engine.supervisor;
 
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
@@ -73,7 +74,7 @@ class SupervisorTest {
 
     @Test
     void aProcessThatCannotBeCreatedIsAFailure() {
-        first.complete(new Launch(Path.of("worker.jar"), List.of("-Dname=\0"), Map.of()));
+        first.complete(new Launch(Path.of("worker.jar"), List.of("-Dname=\0"), Map.of(), Set.of()));
 
         assertThat(refusal()).hasMessageStartingWith("The worker has failed: ").hasMessageContaining("null character");
     }
@@ -83,7 +84,7 @@ class SupervisorTest {
         CompletableFuture<Launch> second = abandonAndStartAgain();
 
         // Without a jar, an attempt to run this would crash the supervisor.
-        first.complete(new Launch(null, List.of(), Map.of()));
+        first.complete(new Launch(null, List.of(), Map.of(), Set.of()));
         second.completeExceptionally(new IOException("second"));
 
         assertThat(refusal()).hasMessage("The worker has failed: second.");
