@@ -196,10 +196,12 @@ public final class BrokerSettings {
         return !string(TierLocation.KEY).isBlank();
     }
 
-/** Without what editors and shells add around it, so that every copy of a key opens the same backups. */
-public Optional<String> backupKey() {
-return Optional.ofNullable(string(BackupKey.SETTING)).map(key -> key.replace("\uFEFF", "").strip()).filter(key -> !key.isEmpty());
-}
+    /** Without what editors and shells add around it, so that every copy of a key opens the same backups. */
+    public Optional<String> backupKey() {
+        return Optional.ofNullable(string(BackupKey.SETTING))
+                .map(key -> key.replace("\uFEFF", "").strip())
+                .filter(key -> !key.isEmpty());
+    }
 
     /** Whether seeds and voters come from {@code controller.quorum.voters}. */
     boolean followsKafkaQuorum() {

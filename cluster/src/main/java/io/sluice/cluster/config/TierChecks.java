@@ -36,7 +36,9 @@ final class TierChecks {
             findings.refuse(RESTORE + "=" + settings.string(RESTORE)
                     + ": must be true, false, the name of a backup, or CLUSTER_ID[/NAME]");
         }
-        if (settings.backupKey().filter(key -> key.length() < BackupKey.CHARACTERS_MIN).isPresent()) {
+        if (settings.backupKey()
+                .filter(key -> key.length() < BackupKey.CHARACTERS_MIN)
+                .isPresent()) {
             findings.refuse(BackupKey.SETTING + ": needs at least " + BackupKey.CHARACTERS_MIN
                     + " characters. Make one with: openssl rand -base64 32");
         }

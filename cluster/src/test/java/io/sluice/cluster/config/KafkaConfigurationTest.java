@@ -103,8 +103,8 @@ class KafkaConfigurationTest {
                 "sluice.tier.store=s3://archive/../other | must be a folder or s3://bucket/prefix",
                 "sluice.tier.store=s3://key:secret@archive | must be a folder or s3://bucket/prefix",
                 "sluice.backup.key=short | at least 16 characters",
-"sluice.backup.interval.ms=1000 | set sluice.tier.store on every node",
-"sluice.tier.restore=../a | must be true, false, the name of a backup",
+                "sluice.backup.interval.ms=1000 | set sluice.tier.store on every node",
+                "sluice.tier.restore=../a | must be true, false, the name of a backup",
                 THREE_VOTERS + " sluice.tier.default=true | set sluice.tier.store on every node",
                 "listener.name.plaintext.principal.builder.class=a.B | DefaultKafkaPrincipalBuilder",
                 "create.topic.policy.class.name=a.B | what the policy forbids",
@@ -254,14 +254,16 @@ class KafkaConfigurationTest {
     }
 
     @ParameterizedTest
-@ValueSource(strings = {"0123456789abcdef\n", "\uFEFF0123456789abcdef\r\n", " 0123456789abcdef \n\n"})
-void aBackupKeyIsTheSameHoweverItWasSaved(String saved) throws IOException {
-Path file = Files.writeString(folder.resolve("key"), saved);
+    @ValueSource(strings = {"0123456789abcdef\n", "\uFEFF0123456789abcdef\r\n", " 0123456789abcdef \n\n"})
+    void aBackupKeyIsTheSameHoweverItWasSaved(String saved) throws IOException {
+        Path file = Files.writeString(folder.resolve("key"), saved);
 
-assertThat(List.of(saved, "${file:" + file + "}")).allSatisfy(value -> assertThat(BrokerSettings.parse(Map.of("sluice.backup.key", value)).backupKey()).contains("0123456789abcdef"));
-}
+        assertThat(List.of(saved, "${file:" + file + "}")).allSatisfy(value -> assertThat(
+                        BrokerSettings.parse(Map.of("sluice.backup.key", value)).backupKey())
+                .contains("0123456789abcdef"));
+    }
 
-private BrokerSettings withJaasFile(String content) throws IOException {
+    private BrokerSettings withJaasFile(String content) throws IOException {
         return accepted(
                 "sluice.security.jaas.file=" + Files.writeString(folder.resolve("jaas.conf"), content),
                 "listeners=A://:1,B://:2,C://:3",

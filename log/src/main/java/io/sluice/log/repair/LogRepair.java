@@ -8,6 +8,7 @@ import io.sluice.log.append.LogWriter;
 import io.sluice.log.compaction.LogCompaction;
 import io.sluice.log.epoch.LeaderEpochHistory;
 import io.sluice.log.file.DiskFullException;
+import io.sluice.log.file.LogFile;
 import io.sluice.log.recovery.Checkpoints;
 import io.sluice.log.recovery.LogFolder;
 import io.sluice.log.segment.Extent;
@@ -179,6 +180,12 @@ public final class LogRepair {
     }
 
     private boolean isSafeToCut(Segment segment, long offset) throws IOException {
+        // A file that is still open can be read although it was deleted, and appends to it would be lost.
+        try (LogFile file = segment.openAgain()) {
+            if (file == null && segment.sizeBytes() > 0) {
+                return false;
+            }
+        }
         if (!segment.extent().isDense()) {
             return segment.inspect(inspection(segment).quickBelow(Long.MAX_VALUE))
                     .confirms(segment.holes());

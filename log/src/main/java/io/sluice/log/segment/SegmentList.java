@@ -107,9 +107,10 @@ public final class SegmentList {
         files.replace(draft, path);
     }
 
-    /** The same for a shutdown, which waits for the disk only to keep known damage. A power loss may leave no list. */
+    /** The same for a shutdown, which does not wait for the disk if the log is one intact segment. A power loss may then leave no list. */
     public void updateQuickly(Content list) throws IOException {
-        files.writeAtomically(path, encode(list), list.hasDamage());
+        files.writeAtomically(
+                path, encode(list), list.hasDamage() || list.extents().size() > 1);
     }
 
     /**

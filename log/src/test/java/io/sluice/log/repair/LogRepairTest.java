@@ -28,6 +28,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** Most logs here have twelve batches of one record, four in a segment. The batches are larger than a page. */
@@ -303,6 +304,32 @@ class LogRepairTest {
         replica.log.truncateTo(1);
 
         assertThat(old.offsetForTimestamp(0, LogView.Bound.LOG_END).offset()).isZero();
+    }
+
+    @Test
+    void aPowerLossAfterACleanStopDoesNotHideALostSegment() throws IOException {
+        Replica closed = written();
+        closed.settle();
+        closed.append(batch(-1), 1);
+        closed.log.close();
+        closed.files.delete(segment(4));
+        closed.files.forceDirectory(Replica.FOLDER);
+
+        for (int seed = 0; seed < 20; seed++) {
+            assertDamage(new Replica(closed.files.afterPowerLoss(new Random(seed)), new TestConfig().build()), 4, 8);
+        }
+    }
+
+    @Test
+    void aTruncationNoticesThatAnOpenSegmentWasDeleted() throws IOException {
+        Replica replica = written();
+        replica.files.delete(segment(4));
+
+        replica.log.truncateTo(8);
+
+        replica.append(batch(-1), 2);
+        assertDamage(replica, 4, 8);
+        assertThat(replica.copy().served()).containsKey(8L);
     }
 
     @Test

@@ -64,7 +64,7 @@ record BackupNode(
     /** Null without {@code sluice.backup.key}. */
     BackupKey key() {
         String secret = node.settings().backupKey().orElse(null);
-return secret == null
+        return secret == null
                 ? null
                 : knownKey.updateAndGet(known ->
                         known == null ? BackupKey.of(secret, node.metadata().clusterId()) : known);

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.backup.job;
 
-import java.util.function.Predicate;
 import io.sluice.cluster.backup.catalog.BackupInfo;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** When the next backup is due, and which ones it replaces. Times are those of the wall clock. Thread-safe. */
@@ -94,16 +94,21 @@ final class Schedule {
     }
 
     /**
- * The retention is a recovery window: the newest backup from before it stays too. Otherwise, the first backup after a
- * long outage or a restore would delete all the others.
- */
-Predicate<BackupInfo> expired(List<BackupInfo> listed, BackupInfo created) {
-if (retentionMs < 0 || !created.scheduled()) { return old -> false; }
-long oldestKept = Stream.concat(listed.stream(), Stream.of(created))
-.filter(backup -> backup.scheduled() && !backup.damaged() && created.timeMs() - backup.timeMs() >= retentionMs)
-.mapToLong(BackupInfo::serial).max().orElse(0);
-return old -> old.scheduled() && old.serial() < oldestKept;
-}
+     * The retention is a recovery window: the newest backup from before it stays too. Otherwise, the first backup after a
+     * long outage or a restore would delete all the others.
+     */
+    Predicate<BackupInfo> expired(List<BackupInfo> listed, BackupInfo created) {
+        if (retentionMs < 0 || !created.scheduled()) {
+            return old -> false;
+        }
+        long oldestKept = Stream.concat(listed.stream(), Stream.of(created))
+                .filter(backup ->
+                        backup.scheduled() && !backup.damaged() && created.timeMs() - backup.timeMs() >= retentionMs)
+                .mapToLong(BackupInfo::serial)
+                .max()
+                .orElse(0);
+        return old -> old.scheduled() && old.serial() < oldestKept;
+    }
 
     /** -1 if no backup is known here. */
     synchronized long ageSeconds(long nowMs) {

@@ -37,7 +37,9 @@ record WholeBackup(BackupInfo info, ClusterImage image, Map<ReplicaKey, Partitio
     /** @param store the folder of the cluster */
     static WholeBackup read(ObjectStore store, String clusterId, long serial, BrokerSettings settings)
             throws IOException {
-        BackupKey key = settings.backupKey().map(secret -> BackupKey.of(secret, clusterId)).orElse(null);
+        BackupKey key = settings.backupKey()
+                .map(secret -> BackupKey.of(secret, clusterId))
+                .orElse(null);
         BackupManifest manifest = BackupManifest.read(store, serial, key);
         ClusterImage image =
                 SavedMetadata.decode(manifest.metadata(), manifest.info().encrypted());

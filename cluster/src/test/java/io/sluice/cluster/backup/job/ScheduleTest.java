@@ -61,13 +61,16 @@ class ScheduleTest {
 
     @ParameterizedTest
     @CsvSource({"5, true, 0", "6, true, 1", "100, true, 1", "100, false, 0"})
-void theLastGoodBackupBeforeTheRetentionStays(int hours, boolean scheduled, int expired) {
-BackupInfo oldest = backup(NOW, true);
-BackupInfo damaged = new BackupInfo("b", NOW + 2 * HOUR, 0, NOW + 2 * HOUR, true, false, 0, 0, 0, 0, true);
-List<BackupInfo> listed = List.of(backup(NOW - HOUR, false), oldest, backup(NOW + HOUR, true), damaged);
+    void theLastGoodBackupBeforeTheRetentionStays(int hours, boolean scheduled, int expired) {
+        BackupInfo oldest = backup(NOW, true);
+        BackupInfo damaged = new BackupInfo("b", NOW + 2 * HOUR, 0, NOW + 2 * HOUR, true, false, 0, 0, 0, 0, true);
+        List<BackupInfo> listed = List.of(backup(NOW - HOUR, false), oldest, backup(NOW + HOUR, true), damaged);
 
-assertThat(listed).filteredOn(schedule.expired(listed, backup(NOW + hours * HOUR, scheduled))).hasSize(expired).allMatch(oldest::equals);
-}
+        assertThat(listed)
+                .filteredOn(schedule.expired(listed, backup(NOW + hours * HOUR, scheduled)))
+                .hasSize(expired)
+                .allMatch(oldest::equals);
+    }
 
     private static BackupInfo backup(long timeMs, boolean scheduled) {
         return new BackupInfo("b", timeMs, 0, timeMs, scheduled, false, 0, 0, 0, 0, false);

@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.engine.node;
 
-import java.util.Set;
-import java.util.stream.Collectors;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.config.ClusterSettings;
 import io.sluice.cluster.metadata.InternalTopic;
@@ -16,8 +14,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** The part of a start that is the same for all engines. */
 public final class EngineSetup {
@@ -60,12 +60,15 @@ public final class EngineSetup {
     }
 
     /** An engine has no use for the key, and a plug-in may print its environment. */
-private Set<String> variablesWithBackupKey() {
-Optional<String> key = node.settings().backupKey();
-return System.getenv().entrySet().stream().filter(variable -> key.filter(variable.getValue()::contains).isPresent()).map(Map.Entry::getKey).collect(Collectors.toSet());
-}
+    private Set<String> variablesWithBackupKey() {
+        Optional<String> key = node.settings().backupKey();
+        return System.getenv().entrySet().stream()
+                .filter(variable -> key.filter(variable.getValue()::contains).isPresent())
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+    }
 
-/** The engine's first requests would create these. Now they load while its JVM starts. */
+    /** The engine's first requests would create these. Now they load while its JVM starts. */
     private void createCoordinators() {
         for (InternalTopic topic : List.of(InternalTopic.CONSUMER_OFFSETS, InternalTopic.TRANSACTION_STATE)) {
             if (node.metadata().topic(topic.topic()).isEmpty()) {

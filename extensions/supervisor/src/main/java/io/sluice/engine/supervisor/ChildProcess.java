@@ -75,7 +75,7 @@ final class ChildProcess {
         this.events = events;
         ProcessBuilder builder = new ProcessBuilder(command(launch));
         builder.environment().keySet().removeAll(NODE_VARIABLES);
-builder.environment().keySet().removeAll(launch.hiddenVariables());
+        builder.environment().keySet().removeAll(launch.hiddenVariables());
         // Otherwise glibc keeps what RocksDB and the compilers have freed, in many arenas.
         builder.environment().putIfAbsent("MALLOC_ARENA_MAX", "2");
         builder.environment().putIfAbsent("MALLOC_MMAP_THRESHOLD_", "131072");

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.engine.supervisor;
 
-import java.util.Set;
 import static io.sluice.engine.proxy.EngineProxy.IfStopped.REFUSE;
 import static io.sluice.engine.proxy.EngineProxy.IfStopped.START;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -29,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
