@@ -162,7 +162,7 @@ class BackupJobsIT {
     @ValueSource(booleans = {true, false})
     void aBackupThatLosesANodeIsNotListedAndGetsSwept(boolean losesController) throws Exception {
         // Given a node that has uploaded a part, and not yet its index
-        start(3, id -> Map.of());
+        start(3, id -> Map.of("sluice.cluster.voters", losesController ? "1,2,3" : "1"));
         fill("orders", 3, 3);
         int controller = cluster.member(1).node().controllerId();
         int lost = losesController ? controller : cluster.otherThan(controller).id();
@@ -197,7 +197,7 @@ class BackupJobsIT {
     @Test
     void damageOnADiskFailsTheBackupAndIsRepaired() throws Exception {
         // Given
-        start(3, id -> Map.of("sluice.backup.key", KEY));
+        start(3, id -> Map.of("sluice.backup.key", KEY, "sluice.cluster.voters", "1"));
         fill("orders", 1, 3);
         int leader = cluster.describe("orders").partitions().get(0).leader().id();
         damage(LiveFiles.below(folder.resolve("data/node-" + leader)).stream()
