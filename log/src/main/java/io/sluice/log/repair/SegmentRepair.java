@@ -97,7 +97,16 @@ public final class SegmentRepair {
             bytes += batch.sizeInBytes();
         }
         require(bytes == piece.batches().remaining() && end > nextOffset, "a wrong length");
+        if (nextOffset == from
+                && leavesDamageBefore()
+                && (batches.isEmpty() || batches.get(0).baseOffset() > from)) {
+            appendAt(from, emptyBatch()); // A later check would otherwise count the gap to the damage before it.
+        }
         append(piece.batches().duplicate(), end);
+    }
+
+    private boolean leavesDamageBefore() {
+        return from > Math.max(hole.from(), view.logStartOffset());
     }
 
     private void require(boolean condition, String fault) throws LogCorruptException {
@@ -145,7 +154,7 @@ public final class SegmentRepair {
         beginWrite();
         if (nextOffset == from) {
             copy(0, hole.start());
-            if (from > Math.max(hole.from(), view.logStartOffset())) {
+            if (leavesDamageBefore()) {
                 keepHole(hole.from(), from, hole.cause());
             }
         }

@@ -91,6 +91,7 @@ class RepairSimulationTest {
         "3810, a changed offset after known damage",
         "9682, an intact batch between a wrong length and a cut",
         "2140, a file that ends within a marker",
+        "70831, a repaired gap of compaction right after other damage",
         "17163, a lost marker while two transactions are open"
     })
     void rareDamageIsRepaired(long seed, String damage) {
