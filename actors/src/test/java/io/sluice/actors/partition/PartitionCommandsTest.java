@@ -13,7 +13,9 @@ import io.sluice.log.AppendOrigin;
 import io.sluice.log.LogConfig;
 import io.sluice.log.LogView;
 import io.sluice.log.TierMark;
+import io.sluice.log.backup.PinnedLog;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -21,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -54,8 +57,10 @@ class PartitionCommandsTest {
             PartitionCommand.DescribeProducers.class,
             PartitionCommand.DescribeReplicas.class,
             PartitionCommand.ConfirmLeads.class,
+            PartitionCommand.Pin.class,
             PartitionEvent.ConfirmEpoch.class,
             PartitionEvent.Flush.class,
+            PartitionEvent.Resume.class,
             PartitionEvent.Enrolled.class,
             PartitionEvent.Validated.class,
             PartitionEvent.ForceDue.class,
@@ -179,8 +184,16 @@ class PartitionCommandsTest {
         all.put(PartitionCommand.FreeDisk.class, () -> new PartitionCommand.FreeDisk(Long.MAX_VALUE, true));
         all.put(PartitionEvent.TierStepDone.class, () -> new PartitionEvent.TierStepDone(() -> {}));
         all.put(PartitionEvent.Drained.class, () -> PartitionEvent.Drained.INSTANCE);
+        all.put(PartitionCommand.Pin.class, PartitionCommandsTest::pin);
+        all.put(PartitionEvent.Resume.class, () -> PartitionEvent.Resume.INSTANCE);
         all.putAll(repairSamples());
         return all;
+    }
+
+    private static PartitionCommand pin() {
+        CompletableFuture<PinnedLog> reply = new CompletableFuture<>();
+        var unused = reply.whenComplete((pinned, failure) -> ANSWERS.incrementAndGet());
+        return new PartitionCommand.Pin(Path.of("pins"), null, new CompletableFuture<>(), new Once<>(reply));
     }
 
     private static Map<Class<?>, Supplier<PartitionCommand>> repairSamples() {
@@ -229,6 +242,7 @@ class PartitionCommandsTest {
             PartitionCommand.DescribeProducers.class,
             PartitionCommand.DescribeReplicas.class,
             PartitionCommand.ConfirmLeads.class,
+            PartitionCommand.Pin.class,
             PartitionCommand.FetchAnswered.class,
             PartitionEvent.Compacted.class);
 
