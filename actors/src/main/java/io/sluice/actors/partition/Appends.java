@@ -44,6 +44,7 @@ final class Appends {
     private final ReadablePartition handle;
     private final DiskRoom disk;
     private final PartitionMeters meters;
+    private final InitialJump jump;
     private final int epoch;
     private final Queue<Uncommitted> uncommitted = new ArrayDeque<>();
     private List<Gathered> gathered = new ArrayList<>();
@@ -56,12 +57,14 @@ final class Appends {
             ReadablePartition handle,
             DiskRoom disk,
             PartitionMeters meters,
+            InitialJump jump,
             int epoch) {
         this.store = store;
         this.replication = replication;
         this.handle = handle;
         this.disk = disk;
         this.meters = meters;
+        this.jump = jump;
         this.epoch = epoch;
     }
 
@@ -112,6 +115,7 @@ final class Appends {
     }
 
     private AppendResult prepare(PartitionCommand.Append append, boolean enrolled) throws IOException {
+        jump.writeIfDue(epoch);
         if (append.marker != null) {
             return store.prepareMarker(append.marker.content(), append.marker.transactionVersion(), epoch);
         }

@@ -58,7 +58,8 @@ final class Leading implements Term {
         this.handle = handle;
         this.upkeep = upkeep;
         this.replication = replication;
-        appends = new Appends(store, replication, handle, node.disk(), node.meters(), handle.leaderEpoch());
+        InitialJump jump = new InitialJump(store, spec.firstOffset(), node.clock());
+        appends = new Appends(store, replication, handle, node.disk(), node.meters(), jump, handle.leaderEpoch());
         transactions = new TransactionGate(node, store, handle, appends);
         readers = new Readers(handle, node);
         service = new ServiceKeeper(actor, node.services(), handle);

@@ -13,6 +13,7 @@ import java.nio.file.Path;
  * @param set its replicas, the preferred leader first
  * @param origin where the log is
  * @param snapshots of what the records add up to; null if the records are all there is
+ * @param firstOffset of its first record. It is 0 unless a lost cluster may have used the offsets of this partition
  */
 public record PartitionSpec(
         TopicPartition partition,
@@ -20,14 +21,15 @@ public record PartitionSpec(
         LogConfig config,
         ReplicaSet set,
         ReplicaOrigin origin,
-        LogSnapshots snapshots) {
+        LogSnapshots snapshots,
+        long firstOffset) {
     /** A partition without snapshots. */
     public PartitionSpec(
             TopicPartition partition, Path folder, LogConfig config, ReplicaSet set, ReplicaOrigin origin) {
-        this(partition, folder, config, set, origin, null);
+        this(partition, folder, config, set, origin, null, 0);
     }
 
     PartitionSpec withConfig(LogConfig changed) {
-        return new PartitionSpec(partition, folder, changed, set, origin, snapshots);
+        return new PartitionSpec(partition, folder, changed, set, origin, snapshots, firstOffset);
     }
 }

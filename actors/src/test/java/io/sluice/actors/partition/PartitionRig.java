@@ -107,7 +107,8 @@ final class PartitionRig implements PartitionObserver, AutoCloseable {
                 config,
                 set,
                 origin,
-                snapshots);
+                snapshots,
+                0);
         return kit.spawn(
                 Partition.create(node, spec),
                 MailboxSelector.fromConfig("rig-mailbox").withDispatcherFromConfig("rig-dispatcher"));

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.backup;
 
+import io.sluice.log.OffsetJumps;
+import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.cluster.metadata.ClusterImage;
 
 /**
@@ -19,6 +21,15 @@ public final class Restores {
     /** It includes a restore that is under way. */
     public static int count(ClusterImage image) {
         return (int) (image.nextProducerId() / (2 * PRODUCER_ID_STEP));
+    }
+
+    /**
+     * The offset of the first record in a partition that is still empty. The lost cluster may have added the same partition to a
+     * restored topic. Restored topics are older than every data directory. Others are too once all directories were replaced,
+     * but a needless jump does no harm.
+     */
+    public static long firstOffset(ClusterImage image, TopicInfo topic, int partition) {
+        return partition > 0 && !topic.internal() && image.isOlderThanAllDirectories(topic.id()) ? OffsetJumps.target(0, count(image)) : 0;
     }
 
     static long producerIdAfterNext(ClusterImage image) {

@@ -177,6 +177,11 @@ public final class ClusterImage implements MetadataImage {
         return directory != null && topic != null && directory.id().equals(directoryId) && topic > directory.since();
     }
 
+    public boolean isOlderThanAllDirectories(UUID topicId) {
+        long topic = ages.topics().get(topicId);
+        return ages.directories().values().stream().allMatch(directory -> topic < directory.since());
+    }
+
     /**
      * The shortest way to this image: replayed from {@link #EMPTY} on, they make an equal one. Topics and data directories are in the order in which they
      * came to be, so that {@link #isYounger} stays what it is.

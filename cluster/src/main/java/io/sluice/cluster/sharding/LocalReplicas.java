@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.sharding;
 
+import io.sluice.cluster.backup.Restores;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.MailboxSelector;
@@ -62,7 +63,8 @@ public final class LocalReplicas {
                 config,
                 ReplicaSet.first(voters),
                 home.originOfForced(voters.size() == 1),
-                snapshots);
+                snapshots,
+                0);
     }
 
     void start(ClusterImage image, MetadataImage.TopicInfo topic, MetadataImage.PartitionInfo partition) {
@@ -73,7 +75,8 @@ public final class LocalReplicas {
                 configs.of(image, topic),
                 partition.set(),
                 home.origin(isNew(image, topic, partition)),
-                null);
+                null,
+                Restores.firstOffset(image, topic, partition.partition()));
     }
 
     /** Only replicas that were there from the partition's beginning may be blank and trusted: others count on what theirs have learnt before. */
@@ -90,14 +93,16 @@ public final class LocalReplicas {
             LogConfig config,
             ReplicaSet set,
             ReplicaOrigin origin,
-            LogSnapshots snapshots) {
+            LogSnapshots snapshots,
+            long firstOffset) {
         PartitionSpec spec = new PartitionSpec(
                 new TopicPartition(topicId, topic, partition),
                 folders.folder(topic, topicId, partition),
                 config,
                 set,
                 origin,
-                snapshots);
+                snapshots,
+                firstOffset);
         ActorRef<PartitionCommand> actor = system.systemActorOf(
                 Partition.create(node, spec),
                 "replica-" + topicId + "-" + partition + "-" + starts.incrementAndGet(),

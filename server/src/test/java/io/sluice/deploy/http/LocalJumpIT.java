@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.deploy.http;
 
+import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import static io.sluice.deploy.http.BackupStore.admin;
 import static io.sluice.deploy.http.BackupStore.backUp;
 import static io.sluice.deploy.http.BackupStore.createTopic;
@@ -56,6 +58,7 @@ class LocalJumpIT {
         try (SluiceBroker first = store.start("first");
                 var member = consumer(first)) {
             createTopic(first, "pay", Map.of());
+            createTopic(first, "grown", Map.of());
             write(first, "pay", "a");
             write(first, "pay", "b");
             member.commitSync(Map.of(
@@ -81,6 +84,7 @@ class LocalJumpIT {
                 assertSubscribersContinue(broker);
             }
             assertTheQueueContinues(newReplica);
+            assertAnAddedPartitionJumpsOnlyInARestoredTopic(brokers);
         } finally {
             ThreeBrokers.stop(brokers);
         }
@@ -115,6 +119,33 @@ class LocalJumpIT {
         Readiness.awaitTopic(
                 brokers.stream().map(broker -> broker.broker().node()).toList(), "pay");
         return target;
+    }
+
+    private static void assertAnAddedPartitionJumpsOnlyInARestoredTopic(List<SluiceBroker> brokers) throws Exception {
+        SluiceBroker broker = brokers.get(0);
+        var added = new TopicPartition("grown", 1);
+        createTopic(broker, "new", Map.of());
+        try (Admin admin = admin(broker);
+                var producer = BackupStore.producer(broker, Map.of());
+                var survivor = consumer(broker)) {
+            var three = Optional.of(new NewPartitionReassignment(List.of(1, 2, 3)));
+            admin.alterPartitionReassignments(Map.of(new TopicPartition("grown", 0), three)).all().get();
+            admin.createPartitions(Map.of("grown", NewPartitions.increaseTo(2), "new", NewPartitions.increaseTo(2)))
+                    .all()
+                    .get();
+            assertThat(producer.send(new ProducerRecord<>("new", 1, "", "x")).get().offset()).isZero();
+            assertThat(producer.send(new ProducerRecord<>("grown", 1, "", "x")).get().offset()).isEqualTo(SIZE);
+            producer.send(new ProducerRecord<>("grown", 1, "", "y")).get();
+
+            survivor.assign(List.of(added));
+            survivor.seek(added, 1);
+            List<String> values = new ArrayList<>();
+            await().pollInSameThread().until(() -> {
+                survivor.poll(Duration.ofMillis(100)).forEach(record -> values.add(record.value()));
+                return values.contains("y");
+            });
+            assertThat(values).containsExactly("x", "y");
+        }
     }
 
     private static void assertKafkaConsumersContinue(SluiceBroker broker) {
