@@ -1,14 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.partition;
 
-import java.time.InstantSource;
 import io.sluice.log.AppendOrigin;
 import io.sluice.log.AppendResult;
-import io.sluice.log.LogView;
 import io.sluice.log.batch.BatchHeader;
 import io.sluice.log.batch.JumpBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.InstantSource;
 
 /**
  * Moves the end of an empty log to its {@linkplain PartitionSpec#firstOffset first offset}. The log still starts at 0,

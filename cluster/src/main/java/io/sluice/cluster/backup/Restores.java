@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.backup;
 
-import io.sluice.log.OffsetJumps;
-import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.cluster.metadata.ClusterImage;
+import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
+import io.sluice.log.OffsetJumps;
 
 /**
  * Counts the restores of a cluster. The count decides which producer ids, offsets and schema ids it gives out, so that
@@ -29,7 +29,9 @@ public final class Restores {
      * but a needless jump does no harm.
      */
     public static long firstOffset(ClusterImage image, TopicInfo topic, int partition) {
-        return partition > 0 && !topic.internal() && image.isOlderThanAllDirectories(topic.id()) ? OffsetJumps.target(0, count(image)) : 0;
+        return partition > 0 && !topic.internal() && image.isOlderThanAllDirectories(topic.id())
+                ? OffsetJumps.target(0, count(image))
+                : 0;
     }
 
     static long producerIdAfterNext(ClusterImage image) {

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.sharding;
 
-import io.sluice.cluster.backup.Restores;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.MailboxSelector;
@@ -14,6 +13,7 @@ import io.sluice.actors.partition.PartitionSpec;
 import io.sluice.actors.partition.TopicPartition;
 import io.sluice.actors.replication.ReplicaOrigin;
 import io.sluice.actors.replication.ReplicaSet;
+import io.sluice.cluster.backup.Restores;
 import io.sluice.cluster.metadata.ClusterImage;
 import io.sluice.cluster.metadata.ConfigRules;
 import io.sluice.cluster.metadata.MetadataImage;

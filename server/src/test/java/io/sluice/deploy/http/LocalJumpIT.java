@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.deploy.http;
 
-import org.apache.kafka.clients.admin.NewPartitions;
-import org.apache.kafka.clients.producer.ProducerRecord;
 import static io.sluice.deploy.http.BackupStore.admin;
 import static io.sluice.deploy.http.BackupStore.backUp;
 import static io.sluice.deploy.http.BackupStore.createTopic;
@@ -28,8 +26,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
+import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -129,12 +129,20 @@ class LocalJumpIT {
                 var producer = BackupStore.producer(broker, Map.of());
                 var survivor = consumer(broker)) {
             var three = Optional.of(new NewPartitionReassignment(List.of(1, 2, 3)));
-            admin.alterPartitionReassignments(Map.of(new TopicPartition("grown", 0), three)).all().get();
+            admin.alterPartitionReassignments(Map.of(new TopicPartition("grown", 0), three))
+                    .all()
+                    .get();
             admin.createPartitions(Map.of("grown", NewPartitions.increaseTo(2), "new", NewPartitions.increaseTo(2)))
                     .all()
                     .get();
-            assertThat(producer.send(new ProducerRecord<>("new", 1, "", "x")).get().offset()).isZero();
-            assertThat(producer.send(new ProducerRecord<>("grown", 1, "", "x")).get().offset()).isEqualTo(SIZE);
+            assertThat(producer.send(new ProducerRecord<>("new", 1, "", "x"))
+                            .get()
+                            .offset())
+                    .isZero();
+            assertThat(producer.send(new ProducerRecord<>("grown", 1, "", "x"))
+                            .get()
+                            .offset())
+                    .isEqualTo(SIZE);
             producer.send(new ProducerRecord<>("grown", 1, "", "y")).get();
 
             survivor.assign(List.of(added));

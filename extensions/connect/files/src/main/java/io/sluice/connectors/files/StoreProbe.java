@@ -37,11 +37,13 @@ final class StoreProbe {
     }
 
     private boolean writes(String version) throws IOException {
+        String content = UUID.randomUUID().toString();
         try {
-            store.replace(key, UTF_8.encode(UUID.randomUUID().toString()), version);
+            store.replace(key, UTF_8.encode(content), version);
             return true;
         } catch (ObjectStore.ConflictException refused) {
-            return false;
+            // A request that is repeated after a lost answer conflicts with its own first attempt.
+            return store.get(key, 0).bytes().equals(UTF_8.encode(content));
         }
     }
 }

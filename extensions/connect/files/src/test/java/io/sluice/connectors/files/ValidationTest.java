@@ -67,6 +67,19 @@ class ValidationTest {
         assertThatThrownBy(new StoreProbe(careless)::run).hasMessageContaining("conditional writes");
     }
 
+    @Test
+    void aProbeWhoseAnswersAreLostDoesNotConflictWithItself() throws IOException {
+        var objects = new MemoryStore();
+        var repeating = new FaultyStore(objects, request -> {
+            request.run();
+            return request.run();
+        });
+
+        new StoreProbe(repeating).run();
+
+        assertThat(objects.keys()).isEmpty();
+    }
+
     private String problems(String name, String value) {
         Map<String, String> settings = new HashMap<>();
         settings.put("connection.url", folder.toUri().toString());
