@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.partition;
 
+import io.sluice.log.AppendOrigin;
 import io.sluice.log.AppendResult;
 import io.sluice.log.ErrorCode;
 import io.sluice.log.file.DiskFullException;
@@ -16,6 +17,9 @@ import java.util.Queue;
  *
  * <p>{@code acks=-1} asks for {@code min.insync.replicas} of them: with fewer left in the partition's set the append is refused before anything is written, so that a
  * producer that tries again writes nothing twice.
+ *
+ * <p>The same holds for producers while the leader knows that it can't commit. A request is answered as a whole, so one
+ * partition that waits would make all others in it time out, with every retry.
  *
  * <p>A full disk refuses what was gathered with {@code KAFKA_STORAGE_ERROR}, which clients try again, and changes nothing else: the
  * next append tries to write again, so that writing resumes by itself when there is room. Readers don't notice.
@@ -39,7 +43,10 @@ final class Appends {
             ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND,
             "written, but fewer replicas are in sync than min.insync.replicas");
 
-    private final PartitionStore store;
+    private static final AppendResult NO_QUORUM = new AppendResult.Rejected(ErrorCode.NOT_ENOUGH_REPLICAS, "not written: too many replicas of the partition are missing");
+private static final AppendResult NO_QUORUM_NOW = new AppendResult.Rejected(ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND, "written, but too many replicas of the partition are missing");
+
+private final PartitionStore store;
     private final Replication replication;
     private final ReadablePartition handle;
     private final DiskRoom disk;
@@ -50,6 +57,9 @@ final class Appends {
     private List<Gathered> gathered = new ArrayList<>();
     private List<Gathered> spare = new ArrayList<>();
     private boolean diskFull;
+
+/** The highest offset that was not committed in time. */
+private long overdueOffset = -1;
 
     Appends(
             PartitionStore store,
@@ -80,7 +90,12 @@ final class Appends {
             handle.answer(append, TOO_FEW_REPLICAS);
             return false;
         }
-        // A marker ends a transaction, which readers and retention wait for.
+        if (append.acks == ALL && waitsInVain(append)) {
+meters.tooFewReplicas.increment();
+handle.answer(append, NO_QUORUM);
+return false;
+}
+// A marker ends a transaction, which readers and retention wait for.
         AppendResult noRoom = append.marker == null ? takeRoom(append.bytes) : null;
         if (noRoom != null) {
             meters.diskFullRefusals.increment();
@@ -106,7 +121,15 @@ final class Appends {
         return true;
     }
 
-    /** Returns the refusal, or null if there is room. */
+    /**
+ * With half of the voters left, the set is normally reduced within seconds, so producers wait until one of them has timed
+ * out. Coordinators always wait, because a failed write makes them load their state again.
+ */
+private boolean waitsInVain(PartitionCommand.Append append) {
+return append.origin != AppendOrigin.COORDINATOR && !replication.canCommit() && (replication.isInMinority() || overdueOffset >= store.view().highWatermark());
+}
+
+/** Returns the refusal, or null if there is room. */
     private AppendResult takeRoom(int bytes) {
         if (replication.needsFullDisk()) {
             return disk.admits(handle.partition(), 0) ? AppendRefusals.REPLICA_DISK_FULL : AppendRefusals.DISK_FULL;
@@ -205,12 +228,16 @@ final class Appends {
         }
     }
 
-    /** Answers those whose time is over. */
+    /** Answers those whose time is over, or who wait in vain. */
     void expire(long nowMs) {
         uncommitted.removeIf(waiting -> {
-            if (waiting.dueMs() > nowMs) {
-                return false;
-            }
+            if (waitsInVain(waiting.append())) {
+handle.answer(waiting.append(), NO_QUORUM_NOW);
+return true;
+} else if (waiting.dueMs() > nowMs) {
+return false;
+}
+overdueOffset = Math.max(overdueOffset, waiting.lastOffset());
             handle.answer(
                     waiting.append(),
                     new AppendResult.Rejected(

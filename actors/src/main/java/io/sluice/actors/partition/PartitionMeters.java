@@ -25,7 +25,7 @@ public final class PartitionMeters {
     public final LongAdder appendedBytes = new LongAdder();
     public final LongAdder appends = new LongAdder();
     public final LongAdder rejectedAppends = new LongAdder();
-    /** Appends with {@code acks=all} that were refused because of {@code min.insync.replicas}. */
+    /** Appends with {@code acks=all} that were refused because of {@code min.insync.replicas}, or for lack of a majority. */
     public final LongAdder tooFewReplicas = new LongAdder();
     /** Transactional appends that were refused because their coordinator was unavailable or too slow. */
     public final LongAdder enrolmentsUnanswered = new LongAdder();

@@ -141,7 +141,27 @@ final class Replication {
         return core.set().isEnough(minInsyncReplicas);
     }
 
-    /** Whether nothing can be committed without a replica whose disk is full. */
+    /** Of a leader: whether enough voters acknowledge for a commit. */
+boolean canCommit() {
+return acknowledgingVoters() >= core.set().commitQuorum(minInsyncReplicas);
+}
+
+/** Of a leader: whether so few voters are left that the set can't even be reduced to them. */
+boolean isInMinority() {
+return 2 * acknowledgingVoters() < voters().size();
+}
+
+private int acknowledgingVoters() {
+int count = 0;
+for (Integer voter : voters()) {
+if (voter == node.brokerId() || acknowledging.contains(voter)) {
+count++;
+}
+}
+return count;
+}
+
+/** Whether nothing can be committed without a replica whose disk is full. */
     boolean needsFullDisk() {
         ReplicaSet set = core.set();
         return node.disk().leavesFewer(spec.partition(), set.voters(), set.commitQuorum(minInsyncReplicas));

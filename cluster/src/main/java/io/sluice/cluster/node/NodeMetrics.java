@@ -117,7 +117,7 @@ final class NodeMetrics {
                 meters.waiterRefusals);
         published.counter(
                 "partition.too.few.replicas",
-                "appends refused because fewer replicas were in sync than min.insync.replicas",
+                "appends refused because fewer replicas were in sync than min.insync.replicas or a majority",
                 meters.tooFewReplicas);
         published.counter(
                 "partition.enrolments.unanswered",
