@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.node;
 
+import java.util.List;
+import io.sluice.cluster.leadership.ReportedReplicas;
 import io.micrometer.core.instrument.Gauge;
-import io.sluice.actors.partition.PartitionHandle;
+
 import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.cluster.metadata.Racks;
@@ -81,10 +83,11 @@ final class ClusterMetrics {
     }
 
     private int underReplicated() {
-        return count((topic, partition) -> {
-            PartitionHandle leader = node.leader(topic.id(), partition.partition());
-            return leader == null || leader.inSync().brokers().containsAll(partition.expected()) ? 0 : 1;
-        });
+Set<Integer> live = node.liveBrokers();
+return count((topic, partition) -> {
+List<Integer> inSync = node.inSync(topic.id(), partition.partition());
+return inSync != null && ReportedReplicas.of(partition, node.id(), live, inSync).underReplicated() ? 1 : 0;
+});
     }
 
     private int count(ToIntBiFunction<TopicInfo, PartitionInfo> which) {

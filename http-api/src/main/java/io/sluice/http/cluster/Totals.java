@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.cluster;
 
+import io.sluice.cluster.leadership.ReportedReplicas;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.cluster.Node;
@@ -81,7 +82,7 @@ final class Totals {
                 leaderless++;
                 leaderlessTopics.add(topic.name());
             }
-            if (!live.containsAll(partition.expected())) {
+            if (ReportedReplicas.of(partition, -1, live, null).underReplicated()) {
                 addUnderReplicated(topic);
             }
         }
@@ -94,8 +95,8 @@ final class Totals {
             if (inSync == null) {
                 continue;
             }
-            // With an offline replica it is counted from the metadata.
-            if (!inSync.containsAll(partition.expected()) && live.containsAll(partition.expected())) {
+            // With a replica that is offline or has no vote, it is counted from the metadata.
+            if (ReportedReplicas.of(partition, -1, live, inSync).underReplicated() && !ReportedReplicas.of(partition, -1, live, null).underReplicated()) {
                 addUnderReplicated(topic);
             }
             if (!InternalTopics.isShownAsInternal(topic.name())) {

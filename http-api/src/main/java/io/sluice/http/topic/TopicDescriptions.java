@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.topic;
 
+import io.sluice.cluster.leadership.ReportedReplicas;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.actors.subscription.TopicIds;
@@ -91,7 +92,8 @@ final class TopicDescriptions {
 
     private Map<String, Object> describe(TopicInfo topic, PartitionInfo partition, Set<Integer> live) {
         Leadership leadership = node.leadership(topic.id(), partition.partition());
-        List<Integer> replicas = partition.shown();
+        ReportedReplicas reported = ReportedReplicas.of(partition, leadership.brokerId(), live, node.inSync(topic.id(), partition.partition()));
+List<Integer> replicas = reported.replicas();
         Map<String, Object> description = new LinkedHashMap<>();
         description.put("partition", partition.partition());
         description.put("leader", leadership.brokerId() < 0 ? null : leadership.brokerId());
@@ -101,7 +103,7 @@ final class TopicDescriptions {
                 "offline", replicas.stream().filter(id -> !live.contains(id)).toList());
         PartitionHandle handle = node.leader(topic.id(), partition.partition());
         if (handle != null) {
-            description.put(IN_SYNC, node.inSync(topic.id(), partition.partition()));
+            description.put(IN_SYNC, reported.inSync());
             LogView view = handle.view();
             description.put("offsets", offsets(view));
             description.put("bytes", view.sizeBytes());

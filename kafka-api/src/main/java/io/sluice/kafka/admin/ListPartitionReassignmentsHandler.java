@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.admin;
 
+import io.sluice.cluster.leadership.ReportedReplicas;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
@@ -62,8 +63,8 @@ final class ListPartitionReassignmentsHandler
     private static OngoingPartitionReassignment ongoing(PartitionInfo partition) {
         return new OngoingPartitionReassignment()
                 .setPartitionIndex(partition.partition())
-                .setReplicas(partition.everywhere())
+                .setReplicas(ReportedReplicas.assigned(partition))
                 .setAddingReplicas(partition.adding())
-                .setRemovingReplicas(partition.removing());
+                .setRemovingReplicas(ReportedReplicas.removing(partition));
     }
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.admin;
 
+import io.sluice.cluster.leadership.ReportedReplicas;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.leadership.Leadership;
 import io.sluice.cluster.metadata.MetadataImage;
@@ -31,26 +32,16 @@ record PartitionState(
     static PartitionState of(Node node, MetadataImage image, TopicInfo topic, PartitionInfo partition) {
         Leadership leadership = node.leadership(topic.id(), partition.partition());
         boolean led = leadership.brokerId() >= 0;
-        List<Integer> replicas = partition.shown();
         Set<Integer> live = node.liveBrokers();
-        boolean allThere = live.containsAll(replicas);
-        List<Integer> known = node.inSync(topic.id(), partition.partition());
-        List<Integer> inSync;
-        if (known == null) {
-            inSync = allThere && partition.replicas().size() == replicas.size()
-                    ? replicas
-                    : partition.replicas().stream().filter(live::contains).toList();
-        } else {
-            inSync = replicas.stream().filter(known::contains).toList();
-        }
-        return new PartitionState(
+ReportedReplicas reported = ReportedReplicas.of(partition, leadership.brokerId(), live, node.inSync(topic.id(), partition.partition()));
+List<Integer> replicas = reported.replicas();
+return new PartitionState(
                 led ? ErrorCode.NONE : ErrorCode.LEADER_NOT_AVAILABLE,
                 partition.partition(),
                 leadership.brokerId(),
                 leadership.leaderEpoch(),
                 replicas,
-                inSync,
-                allThere
+                reported.inSync(), live.containsAll(replicas)
                         ? List.of()
                         : replicas.stream().filter(id -> !live.contains(id)).toList());
     }
