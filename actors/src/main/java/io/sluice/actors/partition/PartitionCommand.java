@@ -25,7 +25,8 @@ import java.util.function.Consumer;
 /** What a {@link Partition} is told. */
 public sealed interface PartitionCommand
         permits PartitionCommand.Campaign,
-                PartitionCommand.Withdraw,
+                PartitionCommand.Nominate,
+PartitionCommand.Withdraw,
                 PartitionCommand.HandOver,
                 PartitionCommand.ChangeSet,
                 PartitionCommand.SetConfirmed,
@@ -56,6 +57,12 @@ public sealed interface PartitionCommand
     enum Campaign implements PartitionCommand {
         INSTANCE
     }
+
+    /**
+     * Sharding has chosen this replica, but it is another one's turn. Whenever nobody leads, ask that one, and campaign if
+     * it does not take over. Holds until {@link Campaign} or {@link Withdraw}.
+     */
+    record Nominate(int broker) implements PartitionCommand {}
 
     /** Sharding chooses another replica: don't try to lead again. Who leads goes on until that one asks for promises. */
     enum Withdraw implements PartitionCommand {

@@ -26,7 +26,12 @@ final class Replicating extends Phase {
     /** A message about who leads, or to who shall, may have got lost. */
     private static final Duration SEEK_AGAIN = Duration.ofSeconds(1);
 
-    private final PartitionStore store;
+    /** How often a nominee is asked before this replica campaigns itself. That takes about three seconds. */
+private static final int NOMINATIONS_MAX = 8;
+
+private static final int NOBODY = -1;
+
+private final PartitionStore store;
     private final Replication replication;
     private final LogUpkeep upkeep;
     private final Tiering tiering;
@@ -35,6 +40,8 @@ final class Replicating extends Phase {
     private ReadablePartition handle;
     private boolean caughtUp;
     private boolean chosen;
+private int nominee = NOBODY;
+private int nominations;
     private boolean campaignsAgain;
     private boolean seeks;
     private boolean ended;
@@ -68,8 +75,9 @@ final class Replicating extends Phase {
         if (message instanceof PartitionCommand.Append || message == PartitionEvent.Flush.INSTANCE) {
             term.onMessage(message);
         } else if (message instanceof PartitionCommand.Campaign) {
-            chosen = true;
-            campaign();
+            choose(NOBODY);
+} else if (message instanceof PartitionCommand.Nominate nominate) {
+choose(nominate.broker());
         } else if (message == PartitionCommand.Withdraw.INSTANCE) {
             chosen = false;
         } else if (message instanceof PartitionCommand.HandOver handOver) {
@@ -148,11 +156,24 @@ final class Replicating extends Phase {
         }
     }
 
-    /** A replica without a vote can't lead, chosen or not: as long as nobody does, it has one lead that has a vote. */
+    private void choose(int nominated) throws IOException {
+chosen = true;
+nominee = nominated;
+nominations = 0;
+campaign();
+}
+
+/** A replica without a vote can't lead, chosen or not: as long as nobody does, it has one lead that has a vote. */
     private void campaign() throws IOException {
         if (!chosen || replication.role() == ReplicaCore.Role.LEADER) {
             return;
-        } else if (!replication.hasVote()) {
+        } else if (nominee != NOBODY && replication.role() == ReplicaCore.Role.FOLLOWER) {
+return;
+} else if (nominee != NOBODY && replication.role() == ReplicaCore.Role.WAITING && nominations < NOMINATIONS_MAX) {
+nominations++;
+replication.passOn(nominee);
+campaignAgain();
+} else if (!replication.hasVote()) {
             if (replication.role() == ReplicaCore.Role.WAITING) {
                 replication.passOn();
                 campaignAgain();
@@ -176,7 +197,7 @@ final class Replicating extends Phase {
 
     /** Has a leader sought, again and again as long as there is none. */
     private void seekLeader() {
-        if (term instanceof Idle && !(chosen && replication.hasVote())) {
+        if (term instanceof Idle && !(chosen && nominee == NOBODY && replication.hasVote())) {
             node.observer().seeksLeader(spec.partition());
             seekLater();
         }
@@ -245,7 +266,8 @@ final class Replicating extends Phase {
 
     void follow(int epoch) {
         endTerm(null);
-        handle = handle(epoch, false);
+        nominations = 0;
+handle = handle(epoch, false);
         handle.caughtUp(caughtUp);
         term = new Following(node, store, handle);
         repairs.retryNow();

@@ -133,8 +133,12 @@ final class Replication {
     void passOn() throws IOException {
         List<Integer> voters = core.set().voters();
         passedOn = (passedOn + 1) % voters.size();
-        perform(core.passOn(voters.get(passedOn)));
-    }
+        passOn(voters.get(passedOn));
+}
+
+void passOn(int voter) throws IOException {
+perform(core.passOn(voter));
+}
 
     /** Whether there are as many replicas in the set as {@code min.insync.replicas} wants. */
     boolean hasEnoughReplicas() {

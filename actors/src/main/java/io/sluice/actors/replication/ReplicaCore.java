@@ -182,12 +182,12 @@ public final class ReplicaCore {
     }
 
     /**
-     * Sharding has chosen this replica, which has no vote, and nobody leads: asks one that has to lead. May be called again.
+     * Nobody leads, and this replica has no vote or leaves the lead to another: asks a voter to lead. May be called again.
      *
      * @param voter who is asked this time
      */
     public List<ReplicaEffect> passOn(int voter) {
-        if (replica.role() instanceof WaitingRole && !replica.set().has(replica.self)) {
+        if (replica.role() instanceof WaitingRole && voter != replica.self) {
             replica.send(voter, new ReplicaMessage.TakeOver(replica.heard()));
         }
         return replica.takeEffects();

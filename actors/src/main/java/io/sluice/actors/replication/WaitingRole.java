@@ -58,7 +58,7 @@ final class WaitingRole extends ReplicaRole {
         }
     }
 
-    /** Nobody leads, and whom sharding has chosen has no vote. */
+    /** Nobody leads, and the replica that sharding has chosen passes the lead on. */
     @Override
     void onTakeOver(int from, ReplicaMessage.TakeOver takeOver) {
         replica.hear(takeOver.epoch());

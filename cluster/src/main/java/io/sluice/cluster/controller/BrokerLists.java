@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.controller;
 
+import java.util.LinkedHashMap;
+import java.util.Collections;
 import io.sluice.cluster.metadata.Racks;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -29,7 +31,22 @@ final class BrokerLists {
 
     /** As many lists as there are brokers. */
     static List<List<Integer>> of(Collection<Integer> brokers, Racks racks) {
-        List<Integer> turn = inTurn(brokers, racks);
+return of(brokers, racks, 0);
+}
+
+/** Up to {@code max} sets of lists with the same leaders in the same order, but with other first followers. */
+static List<List<List<Integer>>> variants(Collection<Integer> brokers, Racks racks, int max) {
+Map<List<Integer>, List<List<Integer>>> byFollowers = new LinkedHashMap<>();
+for (int shift = 0; shift < brokers.size() && byFollowers.size() < max; shift++) {
+List<List<Integer>> lists = of(brokers, racks, shift);
+byFollowers.putIfAbsent(lists.stream().flatMap(list -> list.stream().skip(1).limit(1)).toList(), lists);
+}
+return List.copyOf(byFollowers.values());
+}
+
+/** @param shift how many brokers behind the leader are passed over at first */
+private static List<List<Integer>> of(Collection<Integer> brokers, Racks racks, int shift) {
+List<Integer> turn = inTurn(brokers, racks);
         List<List<Integer>> lists = new ArrayList<>();
         Map<Integer, Integer> taken = new HashMap<>();
         for (int broker : turn) {
@@ -40,6 +57,7 @@ final class BrokerLists {
             for (int first = 0; first < turn.size(); first++) {
                 List<Integer> others = new ArrayList<>(turn.subList(first + 1, turn.size()));
                 others.addAll(turn.subList(0, first));
+Collections.rotate(others, -shift);
                 int next = next(lists.get(first), others, racks, taken);
                 lists.get(first).add(next);
                 taken.merge(next, 1, Integer::sum);

@@ -17,17 +17,22 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Where partitions go (D3): partition p of a topic goes to group (start + p) mod groups, and to the first r brokers of that group's list ({@link BrokerLists}).
+ * Where partitions go (D3): the groups form rounds in which each broker leads once, and a topic fills one round after the other.
+ * A partition goes to the first r brokers of its group's list ({@link BrokerLists}). The followers differ between rounds, so that several brokers can take over from one.
  * Where a group keeps another list, because it has partitions already, its place is taken by one with the right list.
  */
 final class Placement {
-    private Placement() {}
+    /** Each variant of the lists may need additional groups when brokers come or go, and those are limited. */
+private static final int VARIANTS_MAX = 4;
+
+private Placement() {}
 
     /** The broker list of each of {@code count} groups. */
     static List<List<Integer>> groups(int count, Collection<Integer> brokers, Racks racks) {
-        List<List<Integer>> lists = BrokerLists.of(brokers, racks);
+        int width = brokers.size();
+List<List<List<Integer>>> variants = BrokerLists.variants(brokers, racks, Math.max(1, Math.min(VARIANTS_MAX, count / width)));
         return IntStream.range(0, count)
-                .mapToObj(group -> List.copyOf(lists.get(group % lists.size())))
+                .mapToObj(group -> List.copyOf(variants.get(group / width % variants.size()).get(group % width)))
                 .toList();
     }
 
@@ -82,13 +87,12 @@ final class Placement {
         Racks racks = Racks.of(image);
         Set<Integer> draining = image.draining();
         List<List<Integer>> lists = groups.wanted();
-        // The lists repeat, once for each broker. A last round that is not complete would give some brokers two turns
-        // in a row.
-        int cycle = lists.size() - lists.size() % Set.copyOf(lists).size();
+        int width = (int) lists.stream().map(list -> list.get(0)).distinct().count();
+int rounds = rounds(lists, width);
         List<PartitionInfo> partitions = new ArrayList<>(to - from);
         List<Integer> shared = List.of();
         for (int p = from; p < to; p++) {
-            int group = Math.floorMod(startGroup + p, cycle);
+            int group = (startGroup / width + p / width) % rounds * width + (startGroup + p) % width;
             List<Integer> list = lists.get(group);
             List<Integer> chosen = first(present(list, replicas, live), replicas, draining, racks);
             try {
@@ -105,7 +109,14 @@ final class Placement {
         return List.copyOf(partitions);
     }
 
-    /** A list without those who are away; of these only as many as there must be, and in the list's order: they lead again when they are back. */
+    /** The rounds that topics use: complete ones, and equally many of each variant. The rest would give some brokers two turns in a row. */
+private static int rounds(List<List<Integer>> lists, int width) {
+int complete = lists.size() / width;
+long variants = IntStream.range(0, complete).mapToObj(round -> lists.subList(round * width, (round + 1) * width)).distinct().count();
+return complete - (int) (complete % variants);
+}
+
+/** A list without those who are away; of these only as many as there must be, and in the list's order: they lead again when they are back. */
     private static List<Integer> present(List<Integer> list, int count, Set<Integer> live) {
         long there = list.stream().filter(live::contains).count();
         Set<Integer> needed = list.stream()

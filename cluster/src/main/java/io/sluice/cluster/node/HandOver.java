@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.node;
 
+import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
+import java.util.Comparator;
+import java.util.UUID;
 import akka.actor.typed.ActorRef;
 import io.sluice.actors.partition.PartitionCommand;
 import io.sluice.actors.partition.TopicPartition;
@@ -102,7 +105,16 @@ final class HandOver {
             return parts.options.settings().cluster().voters();
         }
         return image.topic(partition.topicId())
-                .map(topic -> topic.partitions().get(partition.partition()).replicas())
-                .orElse(List.of());
-    }
+                .map(topic -> inTurn(image, topic.id(), topic.partitions().get(partition.partition())))
+.orElse(List.of());
+}
+
+/** The preferred leader, its successor, and then the other voters. */
+private List<Integer> inTurn(ClusterImage image, UUID topicId, PartitionInfo partition) {
+int preferred = partition.expected().get(0);
+int successor = parts.successors.of(image, topicId, partition).orElse(preferred);
+return partition.replicas().stream()
+.sorted(Comparator.comparing((Integer broker) -> broker != preferred).thenComparing(broker -> broker != successor))
+.toList();
+}
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.node;
 
+import io.sluice.cluster.leadership.Successors;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
@@ -145,6 +146,7 @@ final class NodeParts {
     final ReplicaReporter reporter;
     final MissingReplicas missingReplicas;
     final PreferredElections elections;
+    final Successors successors;
     final LeaderWaits leaderWaits;
 
     NodeParts(NodeOptions options, DataDirectory directory, ActorSystem<?> system, NodePorts ports) throws IOException {
@@ -197,8 +199,9 @@ final class NodeParts {
         this.localReplicas = new LocalReplicas(system, partitionContext, home, partitions, folders, rules);
         this.router = ReplicaRouter.start(system, peers, leaderships, replicas::deliver);
         connectSnapshots();
+        this.successors = new Successors(peers::isPresent);
         this.sharding = PartitionSharding.init(
-                system, partitions, images, settings.cluster().voters());
+                system, peers.self(), successors, partitions, images, settings.cluster().voters());
         if (settings.cluster().hasSeeds()) {
             PartitionSharding.keepRegistered(system);
         }

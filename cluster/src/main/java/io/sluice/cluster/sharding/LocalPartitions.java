@@ -119,8 +119,8 @@ public final class LocalPartitions implements PartitionObserver {
     }
 
     /** Sharding has chosen the replica on this node. */
-    void claimed(EntityIds entity, ActorRef<ClaimCommand> claim) {
-        inTopic(entity.topicId(), topic -> topic.claimed(entity, claim));
+    void claimed(EntityIds entity, ActorRef<ClaimCommand> claim, PartitionCommand proposal) {
+        inTopic(entity.topicId(), topic -> topic.claimed(entity, claim, proposal));
     }
 
     /** Another shard than this has the claim from now on: one of another shard here is taken back. */

@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /** The partitions of one topic on this node. Reading a leader or a follower takes no lock. */
 final class LocalTopic {
-    private record Claim(String shard, ActorRef<ClaimCommand> actor) {}
+    private record Claim(String shard, ActorRef<ClaimCommand> actor, PartitionCommand proposal) {}
 
     private record Waiting(BitSet needed, CompletableFuture<Void> future) {}
 
@@ -62,19 +62,19 @@ final class LocalTopic {
         }
         actors.set(partition, actor);
         if (claims.containsKey(partition)) {
-            actor.tell(PartitionCommand.Campaign.INSTANCE);
+            actor.tell(claims.get(partition).proposal());
         }
     }
 
     /** A claim of another shard before it is of no account any more. */
-    synchronized void claimed(EntityIds entity, ActorRef<ClaimCommand> claim) {
-        Claim before = claims.put(entity.partition(), new Claim(entity.shard(), claim));
-        if (before != null) {
+    synchronized void claimed(EntityIds entity, ActorRef<ClaimCommand> claim, PartitionCommand proposal) {
+        Claim before = claims.put(entity.partition(), new Claim(entity.shard(), claim, proposal));
+if (before != null && !before.actor().equals(claim)) {
             before.actor().tell(ClaimCommand.Stop.INSTANCE);
         }
         ActorRef<PartitionCommand> actor = actor(entity.partition());
         if (actor != null) {
-            actor.tell(PartitionCommand.Campaign.INSTANCE);
+            actor.tell(proposal);
         }
     }
 
