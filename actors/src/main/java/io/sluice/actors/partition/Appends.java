@@ -43,10 +43,12 @@ final class Appends {
             ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND,
             "written, but fewer replicas are in sync than min.insync.replicas");
 
-    private static final AppendResult NO_QUORUM = new AppendResult.Rejected(ErrorCode.NOT_ENOUGH_REPLICAS, "not written: too many replicas of the partition are missing");
-private static final AppendResult NO_QUORUM_NOW = new AppendResult.Rejected(ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND, "written, but too many replicas of the partition are missing");
+    private static final AppendResult NO_QUORUM = new AppendResult.Rejected(
+            ErrorCode.NOT_ENOUGH_REPLICAS, "not written: too many replicas of the partition are missing");
+    private static final AppendResult NO_QUORUM_NOW = new AppendResult.Rejected(
+            ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND, "written, but too many replicas of the partition are missing");
 
-private final PartitionStore store;
+    private final PartitionStore store;
     private final Replication replication;
     private final ReadablePartition handle;
     private final DiskRoom disk;
@@ -58,8 +60,8 @@ private final PartitionStore store;
     private List<Gathered> spare = new ArrayList<>();
     private boolean diskFull;
 
-/** The highest offset that was not committed in time. */
-private long overdueOffset = -1;
+    /** The highest offset that was not committed in time. */
+    private long overdueOffset = -1;
 
     Appends(
             PartitionStore store,
@@ -91,11 +93,11 @@ private long overdueOffset = -1;
             return false;
         }
         if (append.acks == ALL && waitsInVain(append)) {
-meters.tooFewReplicas.increment();
-handle.answer(append, NO_QUORUM);
-return false;
-}
-// A marker ends a transaction, which readers and retention wait for.
+            meters.tooFewReplicas.increment();
+            handle.answer(append, NO_QUORUM);
+            return false;
+        }
+        // A marker ends a transaction, which readers and retention wait for.
         AppendResult noRoom = append.marker == null ? takeRoom(append.bytes) : null;
         if (noRoom != null) {
             meters.diskFullRefusals.increment();
@@ -122,14 +124,16 @@ return false;
     }
 
     /**
- * With half of the voters left, the set is normally reduced within seconds, so producers wait until one of them has timed
- * out. Coordinators always wait, because a failed write makes them load their state again.
- */
-private boolean waitsInVain(PartitionCommand.Append append) {
-return append.origin != AppendOrigin.COORDINATOR && !replication.canCommit() && (replication.isInMinority() || overdueOffset >= store.view().highWatermark());
-}
+     * With half of the voters left, the set is normally reduced within seconds, so producers wait until one of them has timed
+     * out. Coordinators always wait, because a failed write makes them load their state again.
+     */
+    private boolean waitsInVain(PartitionCommand.Append append) {
+        return append.origin != AppendOrigin.COORDINATOR
+                && !replication.canCommit()
+                && (replication.isInMinority() || overdueOffset >= store.view().highWatermark());
+    }
 
-/** Returns the refusal, or null if there is room. */
+    /** Returns the refusal, or null if there is room. */
     private AppendResult takeRoom(int bytes) {
         if (replication.needsFullDisk()) {
             return disk.admits(handle.partition(), 0) ? AppendRefusals.REPLICA_DISK_FULL : AppendRefusals.DISK_FULL;
@@ -232,12 +236,12 @@ return append.origin != AppendOrigin.COORDINATOR && !replication.canCommit() && 
     void expire(long nowMs) {
         uncommitted.removeIf(waiting -> {
             if (waitsInVain(waiting.append())) {
-handle.answer(waiting.append(), NO_QUORUM_NOW);
-return true;
-} else if (waiting.dueMs() > nowMs) {
-return false;
-}
-overdueOffset = Math.max(overdueOffset, waiting.lastOffset());
+                handle.answer(waiting.append(), NO_QUORUM_NOW);
+                return true;
+            } else if (waiting.dueMs() > nowMs) {
+                return false;
+            }
+            overdueOffset = Math.max(overdueOffset, waiting.lastOffset());
             handle.answer(
                     waiting.append(),
                     new AppendResult.Rejected(

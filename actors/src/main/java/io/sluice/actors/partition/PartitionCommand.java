@@ -26,7 +26,7 @@ import java.util.function.Consumer;
 public sealed interface PartitionCommand
         permits PartitionCommand.Campaign,
                 PartitionCommand.Nominate,
-PartitionCommand.Withdraw,
+                PartitionCommand.Withdraw,
                 PartitionCommand.HandOver,
                 PartitionCommand.ChangeSet,
                 PartitionCommand.SetConfirmed,

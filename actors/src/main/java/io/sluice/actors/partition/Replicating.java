@@ -27,11 +27,11 @@ final class Replicating extends Phase {
     private static final Duration SEEK_AGAIN = Duration.ofSeconds(1);
 
     /** How often a nominee is asked before this replica campaigns itself. That takes about three seconds. */
-private static final int NOMINATIONS_MAX = 8;
+    private static final int NOMINATIONS_MAX = 8;
 
-private static final int NOBODY = -1;
+    private static final int NOBODY = -1;
 
-private final PartitionStore store;
+    private final PartitionStore store;
     private final Replication replication;
     private final LogUpkeep upkeep;
     private final Tiering tiering;
@@ -40,8 +40,8 @@ private final PartitionStore store;
     private ReadablePartition handle;
     private boolean caughtUp;
     private boolean chosen;
-private int nominee = NOBODY;
-private int nominations;
+    private int nominee = NOBODY;
+    private int nominations;
     private boolean campaignsAgain;
     private boolean seeks;
     private boolean ended;
@@ -76,8 +76,8 @@ private int nominations;
             term.onMessage(message);
         } else if (message instanceof PartitionCommand.Campaign) {
             choose(NOBODY);
-} else if (message instanceof PartitionCommand.Nominate nominate) {
-choose(nominate.broker());
+        } else if (message instanceof PartitionCommand.Nominate nominate) {
+            choose(nominate.broker());
         } else if (message == PartitionCommand.Withdraw.INSTANCE) {
             chosen = false;
         } else if (message instanceof PartitionCommand.HandOver handOver) {
@@ -157,23 +157,25 @@ choose(nominate.broker());
     }
 
     private void choose(int nominated) throws IOException {
-chosen = true;
-nominee = nominated;
-nominations = 0;
-campaign();
-}
+        chosen = true;
+        nominee = nominated;
+        nominations = 0;
+        campaign();
+    }
 
-/** A replica without a vote can't lead, chosen or not: as long as nobody does, it has one lead that has a vote. */
+    /** A replica without a vote can't lead, chosen or not: as long as nobody does, it has one lead that has a vote. */
     private void campaign() throws IOException {
         if (!chosen || replication.role() == ReplicaCore.Role.LEADER) {
             return;
         } else if (nominee != NOBODY && replication.role() == ReplicaCore.Role.FOLLOWER) {
-return;
-} else if (nominee != NOBODY && replication.role() == ReplicaCore.Role.WAITING && nominations < NOMINATIONS_MAX) {
-nominations++;
-replication.passOn(nominee);
-campaignAgain();
-} else if (!replication.hasVote()) {
+            return;
+        } else if (nominee != NOBODY
+                && replication.role() == ReplicaCore.Role.WAITING
+                && nominations < NOMINATIONS_MAX) {
+            nominations++;
+            replication.passOn(nominee);
+            campaignAgain();
+        } else if (!replication.hasVote()) {
             if (replication.role() == ReplicaCore.Role.WAITING) {
                 replication.passOn();
                 campaignAgain();
@@ -267,7 +269,7 @@ campaignAgain();
     void follow(int epoch) {
         endTerm(null);
         nominations = 0;
-handle = handle(epoch, false);
+        handle = handle(epoch, false);
         handle.caughtUp(caughtUp);
         term = new Following(node, store, handle);
         repairs.retryNow();

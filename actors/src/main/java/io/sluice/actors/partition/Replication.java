@@ -134,11 +134,11 @@ final class Replication {
         List<Integer> voters = core.set().voters();
         passedOn = (passedOn + 1) % voters.size();
         passOn(voters.get(passedOn));
-}
+    }
 
-void passOn(int voter) throws IOException {
-perform(core.passOn(voter));
-}
+    void passOn(int voter) throws IOException {
+        perform(core.passOn(voter));
+    }
 
     /** Whether there are as many replicas in the set as {@code min.insync.replicas} wants. */
     boolean hasEnoughReplicas() {
@@ -146,26 +146,26 @@ perform(core.passOn(voter));
     }
 
     /** Of a leader: whether enough voters acknowledge for a commit. */
-boolean canCommit() {
-return acknowledgingVoters() >= core.set().commitQuorum(minInsyncReplicas);
-}
+    boolean canCommit() {
+        return acknowledgingVoters() >= core.set().commitQuorum(minInsyncReplicas);
+    }
 
-/** Of a leader: whether so few voters are left that the set can't even be reduced to them. */
-boolean isInMinority() {
-return 2 * acknowledgingVoters() < voters().size();
-}
+    /** Of a leader: whether so few voters are left that the set can't even be reduced to them. */
+    boolean isInMinority() {
+        return 2 * acknowledgingVoters() < voters().size();
+    }
 
-private int acknowledgingVoters() {
-int count = 0;
-for (Integer voter : voters()) {
-if (voter == node.brokerId() || acknowledging.contains(voter)) {
-count++;
-}
-}
-return count;
-}
+    private int acknowledgingVoters() {
+        int count = 0;
+        for (Integer voter : voters()) {
+            if (voter == node.brokerId() || acknowledging.contains(voter)) {
+                count++;
+            }
+        }
+        return count;
+    }
 
-/** Whether nothing can be committed without a replica whose disk is full. */
+    /** Whether nothing can be committed without a replica whose disk is full. */
     boolean needsFullDisk() {
         ReplicaSet set = core.set();
         return node.disk().leavesFewer(spec.partition(), set.voters(), set.commitQuorum(minInsyncReplicas));

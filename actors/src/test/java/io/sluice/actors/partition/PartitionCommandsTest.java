@@ -107,7 +107,7 @@ class PartitionCommandsTest {
         Map<Class<?>, Supplier<PartitionCommand>> all = new LinkedHashMap<>();
         all.put(PartitionCommand.Campaign.class, () -> PartitionCommand.Campaign.INSTANCE);
         all.put(PartitionCommand.Nominate.class, () -> new PartitionCommand.Nominate(2));
-all.put(PartitionCommand.Withdraw.class, () -> PartitionCommand.Withdraw.INSTANCE);
+        all.put(PartitionCommand.Withdraw.class, () -> PartitionCommand.Withdraw.INSTANCE);
         all.put(PartitionCommand.HandOver.class, () -> new PartitionCommand.HandOver(List.of(2)));
         all.put(PartitionCommand.ChangeSet.class, () -> new PartitionCommand.ChangeSet(ReplicaSet.first(List.of(1))));
         all.put(PartitionCommand.SetConfirmed.class, () -> new PartitionCommand.SetConfirmed(0));

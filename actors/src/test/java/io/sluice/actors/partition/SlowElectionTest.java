@@ -19,6 +19,7 @@ class SlowElectionTest implements ReplicaLink {
 
     private final PartitionRig rig = new PartitionRig();
     private final BlockingQueue<ReplicaMessage.Prepare> prepares = new LinkedBlockingQueue<>();
+    private final BlockingQueue<Integer> nominees = new LinkedBlockingQueue<>();
 
     @AfterEach
     void stopTheRig() {
@@ -46,10 +47,22 @@ class SlowElectionTest implements ReplicaLink {
         }
     }
 
+    @Test
+    void aReplicaCampaignsItselfIfItsNomineeDoesNot() throws Exception {
+        rig.link = this;
+
+        rig.spawnFollower(0).tell(new PartitionCommand.Nominate(3));
+
+        assertThat(PartitionRig.next(prepares)).isNotNull();
+        assertThat(nominees).hasSizeGreaterThan(1).containsOnly(3);
+    }
+
     @Override
     public void send(int broker, ReplicaKey key, ReplicaMessage message) {
         if (broker == 2 && message instanceof ReplicaMessage.Prepare prepare) {
             prepares.add(prepare);
+        } else if (message instanceof ReplicaMessage.TakeOver) {
+            nominees.add(broker);
         }
     }
 

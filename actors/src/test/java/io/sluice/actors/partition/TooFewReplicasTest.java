@@ -114,14 +114,44 @@ class TooFewReplicasTest {
         assertThat(handle.view().highWatermark()).isZero();
     }
 
+    @Test
+    void theLossOfTheMajorityFailsWhatWaitsAndWhatFollows() throws Exception {
+        ActorRef<PartitionCommand> replica = leaderOf(List.of(1, 2, 3));
+        PartitionHandle handle = rig.awaitLead();
+        CompletableFuture<AppendResult> waiting = append(handle, ALL);
+        await().until(() -> handle.view().logEndOffset() > 0);
+
+        replica.tell(new PartitionCommand.BrokerGone(2));
+
+        assertThat(error(waiting)).isEqualTo(ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND);
+        assertThat(error(append(handle, ALL))).isEqualTo(ErrorCode.NOT_ENOUGH_REPLICAS);
+    }
+
+    @Test
+    void producersWaitForAReductionUntilOneHasTimedOut() throws Exception {
+        ActorRef<PartitionCommand> replica = leaderOfTwo();
+        PartitionHandle handle = rig.awaitLead();
+        replica.tell(new PartitionCommand.BrokerGone(2));
+        CompletableFuture<AppendResult> first = new CompletableFuture<>();
+
+        handle.append(ByteBuffer.allocate(7), AppendOrigin.CLIENT, ALL, 0, first::complete);
+
+        assertThat(error(first)).isEqualTo(ErrorCode.REQUEST_TIMED_OUT);
+        assertThat(error(append(handle, ALL))).isEqualTo(ErrorCode.NOT_ENOUGH_REPLICAS);
+    }
+
     private static ErrorCode error(CompletableFuture<AppendResult> append) throws Exception {
         return append.get(90, TimeUnit.SECONDS) instanceof AppendResult.Rejected rejected
                 ? rejected.error()
                 : ErrorCode.NONE;
     }
 
-    /** The test is replica 2: it elects replica 1 and acknowledges the empty log. */
     private ActorRef<PartitionCommand> leaderOfTwo() {
+        return leaderOf(List.of(1, 2));
+    }
+
+    /** The test is replica 2: it elects replica 1 and acknowledges the empty log. */
+    private ActorRef<PartitionCommand> leaderOf(List<Integer> voters) {
         CompletableFuture<ActorRef<PartitionCommand>> leader = new CompletableFuture<>();
         rig.link = new ReplicaLink() {
             @Override
@@ -143,7 +173,7 @@ class TooFewReplicasTest {
             @Override
             public void cancel(ReplicaKey key) {}
         };
-        leader.complete(rig.spawn(0, Limits.DEFAULTS, minInsync(2), ReplicaSet.first(List.of(1, 2))));
+        leader.complete(rig.spawn(0, Limits.DEFAULTS, minInsync(2), ReplicaSet.first(voters)));
         leader.join().tell(PartitionCommand.Campaign.INSTANCE);
         return leader.join();
     }

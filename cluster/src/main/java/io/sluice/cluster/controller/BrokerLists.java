@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.controller;
 
-import java.util.LinkedHashMap;
-import java.util.Collections;
 import io.sluice.cluster.metadata.Racks;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -31,22 +31,26 @@ final class BrokerLists {
 
     /** As many lists as there are brokers. */
     static List<List<Integer>> of(Collection<Integer> brokers, Racks racks) {
-return of(brokers, racks, 0);
-}
+        return of(brokers, racks, 0);
+    }
 
-/** Up to {@code max} sets of lists with the same leaders in the same order, but with other first followers. */
-static List<List<List<Integer>>> variants(Collection<Integer> brokers, Racks racks, int max) {
-Map<List<Integer>, List<List<Integer>>> byFollowers = new LinkedHashMap<>();
-for (int shift = 0; shift < brokers.size() && byFollowers.size() < max; shift++) {
-List<List<Integer>> lists = of(brokers, racks, shift);
-byFollowers.putIfAbsent(lists.stream().flatMap(list -> list.stream().skip(1).limit(1)).toList(), lists);
-}
-return List.copyOf(byFollowers.values());
-}
+    /** Up to {@code max} sets of lists with the same leaders in the same order, but with other first followers. */
+    static List<List<List<Integer>>> variants(Collection<Integer> brokers, Racks racks, int max) {
+        Map<List<Integer>, List<List<Integer>>> byFollowers = new LinkedHashMap<>();
+        for (int shift = 0; shift < brokers.size() && byFollowers.size() < max; shift++) {
+            List<List<Integer>> lists = of(brokers, racks, shift);
+            byFollowers.putIfAbsent(
+                    lists.stream()
+                            .flatMap(list -> list.stream().skip(1).limit(1))
+                            .toList(),
+                    lists);
+        }
+        return List.copyOf(byFollowers.values());
+    }
 
-/** @param shift how many brokers behind the leader are passed over at first */
-private static List<List<Integer>> of(Collection<Integer> brokers, Racks racks, int shift) {
-List<Integer> turn = inTurn(brokers, racks);
+    /** @param shift how many brokers behind the leader are passed over at first */
+    private static List<List<Integer>> of(Collection<Integer> brokers, Racks racks, int shift) {
+        List<Integer> turn = inTurn(brokers, racks);
         List<List<Integer>> lists = new ArrayList<>();
         Map<Integer, Integer> taken = new HashMap<>();
         for (int broker : turn) {
@@ -57,7 +61,7 @@ List<Integer> turn = inTurn(brokers, racks);
             for (int first = 0; first < turn.size(); first++) {
                 List<Integer> others = new ArrayList<>(turn.subList(first + 1, turn.size()));
                 others.addAll(turn.subList(0, first));
-Collections.rotate(others, -shift);
+                Collections.rotate(others, -shift);
                 int next = next(lists.get(first), others, racks, taken);
                 lists.get(first).add(next);
                 taken.merge(next, 1, Integer::sum);

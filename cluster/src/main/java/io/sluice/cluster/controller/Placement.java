@@ -23,16 +23,18 @@ import java.util.stream.Stream;
  */
 final class Placement {
     /** Each variant of the lists may need additional groups when brokers come or go, and those are limited. */
-private static final int VARIANTS_MAX = 4;
+    private static final int VARIANTS_MAX = 4;
 
-private Placement() {}
+    private Placement() {}
 
     /** The broker list of each of {@code count} groups. */
     static List<List<Integer>> groups(int count, Collection<Integer> brokers, Racks racks) {
         int width = brokers.size();
-List<List<List<Integer>>> variants = BrokerLists.variants(brokers, racks, Math.max(1, Math.min(VARIANTS_MAX, count / width)));
+        List<List<List<Integer>>> variants =
+                BrokerLists.variants(brokers, racks, Math.max(1, Math.min(VARIANTS_MAX, count / width)));
         return IntStream.range(0, count)
-                .mapToObj(group -> List.copyOf(variants.get(group / width % variants.size()).get(group % width)))
+                .mapToObj(group -> List.copyOf(
+                        variants.get(group / width % variants.size()).get(group % width)))
                 .toList();
     }
 
@@ -88,7 +90,7 @@ List<List<List<Integer>>> variants = BrokerLists.variants(brokers, racks, Math.m
         Set<Integer> draining = image.draining();
         List<List<Integer>> lists = groups.wanted();
         int width = (int) lists.stream().map(list -> list.get(0)).distinct().count();
-int rounds = rounds(lists, width);
+        int rounds = rounds(lists, width);
         List<PartitionInfo> partitions = new ArrayList<>(to - from);
         List<Integer> shared = List.of();
         for (int p = from; p < to; p++) {
@@ -110,13 +112,16 @@ int rounds = rounds(lists, width);
     }
 
     /** The rounds that topics use: complete ones, and equally many of each variant. The rest would give some brokers two turns in a row. */
-private static int rounds(List<List<Integer>> lists, int width) {
-int complete = lists.size() / width;
-long variants = IntStream.range(0, complete).mapToObj(round -> lists.subList(round * width, (round + 1) * width)).distinct().count();
-return complete - (int) (complete % variants);
-}
+    private static int rounds(List<List<Integer>> lists, int width) {
+        int complete = lists.size() / width;
+        long variants = IntStream.range(0, complete)
+                .mapToObj(round -> lists.subList(round * width, (round + 1) * width))
+                .distinct()
+                .count();
+        return complete - (int) (complete % variants);
+    }
 
-/** A list without those who are away; of these only as many as there must be, and in the list's order: they lead again when they are back. */
+    /** A list without those who are away; of these only as many as there must be, and in the list's order: they lead again when they are back. */
     private static List<Integer> present(List<Integer> list, int count, Set<Integer> live) {
         long there = list.stream().filter(live::contains).count();
         Set<Integer> needed = list.stream()

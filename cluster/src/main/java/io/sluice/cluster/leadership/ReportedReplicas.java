@@ -18,7 +18,8 @@ public record ReportedReplicas(List<Integer> replicas, List<Integer> inSync, boo
      * @param leader -1 if there is none
      * @param acknowledging what the leader knows; null on other nodes, which take the live voters for in sync
      */
-    public static ReportedReplicas of(PartitionInfo partition, int leader, Set<Integer> live, List<Integer> acknowledging) {
+    public static ReportedReplicas of(
+            PartitionInfo partition, int leader, Set<Integer> live, List<Integer> acknowledging) {
         List<Integer> assigned = assigned(partition);
         // News of a leader and the metadata arrive in any order.
         List<Integer> replicas = leader < 0 || assigned.contains(leader) ? assigned : concat(assigned, List.of(leader));
@@ -29,7 +30,10 @@ public record ReportedReplicas(List<Integer> replicas, List<Integer> inSync, boo
         List<Integer> inSync = replicas.stream()
                 .filter(broker -> broker == leader || (current.contains(broker) && live.contains(broker)))
                 .toList();
-        return new ReportedReplicas(replicas, inSync, inSync.size() < assigned.size() - partition.adding().size());
+        return new ReportedReplicas(
+                replicas,
+                inSync,
+                inSync.size() < assigned.size() - partition.adding().size());
     }
 
     /** The replicas that stay, come and go. */
@@ -56,6 +60,8 @@ public record ReportedReplicas(List<Integer> replicas, List<Integer> inSync, boo
     }
 
     private static List<Integer> concat(List<Integer> first, List<Integer> second) {
-        return second.isEmpty() ? first : Stream.concat(first.stream(), second.stream()).toList();
+        return second.isEmpty()
+                ? first
+                : Stream.concat(first.stream(), second.stream()).toList();
     }
 }

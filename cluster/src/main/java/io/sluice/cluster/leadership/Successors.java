@@ -27,7 +27,7 @@ public final class Successors {
     private long plannedOffset = -1;
 
     /** @param isLive whether a broker may be named; a node has no need to name itself */
-public Successors(IntPredicate isLive) {
+    public Successors(IntPredicate isLive) {
         this.isLive = isLive;
     }
 

@@ -1,13 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.node;
 
-import java.util.List;
-import io.sluice.cluster.leadership.ReportedReplicas;
 import io.micrometer.core.instrument.Gauge;
-
+import io.sluice.cluster.leadership.ReportedReplicas;
 import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.cluster.metadata.Racks;
+import java.util.List;
 import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToIntBiFunction;
@@ -83,11 +82,15 @@ final class ClusterMetrics {
     }
 
     private int underReplicated() {
-Set<Integer> live = node.liveBrokers();
-return count((topic, partition) -> {
-List<Integer> inSync = node.inSync(topic.id(), partition.partition());
-return inSync != null && ReportedReplicas.of(partition, node.id(), live, inSync).underReplicated() ? 1 : 0;
-});
+        Set<Integer> live = node.liveBrokers();
+        return count((topic, partition) -> {
+            List<Integer> inSync = node.inSync(topic.id(), partition.partition());
+            return inSync != null
+                            && ReportedReplicas.of(partition, node.id(), live, inSync)
+                                    .underReplicated()
+                    ? 1
+                    : 0;
+        });
     }
 
     private int count(ToIntBiFunction<TopicInfo, PartitionInfo> which) {

@@ -1,19 +1,19 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.node;
 
-import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
-import java.util.Comparator;
-import java.util.UUID;
 import akka.actor.typed.ActorRef;
 import io.sluice.actors.partition.PartitionCommand;
 import io.sluice.actors.partition.TopicPartition;
 import io.sluice.cluster.metadata.ClusterImage;
+import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
 import io.sluice.cluster.sharding.EntityIds;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -106,15 +106,16 @@ final class HandOver {
         }
         return image.topic(partition.topicId())
                 .map(topic -> inTurn(image, topic.id(), topic.partitions().get(partition.partition())))
-.orElse(List.of());
-}
+                .orElse(List.of());
+    }
 
-/** The preferred leader, its successor, and then the other voters. */
-private List<Integer> inTurn(ClusterImage image, UUID topicId, PartitionInfo partition) {
-int preferred = partition.expected().get(0);
-int successor = parts.successors.of(image, topicId, partition).orElse(preferred);
-return partition.replicas().stream()
-.sorted(Comparator.comparing((Integer broker) -> broker != preferred).thenComparing(broker -> broker != successor))
-.toList();
-}
+    /** The preferred leader, its successor, and then the other voters. */
+    private List<Integer> inTurn(ClusterImage image, UUID topicId, PartitionInfo partition) {
+        int preferred = partition.expected().get(0);
+        int successor = parts.successors.of(image, topicId, partition).orElse(preferred);
+        return partition.replicas().stream()
+                .sorted(Comparator.comparing((Integer broker) -> broker != preferred)
+                        .thenComparing(broker -> broker != successor))
+                .toList();
+    }
 }

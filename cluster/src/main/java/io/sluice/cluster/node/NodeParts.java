@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.node;
 
-import io.sluice.cluster.leadership.Successors;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
@@ -46,6 +45,7 @@ import io.sluice.cluster.group.DeferredShareStates;
 import io.sluice.cluster.group.NodeGroups;
 import io.sluice.cluster.leadership.LeaderWaits;
 import io.sluice.cluster.leadership.PreferredElections;
+import io.sluice.cluster.leadership.Successors;
 import io.sluice.cluster.membership.Leaderships;
 import io.sluice.cluster.membership.Peers;
 import io.sluice.cluster.membership.RelayMeters;
@@ -201,7 +201,12 @@ final class NodeParts {
         connectSnapshots();
         this.successors = new Successors(peers::isPresent);
         this.sharding = PartitionSharding.init(
-                system, peers.self(), successors, partitions, images, settings.cluster().voters());
+                system,
+                peers.self(),
+                successors,
+                partitions,
+                images,
+                settings.cluster().voters());
         if (settings.cluster().hasSeeds()) {
             PartitionSharding.keepRegistered(system);
         }

@@ -69,7 +69,7 @@ final class LocalTopic {
     /** A claim of another shard before it is of no account any more. */
     synchronized void claimed(EntityIds entity, ActorRef<ClaimCommand> claim, PartitionCommand proposal) {
         Claim before = claims.put(entity.partition(), new Claim(entity.shard(), claim, proposal));
-if (before != null && !before.actor().equals(claim)) {
+        if (before != null && !before.actor().equals(claim)) {
             before.actor().tell(ClaimCommand.Stop.INSTANCE);
         }
         ActorRef<PartitionCommand> actor = actor(entity.partition());

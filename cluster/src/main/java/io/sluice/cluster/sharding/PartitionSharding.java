@@ -1,11 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.sharding;
 
-import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
-import io.sluice.cluster.metadata.MetadataImage;
-import java.util.Optional;
-import io.sluice.actors.partition.PartitionCommand;
-import io.sluice.cluster.leadership.Successors;
 import akka.actor.ExtendedActorSystem;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
@@ -13,8 +8,13 @@ import akka.cluster.Cluster;
 import akka.cluster.sharding.typed.javadsl.ClusterSharding;
 import akka.cluster.sharding.typed.javadsl.Entity;
 import akka.cluster.sharding.typed.javadsl.EntityTypeKey;
+import io.sluice.actors.partition.PartitionCommand;
+import io.sluice.cluster.leadership.Successors;
+import io.sluice.cluster.metadata.MetadataImage;
+import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
 import io.sluice.cluster.metadata.MetadataPublisher;
 import java.util.List;
+import java.util.Optional;
 
 /** The one entity type: the claim to lead a partition. */
 public final class PartitionSharding {
@@ -32,12 +32,19 @@ public final class PartitionSharding {
      * @param voters brokers that may lead the metadata partition
      */
     public static PartitionSharding init(
-            ActorSystem<?> system, int self, Successors successors, LocalPartitions partitions, MetadataPublisher images, List<Integer> voters) {
+            ActorSystem<?> system,
+            int self,
+            Successors successors,
+            LocalPartitions partitions,
+            MetadataPublisher images,
+            List<Integer> voters) {
         PlacementRule rule = new PlacementRule(voters, () -> images.image().placementGroups());
         Entity<ClaimCommand, ClaimCommand> entity = Entity.of(
                         KEY,
                         context -> LeadershipClaim.create(
-                                EntityIds.parse(context.getEntityId()), partitions, id -> proposal(images.image(), id, self, successors)))
+                                EntityIds.parse(context.getEntityId()),
+                                partitions,
+                                id -> proposal(images.image(), id, self, successors)))
                 .withMessageExtractor(new StartExtractor())
                 .withAllocationStrategy(new ReplicaAllocationStrategy(Cluster.get(system), rule))
                 .withStopMessage(ClaimCommand.Stop.INSTANCE);
@@ -59,15 +66,18 @@ public final class PartitionSharding {
     }
 
     /** Empty if the metadata that this node has says that the partition has moved to another shard. */
-private static Optional<PartitionCommand> proposal(MetadataImage image, EntityIds entity, int self, Successors successors) {
-PartitionInfo partition = image.topic(entity.topicId())
-.filter(topic -> entity.partition() < topic.partitions().size())
-.map(topic -> topic.partitions().get(entity.partition()))
-.orElse(null);
-if (partition != null && !Integer.toString(partition.group()).equals(entity.shard())) {
-return Optional.empty();
-}
-int leader = partition == null || partition.expected().get(0) == self ? self : successors.of(image, entity.topicId(), partition).orElse(self);
-return Optional.of(leader == self ? PartitionCommand.Campaign.INSTANCE : new PartitionCommand.Nominate(leader));
+    private static Optional<PartitionCommand> proposal(
+            MetadataImage image, EntityIds entity, int self, Successors successors) {
+        PartitionInfo partition = image.topic(entity.topicId())
+                .filter(topic -> entity.partition() < topic.partitions().size())
+                .map(topic -> topic.partitions().get(entity.partition()))
+                .orElse(null);
+        if (partition != null && !Integer.toString(partition.group()).equals(entity.shard())) {
+            return Optional.empty();
+        }
+        int leader = partition == null || partition.expected().get(0) == self
+                ? self
+                : successors.of(image, entity.topicId(), partition).orElse(self);
+        return Optional.of(leader == self ? PartitionCommand.Campaign.INSTANCE : new PartitionCommand.Nominate(leader));
     }
 }

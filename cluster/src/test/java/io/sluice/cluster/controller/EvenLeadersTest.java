@@ -5,15 +5,18 @@ import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.cluster.leadership.Successors;
 import io.sluice.cluster.metadata.ClusterImage;
 import io.sluice.cluster.metadata.Controller.NewPartitions;
 import io.sluice.cluster.metadata.Controller.NewTopic;
+import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each broker leads the same share of a topic, also where the number of groups is no multiple of the number of brokers. */
@@ -52,6 +55,30 @@ class EvenLeadersTest {
 
             // Then
             assertThat(ledByEach()).as("start %d", start).hasSize(count).containsOnly(40L);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, 2", "3, 3", "4, 2", "5, 2", "5, 3"})
+    void whenABrokerIsAway(int count, short replicas) {
+        for (int start = 0; start < GROUPS; start++) {
+            // Given
+            cluster(count, new UUID(0, start));
+            NewTopic wanted = new NewTopic("t", 2 * count * (count - 1), replicas, List.of(), Map.of());
+            run(new ControllerRequest.CreateTopics(List.of(wanted), false));
+            TopicInfo topic = image.topic("t").orElseThrow();
+
+            // When
+            Successors successors = new Successors(broker -> broker != 1);
+            Map<Integer, Long> taken = topic.partitions().stream()
+                    .filter(partition -> partition.replicas().get(0) == 1)
+                    .collect(groupingBy(
+                            partition ->
+                                    successors.of(image, topic.id(), partition).orElseThrow(),
+                            counting()));
+
+            // Then
+            assertThat(taken.values()).as("start %d", start).hasSize(count - 1).containsOnly(2L);
         }
     }
 

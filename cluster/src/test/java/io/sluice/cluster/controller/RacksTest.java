@@ -62,6 +62,18 @@ class RacksTest {
     }
 
     @Test
+    void thePartitionsOfOneLeaderHaveFollowersInBothOtherRacks() {
+        sixBrokers("aabbcc");
+
+        create("orders", 24, 2);
+
+        assertThat(image.topic("orders").orElseThrow().partitions())
+                .filteredOn(partition -> partition.replicas().get(0) == 1)
+                .extracting(partition -> partition.replicas().get(1))
+                .containsExactlyInAnyOrder(3, 4, 5, 6);
+    }
+
+    @Test
     void aBrokerThatIsAwayIsReplacedByOneOfItsRack() {
         // Given
         sixBrokers("aabbcc");

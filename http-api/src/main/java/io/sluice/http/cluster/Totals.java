@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.cluster;
 
-import io.sluice.cluster.leadership.ReportedReplicas;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.cluster.Node;
+import io.sluice.cluster.leadership.ReportedReplicas;
 import io.sluice.cluster.metadata.InternalTopics;
 import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
@@ -96,7 +96,8 @@ final class Totals {
                 continue;
             }
             // With a replica that is offline or has no vote, it is counted from the metadata.
-            if (ReportedReplicas.of(partition, -1, live, inSync).underReplicated() && !ReportedReplicas.of(partition, -1, live, null).underReplicated()) {
+            if (ReportedReplicas.of(partition, -1, live, inSync).underReplicated()
+                    && !ReportedReplicas.of(partition, -1, live, null).underReplicated()) {
                 addUnderReplicated(topic);
             }
             if (!InternalTopics.isShownAsInternal(topic.name())) {

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.topic;
 
-import io.sluice.cluster.leadership.ReportedReplicas;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.actors.subscription.TopicIds;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.config.ConfigResolver;
 import io.sluice.cluster.leadership.Leadership;
+import io.sluice.cluster.leadership.ReportedReplicas;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
@@ -92,8 +92,9 @@ final class TopicDescriptions {
 
     private Map<String, Object> describe(TopicInfo topic, PartitionInfo partition, Set<Integer> live) {
         Leadership leadership = node.leadership(topic.id(), partition.partition());
-        ReportedReplicas reported = ReportedReplicas.of(partition, leadership.brokerId(), live, node.inSync(topic.id(), partition.partition()));
-List<Integer> replicas = reported.replicas();
+        ReportedReplicas reported = ReportedReplicas.of(
+                partition, leadership.brokerId(), live, node.inSync(topic.id(), partition.partition()));
+        List<Integer> replicas = reported.replicas();
         Map<String, Object> description = new LinkedHashMap<>();
         description.put("partition", partition.partition());
         description.put("leader", leadership.brokerId() < 0 ? null : leadership.brokerId());

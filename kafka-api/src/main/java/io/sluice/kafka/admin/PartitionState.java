@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.admin;
 
-import io.sluice.cluster.leadership.ReportedReplicas;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.leadership.Leadership;
+import io.sluice.cluster.leadership.ReportedReplicas;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
@@ -33,15 +33,17 @@ record PartitionState(
         Leadership leadership = node.leadership(topic.id(), partition.partition());
         boolean led = leadership.brokerId() >= 0;
         Set<Integer> live = node.liveBrokers();
-ReportedReplicas reported = ReportedReplicas.of(partition, leadership.brokerId(), live, node.inSync(topic.id(), partition.partition()));
-List<Integer> replicas = reported.replicas();
-return new PartitionState(
+        ReportedReplicas reported = ReportedReplicas.of(
+                partition, leadership.brokerId(), live, node.inSync(topic.id(), partition.partition()));
+        List<Integer> replicas = reported.replicas();
+        return new PartitionState(
                 led ? ErrorCode.NONE : ErrorCode.LEADER_NOT_AVAILABLE,
                 partition.partition(),
                 leadership.brokerId(),
                 leadership.leaderEpoch(),
                 replicas,
-                reported.inSync(), live.containsAll(replicas)
+                reported.inSync(),
+                live.containsAll(replicas)
                         ? List.of()
                         : replicas.stream().filter(id -> !live.contains(id)).toList());
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sluice.cluster.Node.Quorum;
 import io.sluice.cluster.Node.QuorumReplica;
 import io.sluice.cluster.leadership.Leadership;
+import io.sluice.cluster.leadership.ReportedReplicas;
 import io.sluice.cluster.metadata.Controller.ReassignmentChange;
 import io.sluice.cluster.metadata.MetadataImage.BrokerInfo;
 import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
@@ -15,6 +16,7 @@ import io.sluice.kafka.testing.FakeNode;
 import io.sluice.log.ErrorCode;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
@@ -149,6 +151,57 @@ class ReplicasTest {
         assertThat(some.topics()).singleElement().satisfies(topic -> assertThat(topic.partitions())
                 .extracting(OngoingPartitionReassignment::partitionIndex)
                 .containsExactly(2));
+    }
+
+    @Test
+    void noStepOfAMoveIsUnderReplicatedOrHasItsLeaderOutOfSync() throws Exception {
+        // Given the steps from broker 3 to broker 2, before this node has heard of the new leader
+        Reassignment move = new Reassignment(List.of(3), List.of(2));
+        for (PartitionInfo step : List.of(
+                new PartitionInfo(0, 0, List.of(3), 0, List.of(), move),
+                new PartitionInfo(0, 0, List.of(3, 2), 1, List.of(), move),
+                new PartitionInfo(0, 0, List.of(2), 2, List.of(3), move),
+                new PartitionInfo(0, 0, List.of(2), 2, List.of(), null))) {
+            // When
+            PartitionState state = ledBy(3, step);
+
+            // Then
+            assertThat(state.inSync())
+                    .as("%s", step)
+                    .contains(3)
+                    .isSubsetOf(state.replicas())
+                    .hasSizeGreaterThanOrEqualTo(replicationFactor(state));
+            assertThat(ReportedReplicas.of(step, 3, Set.of(2, 3), List.of(3, 2)).underReplicated())
+                    .isFalse();
+        }
+    }
+
+    @Test
+    void aMoveDoesNotHideALostReplica() throws Exception {
+        Reassignment move = new Reassignment(List.of(2, 3), List.of(2, 4));
+        PartitionInfo partition = new PartitionInfo(0, 0, List.of(2), 1, List.of(), move);
+
+        PartitionState state = ledBy(2, partition);
+
+        assertThat(state.inSync()).containsExactly(2);
+        assertThat(replicationFactor(state)).isEqualTo(2);
+        assertThat(ReportedReplicas.of(partition, 2, Set.of(2, 4), List.of(2)).underReplicated())
+                .isTrue();
+    }
+
+    private PartitionState ledBy(int leader, PartitionInfo partition) {
+        TopicInfo topic = topic("orders", partition);
+        leads(topic, 0, leader);
+        return PartitionState.of(fixture.node, fixture.node.image, topic, partition);
+    }
+
+    /** As {@code kafka-topics} sees it. */
+    private int replicationFactor(PartitionState state) throws Exception {
+        return list(null).topics().stream()
+                .map(topic -> topic.partitions().get(0))
+                .map(move -> move.replicas().size() - move.addingReplicas().size())
+                .findFirst()
+                .orElse(state.replicas().size());
     }
 
     private ListPartitionReassignmentsResponseData list(List<ListPartitionReassignmentsTopics> topics)

@@ -2,6 +2,7 @@
 package io.sluice.system.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.sluice.system.checker.Verdict;
 import io.sluice.system.cluster.Clusters;
@@ -10,6 +11,10 @@ import io.sluice.system.cluster.TestNode;
 import io.sluice.system.workload.Workload;
 import io.sluice.testing.Requirement;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -61,6 +66,30 @@ class FailoverIT {
         printGap("kill -9 of a leader");
         workload.awaitCommits(SERVES_AGAIN_WITHIN);
         coordinator.start();
+        assertAllTrue();
+    }
+
+    @Test
+    @Tag("soak")
+    void theLeadersOfAKilledNodeGoToBothOthers() throws Exception {
+        try (Admin admin = cluster.admin()) {
+            // Given
+            List<Integer> replicas = List.of(3, 1, 2);
+            admin.createTopics(
+                            List.of(new NewTopic("alike", Map.of(0, replicas, 1, replicas, 2, replicas, 3, replicas))))
+                    .all()
+                    .get();
+            await().ignoreExceptions()
+                    .untilAsserted(() -> assertThat(leadersOf(admin, "alike")).containsOnly(3));
+
+            // When
+            cluster.node(3).kill();
+
+            // Then
+            await().untilAsserted(() -> assertThat(leadersOf(admin, "alike")).containsExactlyInAnyOrder(1, 1, 2, 2));
+            cluster.node(3).start();
+            await().untilAsserted(() -> assertThat(leadersOf(admin, "alike")).containsOnly(3));
+        }
         assertAllTrue();
     }
 
@@ -121,6 +150,13 @@ class FailoverIT {
         cluster.makeWhole();
         workload.awaitProgress(SERVES_AGAIN_WITHIN);
         assertAllTrue();
+    }
+
+    private static List<Integer> leadersOf(Admin admin, String topic) throws Exception {
+        return admin.describeTopics(List.of(topic)).allTopicNames().get().get(topic).partitions().stream()
+                .map(partition ->
+                        partition.leader() == null ? -1 : partition.leader().id())
+                .toList();
     }
 
     private void printGap(String situation) {
