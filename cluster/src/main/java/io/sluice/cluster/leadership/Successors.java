@@ -22,13 +22,13 @@ public final class Successors {
     /** Internal topics take their own turns, because their load says nothing about that of the others. */
     private record Turn(boolean internal, int leader, int follower) {}
 
-    private final IntPredicate isLive;
+    private final IntPredicate mayLead;
     private final Map<UUID, int[]> byTopic = new HashMap<>();
     private long plannedOffset = -1;
 
-    /** @param isLive whether a broker may be named; a node has no need to name itself */
-    public Successors(IntPredicate isLive) {
-        this.isLive = isLive;
+    /** @param mayLead whether a broker may be named; a node has no need to name itself */
+    public Successors(IntPredicate mayLead) {
+        this.mayLead = mayLead;
     }
 
     /** Empty if the partition moves or has no follower, or if the follower whose turn it is can't lead now. */
@@ -37,7 +37,7 @@ public final class Successors {
             plan(image);
         }
         int successor = byTopic.get(topicId)[partition.partition()];
-        return !partition.isMoving() && partition.replicas().contains(successor) && isLive.test(successor)
+        return !partition.isMoving() && partition.replicas().contains(successor) && mayLead.test(successor)
                 ? OptionalInt.of(successor)
                 : OptionalInt.empty();
     }

@@ -199,17 +199,8 @@ final class NodeParts {
         this.localReplicas = new LocalReplicas(system, partitionContext, home, partitions, folders, rules);
         this.router = ReplicaRouter.start(system, peers, leaderships, replicas::deliver);
         connectSnapshots();
-        this.successors = new Successors(peers::isPresent);
-        this.sharding = PartitionSharding.init(
-                system,
-                peers.self(),
-                successors,
-                partitions,
-                images,
-                settings.cluster().voters());
-        if (settings.cluster().hasSeeds()) {
-            PartitionSharding.keepRegistered(system);
-        }
+        this.successors = new Successors(broker -> peers.isPresent(broker) && !peers.hasFullDisk(broker));
+        this.sharding = startSharding(settings);
         this.keeper = new PartitionKeeper(settings.nodeId(), sharding, localReplicas, partitions, rules, states);
         this.restoreGate = new RestoreGate(keeper);
         replicas.connect(
@@ -222,6 +213,20 @@ final class NodeParts {
         this.leaderWaits = new LeaderWaits(leaderships, Duration.ofMillis(settings.leaderWaitMaxMs()));
         this.elections = new PreferredElections(leaderships, images::image, this::seekLeader);
         listen();
+    }
+
+    private PartitionSharding startSharding(BrokerSettings settings) {
+        PartitionSharding started = PartitionSharding.init(
+                system,
+                peers.self(),
+                successors,
+                partitions,
+                images,
+                settings.cluster().voters());
+        if (settings.cluster().hasSeeds()) {
+            PartitionSharding.keepRegistered(system);
+        }
+        return started;
     }
 
     private void connectSnapshots() {

@@ -435,7 +435,7 @@ final class Simulation {
         }
     }
 
-    /** Somebody without a vote was chosen to lead. */
+    /** The chosen replica has no vote, or nominates another. */
     private void passOn(SimulatedNode node) {
         if (node.runs()) {
             List<Integer> voters = known(node).voters();
