@@ -19,7 +19,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        stage: [lint, tests, slow, clients, connect, browser, outside, error-prone]
+        stage: [lint, tests, slow, clients, connect, browser, outside, checkstyle, error-prone]
     uses: ./.github/workflows/stage.yml
     with:
       script: .ci/run
