@@ -93,7 +93,7 @@ class SecuredClusterIT {
     private Distribution.Running start(int id, List<String> seeds) throws Exception {
         return Distribution.start(
                 temp.resolve("data-" + id),
-                Map.of("SLUICE_JAVA_OPTS", "-XX:TieredStopAtLevel=1"),
+                Distribution.QUICK_JVM,
                 "--config=" + file("broker-" + id + ".properties"),
                 "--akka=" + seeds.get(id - 1),
                 "--seeds=" + String.join(",", seeds),

@@ -16,6 +16,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -122,11 +123,13 @@ class KubernetesApiIT {
                 + " -D sluice.cluster.minority.grace.ms=" + Patience.WITHIN.toMillis()
                 + " -D sluice.cluster.discovery.selector=app.kubernetes.io/instance=orders"
                 + " -D sluice.cluster.discovery.credentials=" + api.credentials();
+        Map<String, String> environment = new HashMap<>(api.environment());
+        environment.putAll(Distribution.QUICK_JVM);
         return CompletableFuture.supplyAsync(
                 () -> {
                     try {
                         return Distribution.start(
-                                folder.resolve("data-" + ordinal), api.environment(), arguments.split(" "));
+                                folder.resolve("data-" + ordinal), environment, arguments.split(" "));
                     } catch (Exception failed) {
                         throw new IllegalStateException(failed);
                     }

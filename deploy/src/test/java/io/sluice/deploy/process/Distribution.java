@@ -23,6 +23,10 @@ import org.awaitility.core.ConditionTimeoutException;
 
 /** {@code bin/sluice} of the distribution that the build has made (or that {@code -Dsluice.distribution} names). */
 public final class Distribution {
+    /** The environment for nodes with peers or engines, whose classes the distribution's own archive lacks. */
+    public static final Map<String, String> QUICK_JVM =
+            Map.of("SLUICE_JAVA_OPTS", QuickJvm.OPTIONS + QuickJvm.archive("sluice"));
+
     private static final long TIMEOUT_SECONDS = 60;
     private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
 

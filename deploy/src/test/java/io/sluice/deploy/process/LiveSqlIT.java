@@ -9,6 +9,7 @@ import io.sluice.client.Row;
 import io.sluice.client.SluiceClient;
 import io.sluice.http.route.Json;
 import io.sluice.testing.Patience;
+import io.sluice.testing.QuickJvm;
 import io.sluice.testing.Requirement;
 import java.math.BigDecimal;
 import java.net.URI;
@@ -47,7 +48,7 @@ class LiveSqlIT {
 
     @BeforeAll
     static void start() throws Exception {
-        node = Distribution.start(folder.resolve("data"));
+        node = Distribution.start(folder.resolve("data"), Distribution.QUICK_JVM, "-D", "sluice.sql.java.options=" + QuickJvm.OPTIONS + QuickJvm.archive("sql"));
         String script = """
                 CREATE STREAM orders (item STRING, amount DECIMAL(10, 2))
                   WITH (kafka_topic = 'orders', value_format = 'JSON', partitions = 1);

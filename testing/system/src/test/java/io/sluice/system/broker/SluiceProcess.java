@@ -150,7 +150,7 @@ public final class SluiceProcess implements Broker {
             command.addAll(options);
             var builder = new ProcessBuilder(command).redirectErrorStream(true);
             String inherited =
-                    builder.environment().getOrDefault("SLUICE_JAVA_OPTS", "") + JvmOptions.archive("sluice");
+                    builder.environment().getOrDefault("SLUICE_JAVA_OPTS", "") + QuickJvm.archive("sluice");
             builder.environment()
                     .put("SLUICE_JAVA_OPTS", QuickJvm.withCoverage(javaOptions.isEmpty() ? inherited : javaOptions));
             return new SluiceProcess(builder.start());

@@ -109,6 +109,11 @@ public final class TestNode {
         return folder.resolve("data-" + id);
     }
 
+    /** Its next starts use this build, and its class archive. */
+    synchronized void installThisBuild() {
+        program = null;
+    }
+
     /** Selects the {@code bin/sluice} of its next starts. */
     synchronized void install(Path program) {
         this.program = program;

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
@@ -48,7 +49,7 @@ class UpgradeIT {
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void recordsGroupsAndTransactionsContinueBetweenTwoVersions() throws Exception {
         // Given
-        TestCluster cluster = start(EarlierVersion.PREVIOUS);
+        TestCluster cluster = start(EarlierVersion.PREVIOUS, builder -> builder.set("offsets.topic.num.partitions", 6).set("transaction.state.log.num.partitions", 6));
         try (var workload = Workload.start(new Workload.Options(cluster.bootstrap(), "orders", 3, 3, 2, 1))) {
             workload.awaitCommits(WITHIN);
             workload.startTransactions();
@@ -69,7 +70,7 @@ class UpgradeIT {
     @Timeout(value = 30, unit = TimeUnit.MINUTES)
     void clientsSeeNoErrorAndTransactionsComeWithTheNewLevel() throws Exception {
         // Given
-        TestCluster cluster = start(FIRST);
+        TestCluster cluster = start(FIRST, builder -> {});
         try (var workload = Workload.start(new Workload.Options(cluster.bootstrap(), "orders", 6, 3, 2, 1))) {
             // When
             upgrade(cluster, workload, () -> assertRefusesTransactions(cluster));
@@ -91,21 +92,21 @@ class UpgradeIT {
         }
     }
 
-    private TestCluster start(String commit) throws IOException {
+    private TestCluster start(String commit, Consumer<TestCluster.Builder> settings) throws IOException {
         Path launcher = EarlierVersion.launcher(commit);
-        TestCluster cluster = clusters.make(3, builder -> {});
+        TestCluster cluster = clusters.make(3, settings);
         cluster.nodes().forEach(node -> node.install(launcher));
         cluster.start();
         return cluster;
     }
 
     /** @param check runs before the first node is upgraded and after each, when clients make progress */
-    private static void upgrade(TestCluster cluster, Workload workload, Runnable check) throws IOException {
+    private static void upgrade(TestCluster cluster, Workload workload, Runnable check) {
         awaitClients(workload, check);
         for (TestNode node : cluster.nodes()) {
             workload.note("upgrading " + node);
             assertThat(node.stop()).as("exit code of %s", node).isZero();
-            node.install(SluiceProcess.launcher());
+            node.installThisBuild();
             node.start();
             awaitClients(workload, check);
             System.out.println(node + " is upgraded: longest gap " + workload.takeLongestGap());

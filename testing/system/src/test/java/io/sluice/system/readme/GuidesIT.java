@@ -40,13 +40,13 @@ class GuidesIT {
     @Test
     void theGuidesThatNeedARunningBroker() throws Exception {
         String queues = Files.readString(Checkout.file("docs/guides/queues.md"));
+        user.export("SLUICE_JAVA_OPTS", JvmOptions.SLUICE);
         user.follow(new Step("./sluice start", true, "Sluice ... ready"));
 
         follow(steps("consumer-groups.md"));
         follow(steps("rest.md"));
         user.type("./sluice topics delete orders").awaitEnd(); // the next guide creates it again
         follow(steps("clients.md"));
-        user.export("SLUICE_JAVA_OPTS", JvmOptions.SLUICE);
         follow(Step.of(SchemasGuideIT.part("# Schemas", "## Connectors")));
         follow(Step.of(queues.substring(0, queues.indexOf("## Kafka clients\n"))));
         String worker = Files.readString(Checkout.file("examples/Invoices.java"));
@@ -65,6 +65,7 @@ class GuidesIT {
     @Test
     void kafkasClientsReachASecuredBroker() throws Exception {
         // Given
+        user.export("SLUICE_JAVA_OPTS", JvmOptions.SLUICE);
         follow(steps("security.md").subList(0, 2));
         Files.createSymbolicLink(folder.resolve("node_modules"), INSTALLED.resolve("kafkajs/node_modules"));
 
