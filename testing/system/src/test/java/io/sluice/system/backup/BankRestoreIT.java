@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.system.backup.Teller.Entry;
+import io.sluice.system.broker.Backoff;
 import io.sluice.system.clients.Command;
 import io.sluice.system.cluster.Folders;
 import io.sluice.system.connect.ConnectNode;
@@ -87,7 +88,7 @@ class BankRestoreIT {
         String rights = nodes.run("security acl list");
         Window saved;
         try (Teller teller = new Teller(asTeller(), 0)) {
-            await().until(() -> !read(BALANCES).isEmpty() && !read(NUMBERS).isEmpty());
+            await().pollInterval(Backoff.INTERVAL).until(() -> !read(BALANCES).isEmpty() && !read(NUMBERS).isEmpty());
             nodes.run("backup create first");
             teller.awaitMoreTransfers();
             saved = backUpDuringAnOpenTransaction(teller);
@@ -202,7 +203,7 @@ class BankRestoreIT {
 
     private void awaitBalances(List<Entry> entries) {
         Map<Integer, Long> expected = entries.stream().collect(groupingBy(Entry::account, summingLong(Entry::amount)));
-        await().untilAsserted(() -> {
+        await().pollInterval(Backoff.INTERVAL).untilAsserted(() -> {
             Map<Integer, Long> balances = new HashMap<>();
             for (String value : read(BALANCES)) {
                 var row = JSON.readTree(value);
@@ -233,12 +234,12 @@ class BankRestoreIT {
             other.send(new ProducerRecord<>(PENDING, "new")).get();
             other.commitTransaction();
         }
-        await().untilAsserted(() -> assertThat(read(PENDING)).containsExactly("new"));
-        await().untilAsserted(() -> assertThat(ledger()).containsExactlyInAnyOrderElementsOf(all));
+        await().pollInterval(Backoff.INTERVAL).untilAsserted(() -> assertThat(read(PENDING)).containsExactly("new"));
+        await().pollInterval(Backoff.INTERVAL).untilAsserted(() -> assertThat(ledger()).containsExactlyInAnyOrderElementsOf(all));
         awaitBalances(all);
-        await().untilAsserted(() -> assertThat(Files.readAllLines(folder.resolve("journal")))
+        await().pollInterval(Backoff.INTERVAL).untilAsserted(() -> assertThat(Files.readAllLines(folder.resolve("journal")))
                 .containsAll(all.stream().map(Entry::json).toList()));
-        List<String> numbers = await().until(() -> read(NUMBERS), now -> now.size() > counted);
+        List<String> numbers = await().pollInterval(Backoff.INTERVAL).until(() -> read(NUMBERS), now -> now.size() > counted);
         assertThat(numbers)
                 .isEqualTo(IntStream.range(0, numbers.size())
                         .mapToObj(Integer::toString)

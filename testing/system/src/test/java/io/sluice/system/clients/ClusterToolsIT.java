@@ -12,6 +12,7 @@ import io.sluice.system.broker.SluiceProcess;
 import io.sluice.system.cluster.Clusters;
 import io.sluice.system.cluster.TestCluster;
 import io.sluice.system.cluster.TestNode;
+import io.sluice.system.connect.LoadedCli;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -211,7 +212,7 @@ class ClusterToolsIT {
 
     private static JsonNode status() throws JsonProcessingException {
         return JSON.readTree(String.join(
-                "", sluice("cluster", "rebalance", "--status", "--json").run("")));
+                "", LoadedCli.run(sluice("cluster", "rebalance", "--status", "--json", "--bootstrap", cluster.bootstrap()))));
     }
 
     private static int controller() throws ExecutionException, InterruptedException {

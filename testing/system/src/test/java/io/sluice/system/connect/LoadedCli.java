@@ -5,18 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.system.broker.SluiceProcess;
 import io.sluice.system.clients.Command;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.lang.reflect.Method;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Runs commands of the distribution in the test's JVM, which saves seconds for each. They get neither an input nor
- * their environment.
+ * Runs commands of the distribution in the test's JVM, which saves seconds for each. They do not get their
+ * environment.
  */
 public final class LoadedCli {
     private static final ClassLoader LOADER = load();
@@ -28,6 +31,17 @@ public final class LoadedCli {
         Command.Result result = tryRun(command);
         assertThat(result.exitCode()).as("exit code of %s", result).isZero();
         return result.lines();
+    }
+
+    /** The input replaces that of the whole JVM, so only one such command runs at a time. */
+    static synchronized void run(Command command, String input) {
+        InputStream before = System.in;
+        System.setIn(new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)));
+        try {
+            run(command);
+        } finally {
+            System.setIn(before);
+        }
     }
 
     /** Like {@link Command#tryRun}. */

@@ -59,14 +59,15 @@ final class OwnConnectors implements AutoCloseable {
 
     /** Runs {@code sluice connect create}, which reads the password from its input. */
     Command.Result tryCreate(String password, String... arguments) {
-        return ConnectNode.command("connect", "create", "--bootstrap", node.bootstrap())
-                .with(arguments)
-                .tryRun(password + "\n");
+        return creation(arguments).tryRun(password + "\n");
     }
 
     void create(String... arguments) {
-        Command.Result result = tryCreate(PASSWORD, arguments);
-        assertThat(result.exitCode()).as("%s", result).isZero();
+        LoadedCli.run(creation(arguments), PASSWORD + "\n");
+    }
+
+    private Command creation(String... arguments) {
+        return ConnectNode.command("connect", "create", "--bootstrap", node.bootstrap()).with(arguments);
     }
 
     /** Runs a command that needs no input, without the start of a JVM. */

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.sluice.system.broker.Backoff;
 import io.sluice.system.cluster.TestNode;
 import java.io.IOException;
 import java.net.URI;
@@ -46,7 +47,7 @@ record SqlNode(TestNode node) {
     }
 
     void awaitRows(String sql, String... expected) {
-        await().untilAsserted(() -> assertThat(rows(sql)).as(sql).containsExactlyInAnyOrder(expected));
+        await().pollInterval(Backoff.INTERVAL).untilAsserted(() -> assertThat(rows(sql)).as(sql).containsExactlyInAnyOrder(expected));
     }
 
     String refusal(String sql) throws IOException, InterruptedException {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.sluice.system.broker.Backoff;
 import io.sluice.system.broker.JvmOptions;
 import io.sluice.system.connect.ConnectNode;
 import io.sluice.testing.Checkout;
@@ -40,7 +41,7 @@ record StoredNode(ConnectNode node) implements AutoCloseable {
 
     /** Spaces separate the expected rows. */
     void awaitRows(String lookup, String expected) {
-        await().untilAsserted(() -> assertThat(rows(lookup)).as(lookup).containsExactlyInAnyOrder(expected.split(" ")));
+        await().pollInterval(Backoff.INTERVAL).untilAsserted(() -> assertThat(rows(lookup)).as(lookup).containsExactlyInAnyOrder(expected.split(" ")));
     }
 
     @Override
