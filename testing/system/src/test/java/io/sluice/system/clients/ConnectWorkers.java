@@ -17,7 +17,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Two workers of Kafka Connect with the settings of {@code examples/connect}, which run one connector with one task. */
+/** Workers of Kafka Connect with the settings of {@code examples/connect}, which run one connector with one task. */
 final class ConnectWorkers implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration ANSWERS_WITHIN = Duration.ofMinutes(2);
@@ -32,9 +32,9 @@ final class ConnectWorkers implements AutoCloseable {
     /** The worker that receives the requests. It is never the one that was killed last. */
     private String contact;
 
-    ConnectWorkers(String bootstrap, Path folder, String connector) throws IOException {
+    ConnectWorkers(String bootstrap, Path folder, String connector, int count) throws IOException {
         this.connector = connector;
-        for (int port : ReservedPorts.next(2)) {
+        for (int port : ReservedPorts.next(count)) {
             contact = "127.0.0.1:" + port;
             Map<String, String> changes = new HashMap<>();
             changes.put("bootstrap.servers", bootstrap);

@@ -68,14 +68,15 @@ class EcosystemIT {
 
     @Test
     void debeziumCapturesEachChangeOnce(@TempDir Path database) throws Exception {
+        boolean kills = Integer.getInteger("sluice.program.kills", 0) > 0;
         try (var postgres = new Postgres(database);
-                var workers = new ConnectWorkers(cluster.bootstrap(), folder, "shop")) {
+                var workers = new ConnectWorkers(cluster.bootstrap(), folder, "shop", kills ? 2 : 1)) {
             var pipeline = new DebeziumPipeline(reference, postgres, workers);
 
             pipeline.feed();
 
             await().ignoreExceptionsMatching(Reference::isTemporary).untilAsserted(pipeline::assertOutputMatchesInput);
-            if (Integer.getInteger("sluice.program.kills", 0) > 0) {
+            if (kills) {
                 new KillScenario(cluster, reference, pipeline).run();
             }
         }

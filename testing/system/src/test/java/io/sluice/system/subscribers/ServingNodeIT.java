@@ -64,6 +64,7 @@ class ServingNodeIT {
 
     @Test
     @Timeout(600)
+    @Tag("soak")
     void sluiceClientSeesEveryRecordOnceThoughItsNodeIsKilled() throws Exception {
         killWhileItReads(
                 nodes -> SubscriberProcess.java(TOPIC, nodes),
