@@ -11,6 +11,9 @@ const records = require('./records.cjs');
 const { tiered } = require('./tiered.cjs');
 const { views } = require('./views.cjs');
 
+/** They are for people: no check looks at them. */
+const PAGE_PICTURES = process.env.SLUICE_PAGE_PICTURES !== 'no';
+
 /** Numbers that the edge of their table cuts, in the page: half a number is a wrong number. */
 function cutNumbers() {
   return [...document.querySelectorAll('.scroll')].flatMap((box) => {
@@ -30,7 +33,7 @@ const pictures = (page, suffix) => check(`all pages${suffix}`, () => tour(page, 
     await page.locator('[name=value]').fill('{\n  "order": 4711,\n  "amount": 120.50\n}');
     await page.locator('[name=kind]').selectOption('json');
   }
-  await shot(page, `page-${name}${suffix}`);
+  if (PAGE_PICTURES) await shot(page, `page-${name}${suffix}`);
   assert.deepStrictEqual(await page.evaluate(cutNumbers), [], name);
 }));
 
