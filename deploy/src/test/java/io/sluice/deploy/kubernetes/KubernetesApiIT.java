@@ -128,8 +128,7 @@ class KubernetesApiIT {
         return CompletableFuture.supplyAsync(
                 () -> {
                     try {
-                        return Distribution.start(
-                                folder.resolve("data-" + ordinal), environment, arguments.split(" "));
+                        return Distribution.start(folder.resolve("data-" + ordinal), environment, arguments.split(" "));
                     } catch (Exception failed) {
                         throw new IllegalStateException(failed);
                     }

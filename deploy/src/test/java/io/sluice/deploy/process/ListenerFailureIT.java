@@ -69,9 +69,9 @@ class ListenerFailureIT {
         Process node = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-XX:TieredStopAtLevel=1",
-"-XX:+UseSerialGC",
-"-XX:+UnlockDiagnosticVMOptions",
-"-XX:-BytecodeVerificationRemote",
+                        "-XX:+UseSerialGC",
+                        "-XX:+UnlockDiagnosticVMOptions",
+                        "-XX:-BytecodeVerificationRemote",
                         "-cp",
                         System.getProperty("java.class.path"),
                         FailsAtEndOfInput.class.getName(),

@@ -48,7 +48,11 @@ class LiveSqlIT {
 
     @BeforeAll
     static void start() throws Exception {
-        node = Distribution.start(folder.resolve("data"), Distribution.QUICK_JVM, "-D", "sluice.sql.java.options=" + QuickJvm.OPTIONS + QuickJvm.archive("sql"));
+        node = Distribution.start(
+                folder.resolve("data"),
+                Distribution.QUICK_JVM,
+                "-D",
+                "sluice.sql.java.options=" + QuickJvm.OPTIONS + QuickJvm.archive("sql"));
         String script = """
                 CREATE STREAM orders (item STRING, amount DECIMAL(10, 2))
                   WITH (kafka_topic = 'orders', value_format = 'JSON', partitions = 1);

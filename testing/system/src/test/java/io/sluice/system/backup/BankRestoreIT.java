@@ -88,7 +88,8 @@ class BankRestoreIT {
         String rights = nodes.run("security acl list");
         Window saved;
         try (Teller teller = new Teller(asTeller(), 0)) {
-            await().pollInterval(Backoff.INTERVAL).until(() -> !read(BALANCES).isEmpty() && !read(NUMBERS).isEmpty());
+            await().pollInterval(Backoff.INTERVAL)
+                    .until(() -> !read(BALANCES).isEmpty() && !read(NUMBERS).isEmpty());
             nodes.run("backup create first");
             teller.awaitMoreTransfers();
             saved = backUpDuringAnOpenTransaction(teller);
@@ -234,12 +235,16 @@ class BankRestoreIT {
             other.send(new ProducerRecord<>(PENDING, "new")).get();
             other.commitTransaction();
         }
-        await().pollInterval(Backoff.INTERVAL).untilAsserted(() -> assertThat(read(PENDING)).containsExactly("new"));
-        await().pollInterval(Backoff.INTERVAL).untilAsserted(() -> assertThat(ledger()).containsExactlyInAnyOrderElementsOf(all));
+        await().pollInterval(Backoff.INTERVAL)
+                .untilAsserted(() -> assertThat(read(PENDING)).containsExactly("new"));
+        await().pollInterval(Backoff.INTERVAL)
+                .untilAsserted(() -> assertThat(ledger()).containsExactlyInAnyOrderElementsOf(all));
         awaitBalances(all);
-        await().pollInterval(Backoff.INTERVAL).untilAsserted(() -> assertThat(Files.readAllLines(folder.resolve("journal")))
-                .containsAll(all.stream().map(Entry::json).toList()));
-        List<String> numbers = await().pollInterval(Backoff.INTERVAL).until(() -> read(NUMBERS), now -> now.size() > counted);
+        await().pollInterval(Backoff.INTERVAL)
+                .untilAsserted(() -> assertThat(Files.readAllLines(folder.resolve("journal")))
+                        .containsAll(all.stream().map(Entry::json).toList()));
+        List<String> numbers =
+                await().pollInterval(Backoff.INTERVAL).until(() -> read(NUMBERS), now -> now.size() > counted);
         assertThat(numbers)
                 .isEqualTo(IntStream.range(0, numbers.size())
                         .mapToObj(Integer::toString)

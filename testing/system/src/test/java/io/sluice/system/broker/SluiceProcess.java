@@ -149,8 +149,7 @@ public final class SluiceProcess implements Broker {
                             : List.of("--config", config.toString()));
             command.addAll(options);
             var builder = new ProcessBuilder(command).redirectErrorStream(true);
-            String inherited =
-                    builder.environment().getOrDefault("SLUICE_JAVA_OPTS", "") + QuickJvm.archive("sluice");
+            String inherited = builder.environment().getOrDefault("SLUICE_JAVA_OPTS", "") + QuickJvm.archive("sluice");
             builder.environment()
                     .put("SLUICE_JAVA_OPTS", QuickJvm.withCoverage(javaOptions.isEmpty() ? inherited : javaOptions));
             return new SluiceProcess(builder.start());

@@ -212,7 +212,9 @@ class ClusterToolsIT {
 
     private static JsonNode status() throws JsonProcessingException {
         return JSON.readTree(String.join(
-                "", LoadedCli.run(sluice("cluster", "rebalance", "--status", "--json", "--bootstrap", cluster.bootstrap()))));
+                "",
+                LoadedCli.run(
+                        sluice("cluster", "rebalance", "--status", "--json", "--bootstrap", cluster.bootstrap()))));
     }
 
     private static int controller() throws ExecutionException, InterruptedException {

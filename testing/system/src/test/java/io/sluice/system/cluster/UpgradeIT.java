@@ -49,7 +49,8 @@ class UpgradeIT {
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void recordsGroupsAndTransactionsContinueBetweenTwoVersions() throws Exception {
         // Given
-        TestCluster cluster = start(EarlierVersion.PREVIOUS, builder -> builder.set("offsets.topic.num.partitions", 6).set("transaction.state.log.num.partitions", 6));
+        TestCluster cluster = start(EarlierVersion.PREVIOUS, builder -> builder.set("offsets.topic.num.partitions", 6)
+                .set("transaction.state.log.num.partitions", 6));
         try (var workload = Workload.start(new Workload.Options(cluster.bootstrap(), "orders", 3, 3, 2, 1))) {
             workload.awaitCommits(WITHIN);
             workload.startTransactions();

@@ -67,7 +67,8 @@ final class OwnConnectors implements AutoCloseable {
     }
 
     private Command creation(String... arguments) {
-        return ConnectNode.command("connect", "create", "--bootstrap", node.bootstrap()).with(arguments);
+        return ConnectNode.command("connect", "create", "--bootstrap", node.bootstrap())
+                .with(arguments);
     }
 
     /** Runs a command that needs no input, without the start of a JVM. */

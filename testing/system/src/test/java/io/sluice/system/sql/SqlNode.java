@@ -47,7 +47,8 @@ record SqlNode(TestNode node) {
     }
 
     void awaitRows(String sql, String... expected) {
-        await().pollInterval(Backoff.INTERVAL).untilAsserted(() -> assertThat(rows(sql)).as(sql).containsExactlyInAnyOrder(expected));
+        await().pollInterval(Backoff.INTERVAL)
+                .untilAsserted(() -> assertThat(rows(sql)).as(sql).containsExactlyInAnyOrder(expected));
     }
 
     String refusal(String sql) throws IOException, InterruptedException {

@@ -41,7 +41,9 @@ record StoredNode(ConnectNode node) implements AutoCloseable {
 
     /** Spaces separate the expected rows. */
     void awaitRows(String lookup, String expected) {
-        await().pollInterval(Backoff.INTERVAL).untilAsserted(() -> assertThat(rows(lookup)).as(lookup).containsExactlyInAnyOrder(expected.split(" ")));
+        await().pollInterval(Backoff.INTERVAL)
+                .untilAsserted(
+                        () -> assertThat(rows(lookup)).as(lookup).containsExactlyInAnyOrder(expected.split(" ")));
     }
 
     @Override
