@@ -154,6 +154,11 @@ public interface Node extends ClusterView {
     /** Moves a partition's leadership to its preferred broker; {@code NONE} when that one leads. */
     CompletionStage<ErrorCode> electPreferred(UUID topicId, int partition, int timeoutMs);
 
+    /** The voters as this node knows them, the preferred controller first. Empty while a new node waits to join. */
+    default List<Integer> voters() {
+        return List.of(id());
+    }
+
     /** How far the replicas of the metadata are, asked of their leader. */
     CompletionStage<Quorum> quorum(int timeoutMs);
 

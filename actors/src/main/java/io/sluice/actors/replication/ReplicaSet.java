@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.replication;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -26,6 +27,16 @@ public record ReplicaSet(int version, List<Integer> voters, int assigned) {
     /** The first set of a partition. */
     public static ReplicaSet first(List<Integer> voters) {
         return new ReplicaSet(0, voters);
+    }
+
+    /** The next version, in which the node has gained or lost its vote. A new voter comes last, so the preferred leader stays. */
+    public ReplicaSet next(int node, boolean votes) {
+        List<Integer> changed = new ArrayList<>(voters);
+        changed.remove(Integer.valueOf(node));
+        if (votes) {
+            changed.add(node);
+        }
+        return new ReplicaSet(version + 1, changed);
     }
 
     int size() {

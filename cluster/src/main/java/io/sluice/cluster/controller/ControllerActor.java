@@ -8,8 +8,10 @@ import akka.actor.typed.Signal;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
+import io.sluice.actors.partition.InSync;
 import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.actors.partition.ReplicaStatus;
+import io.sluice.actors.replication.ReplicaSet;
 import io.sluice.cluster.membership.RelayMeters;
 import io.sluice.cluster.metadata.ClusterImage;
 import io.sluice.cluster.metadata.MetadataBatches;
@@ -23,6 +25,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * The controller at work: takes one request after the other, appends what the core decides, and goes on when the records are committed
@@ -44,7 +47,8 @@ public final class ControllerActor extends AbstractOnMessageBehavior<ControllerC
             MetadataBatches batches,
             int waitingMax,
             RelayMeters meters,
-            Supplier<Set<Integer>> live) {}
+            Supplier<Set<Integer>> live,
+            Supplier<ReplicaSet> voters) {}
 
     private static final Duration BALANCE_INTERVAL = Duration.ofSeconds(1);
 
@@ -170,7 +174,7 @@ public final class ControllerActor extends AbstractOnMessageBehavior<ControllerC
     private <R> void begin(ControllerCommand.Submit<R> submit) {
         Decision<R> decision;
         try {
-            decision = parts.core().decide(image, submit.request(), parts.live().get());
+            decision = decide(submit.request());
         } catch (RuntimeException bug) {
             getContext().getLog().error("a request to the controller failed: {}", submit.request(), bug);
             refuse(submit, ErrorCode.UNKNOWN_SERVER_ERROR, "the controller failed: " + bug);
@@ -188,6 +192,25 @@ public final class ControllerActor extends AbstractOnMessageBehavior<ControllerC
                 ALL,
                 APPEND_TIMEOUT_MS,
                 result -> self.tell(new ControllerCommand.Appended(result)));
+    }
+
+    @SuppressWarnings("unchecked") // a request has its own answer type
+    private <R> Decision<R> decide(ControllerRequest<R> request) {
+        Set<Integer> live = parts.live().get();
+        if (request instanceof ControllerRequest.ChangeVoter change) {
+            return (Decision<R>) VoterChanges.decide(image, change, replicas(live, change.offset()));
+        }
+        return VoterChanges.recording(parts.voters().get(), image, parts.core().decide(image, request, live));
+    }
+
+    private VoterChanges.Replicas replicas(Set<Integer> live, long offset) {
+        InSync inSync = log.inSync();
+        // The first is the leader, which does not fetch.
+        Set<Integer> caughtUp = inSync.brokers().stream()
+                .filter(node -> node.equals(inSync.brokers().get(0)) || log.fetchedBy(node) >= offset)
+                .filter(live::contains)
+                .collect(Collectors.toSet());
+        return new VoterChanges.Replicas(inSync.inForce(), live, caughtUp);
     }
 
     private void onAppended(AppendResult result) {

@@ -82,6 +82,16 @@ public final class ControllerClient implements Controller {
     }
 
     @Override
+    public CompletionStage<Outcome> addVoter(int id, int timeoutMs) {
+        return new VoterChangeCall(this, images, timeoutMs).run(id, true);
+    }
+
+    @Override
+    public CompletionStage<Outcome> removeVoter(int id, int timeoutMs) {
+        return new VoterChangeCall(this, images, timeoutMs).run(id, false);
+    }
+
+    @Override
     public CompletionStage<Outcome> setFeature(
             ClusterFeature feature, short version, boolean allowDowngrade, boolean validateOnly, int timeoutMs) {
         if (!feature.isAvailable(images.image())) {

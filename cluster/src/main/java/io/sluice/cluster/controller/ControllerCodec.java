@@ -56,6 +56,7 @@ import java.util.UUID;
  *  25 ForgetTiered         uuid topicId, i32 generation                                        i16 error
  *  26 Restore              as 1, then list of bytes (records of the metadata)                  i16 error
  *  27 FinishRestore                                                                            i16 error
+ *  28 ChangeVoter          i32 id, i8 votes, i32 version, i64 offset                           outcome
  *
  *   endpoint       string listener, string host, i32 port
  *   newTopic       string name, i32 partitions, i16 replicationFactor, list of (list of i32), map configs
@@ -106,7 +107,8 @@ public final class ControllerCodec {
         SET_TIER_STORE(24),
         FORGET_TIERED(25),
         RESTORE(26),
-        FINISH_RESTORE(27);
+        FINISH_RESTORE(27),
+        CHANGE_VOTER(28);
 
         private final byte number;
         private final byte version;
@@ -165,6 +167,8 @@ public final class ControllerCodec {
                 return RESTORE;
             } else if (request instanceof ControllerRequest.FinishRestore) {
                 return FINISH_RESTORE;
+            } else if (request instanceof ControllerRequest.ChangeVoter) {
+                return CHANGE_VOTER;
             }
             return ofOthers(request);
         }
@@ -236,6 +240,8 @@ public final class ControllerCodec {
             out.i32(broker.id());
         } else if (request instanceof ControllerRequest.ContinueBalancing balancing) {
             out.i32List(balancing.live());
+        } else if (request instanceof ControllerRequest.ChangeVoter voter) {
+            out.i32(voter.id()).i8(voter.votes() ? 1 : 0).i32(voter.version()).i64(voter.offset());
         } else if (request instanceof ControllerRequest.ConfirmSet confirm) {
             out.uuid(confirm.topicId()).i32(confirm.partition()).i32(confirm.version());
         } else if (request instanceof ControllerRequest.RaiseLevel raise) {
@@ -279,6 +285,7 @@ public final class ControllerCodec {
                 new ControllerRequest.Restore(
                         bootstrap(in), in.list(each -> MetadataCodec.decode(ByteBuffer.wrap(each.bytes()))));
             case FINISH_RESTORE -> new ControllerRequest.FinishRestore();
+            case CHANGE_VOTER -> new ControllerRequest.ChangeVoter(in.i32(), in.i8() != 0, in.i32(), in.i64());
             case REGISTER_BROKER ->
                 new ControllerRequest.RegisterBroker(
                         in.i32(),
@@ -346,6 +353,7 @@ public final class ControllerCodec {
             case ALLOCATE_PRODUCER_IDS -> out.i64((Long) answer);
             case ALTER_REASSIGNMENTS -> out.list((List<PartitionResult>) answer, ControllerCodec::write);
             case UNREGISTER_BROKER,
+                    CHANGE_VOTER,
                     RAISE_LEVEL,
                     SET_TRANSACTION_VERSION,
                     SET_FEATURE,
@@ -385,6 +393,7 @@ public final class ControllerCodec {
                 case ALLOCATE_PRODUCER_IDS -> in.i64();
                 case ALTER_REASSIGNMENTS -> in.list(ControllerCodec::partitionResult);
                 case UNREGISTER_BROKER,
+                        CHANGE_VOTER,
                         RAISE_LEVEL,
                         SET_TRANSACTION_VERSION,
                         SET_FEATURE,

@@ -210,6 +210,19 @@ public sealed interface ControllerRequest<R> {
         }
     }
 
+    /**
+     * Adds or removes a voter. It is repeated while the answer is {@code REASSIGNMENT_IN_PROGRESS}.
+     *
+     * @param version of the voters when the change was first asked for, so that a repetition undoes no later change
+     * @param offset of the metadata at that time. A node counts as caught up once it has fetched that far
+     */
+    record ChangeVoter(int id, boolean votes, int version, long offset) implements ControllerRequest<Outcome> {
+        @Override
+        public Outcome refused(ErrorCode error, String message) {
+            return new Outcome(error, message);
+        }
+    }
+
     /** How far the replicas of the metadata are. */
     record DescribeQuorum() implements ControllerRequest<QuorumState> {
         @Override

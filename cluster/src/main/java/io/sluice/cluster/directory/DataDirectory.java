@@ -5,6 +5,7 @@ import io.sluice.cluster.StartupException;
 import io.sluice.cluster.metadata.TopicNames;
 import io.sluice.cluster.sharding.EntityIds;
 import io.sluice.cluster.sharding.PartitionFolders;
+import io.sluice.cluster.voters.KnownVoters;
 import io.sluice.log.file.DiskReserve;
 import io.sluice.log.file.NioLogFiles;
 import java.io.IOException;
@@ -27,6 +28,7 @@ import org.slf4j.LoggerFactory;
  *   data/
  *     lock              held by the process that uses the directory
  *     node.properties   format.version=1, node.id, directory.id, cluster.id (once it is known)
+ *     voters.properties see KnownVoters
  *     replica-state     journal of promised and synced epochs
  *     reserve           space for starting and deleting when the disk is full
  *     tier/             the default object store
@@ -43,6 +45,7 @@ public final class DataDirectory implements AutoCloseable {
     private final DirectoryLock lock;
     private final int nodeId;
     private final UUID directoryId;
+    private final KnownVoters voters;
     private volatile String clusterId;
 
     private DataDirectory(Path path, DirectoryLock lock, int nodeId, UUID directoryId, String clusterId) {
@@ -50,6 +53,7 @@ public final class DataDirectory implements AutoCloseable {
         this.lock = lock;
         this.nodeId = nodeId;
         this.directoryId = directoryId;
+        this.voters = KnownVoters.open(path);
         this.clusterId = clusterId;
     }
 
@@ -102,7 +106,9 @@ public final class DataDirectory implements AutoCloseable {
 
     /** Holds back so much of this directory's disk. */
     public DiskReserve reserve(long bytes) throws IOException {
-        return DiskReserve.open(path.resolve("reserve"), bytes);
+        DiskReserve reserve = DiskReserve.open(path.resolve("reserve"), bytes);
+        voters.useReserve(reserve);
+        return reserve;
     }
 
     public Path path() {
@@ -111,6 +117,10 @@ public final class DataDirectory implements AutoCloseable {
 
     public UUID directoryId() {
         return directoryId;
+    }
+
+    public KnownVoters voters() {
+        return voters;
     }
 
     /** Null until the cluster is known. */

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.metadata;
 
+import io.sluice.actors.replication.ReplicaSet;
 import io.sluice.cluster.metadata.MetadataImage.BrokerInfo;
 import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
@@ -35,7 +36,8 @@ public final class ClusterImage implements MetadataImage {
             new Ages(0, Map.of(), Map.of()),
             new Groups(false, Map.of()),
             SecurityImage.EMPTY,
-            TierImage.EMPTY);
+            TierImage.EMPTY,
+            null);
 
     /** A broker's data directory, when it was first registered, and what its program knows. */
     private record Directory(UUID id, long since, MetadataLevels levels) {}
@@ -60,6 +62,7 @@ public final class ClusterImage implements MetadataImage {
     private final Groups groups;
     private final SecurityImage security;
     private final TierImage tier;
+    private final ReplicaSet voters;
 
     private ClusterImage(
             long offset,
@@ -75,7 +78,8 @@ public final class ClusterImage implements MetadataImage {
             Ages ages,
             Groups groups,
             SecurityImage security,
-            TierImage tier) {
+            TierImage tier,
+            ReplicaSet voters) {
         this.offset = offset;
         this.clusterId = clusterId;
         this.placementGroupCount = placementGroupCount;
@@ -90,6 +94,7 @@ public final class ClusterImage implements MetadataImage {
         this.groups = groups;
         this.security = security;
         this.tier = tier;
+        this.voters = voters;
     }
 
     @Override
@@ -160,6 +165,11 @@ public final class ClusterImage implements MetadataImage {
     @Override
     public boolean placesGroupsLikeKafka() {
         return groups.placedLikeKafka();
+    }
+
+    /** Empty until the first change of the metadata after it has reached level {@link MetadataLevels#VOTERS}. */
+    public Optional<ReplicaSet> voters() {
+        return Optional.ofNullable(voters);
     }
 
     /** No producer id from here on has been given out. */
@@ -235,6 +245,7 @@ public final class ClusterImage implements MetadataImage {
         private Map<UUID, Long> topicAges;
         private Map<Integer, Directory> directories;
         private boolean groupsPlacedLikeKafka;
+        private ReplicaSet voters;
         private Map<String, Map<String, String>> groupConfigs;
         private final List<MetadataRecord.SecurityRecord> securityRecords = new ArrayList<>();
         private final List<MetadataRecord> tierRecords = new ArrayList<>();
@@ -247,6 +258,7 @@ public final class ClusterImage implements MetadataImage {
             this.nextProducerId = base.nextProducerId;
             this.records = base.ages.records();
             this.groupsPlacedLikeKafka = base.placesGroupsLikeKafka();
+            this.voters = base.voters;
         }
 
         void replay(MetadataRecord record) {
@@ -291,6 +303,8 @@ public final class ClusterImage implements MetadataImage {
                 directories().remove(broker.id());
             } else if (record instanceof MetadataRecord.KafkaGroupPlacement) {
                 groupsPlacedLikeKafka = true;
+            } else if (record instanceof MetadataRecord.VotersSet changed) {
+                voters = changed.set();
             } else if (record instanceof MetadataRecord.SecurityRecord change) {
                 securityRecords.add(change);
             } else if (record instanceof MetadataRecord.TierRecord) {
@@ -399,7 +413,8 @@ public final class ClusterImage implements MetadataImage {
                             groupsPlacedLikeKafka,
                             groupConfigs == null ? base.groupConfigs() : Collections.unmodifiableMap(groupConfigs)),
                     SecurityRecords.replay(base.security, securityRecords),
-                    base.tier.with(tierRecords));
+                    base.tier.with(tierRecords),
+                    voters);
         }
     }
 }

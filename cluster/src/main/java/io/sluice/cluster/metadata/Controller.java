@@ -86,6 +86,19 @@ public interface Controller {
         return unsupported("sessions");
     }
 
+    /**
+     * Gives a node a vote, and completes when the new voters are in force. {@code DUPLICATE_VOTER} also means that they are. After
+     * {@code REQUEST_TIMED_OUT} the change may still happen.
+     */
+    default CompletionStage<Outcome> addVoter(int id, int timeoutMs) {
+        return unsupported("voters");
+    }
+
+    /** The reverse of {@link #addVoter}, with {@code VOTER_NOT_FOUND}. The node continues to follow the metadata. */
+    default CompletionStage<Outcome> removeVoter(int id, int timeoutMs) {
+        return unsupported("voters");
+    }
+
     private static CompletionStage<Outcome> unsupported(String what) {
         return CompletableFuture.completedFuture(
                 new Outcome(ErrorCode.UNSUPPORTED_VERSION, what + " can't be changed"));

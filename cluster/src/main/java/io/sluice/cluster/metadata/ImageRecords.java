@@ -48,6 +48,7 @@ final class ImageRecords {
                         records.add(new MetadataRecord.ConfigSet(Controller.ResourceType.GROUP, group, configs)));
         records.addAll(SecurityRecords.of(image.security()));
         records.addAll(image.tier().records());
+        image.voters().map(MetadataRecord.VotersSet::new).ifPresent(records::add);
         return records;
     }
 

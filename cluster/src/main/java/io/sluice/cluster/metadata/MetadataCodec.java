@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.metadata;
 
+import io.sluice.actors.replication.ReplicaSet;
 import io.sluice.cluster.quota.QuotaChange;
 import io.sluice.cluster.quota.QuotaEntity;
 import io.sluice.cluster.quota.QuotaType;
@@ -50,6 +51,7 @@ import java.util.List;
  *  21 TierEnded             uuid topicId, i32 generation
  *  22 TierForgotten         uuid topicId, i32 generation
  *  23 RestoringSet          i8 restoring
+ *  24 VotersSet             i32 version, list of i32 voters
  *
  *   string      i32 length in bytes (-1: null, where ? stands), UTF-8
  *   bytes       i32 length, then the bytes
@@ -89,7 +91,8 @@ public final class MetadataCodec {
         TIER_ENABLED(20),
         TIER_ENDED(21),
         TIER_FORGOTTEN(22),
-        RESTORING_SET(23);
+        RESTORING_SET(23),
+        VOTERS_SET(24);
 
         final short number;
 
@@ -168,6 +171,10 @@ public final class MetadataCodec {
             begin(out, Type.BROKER_UNREGISTERED).i32(broker.id());
         } else if (record instanceof MetadataRecord.KafkaGroupPlacement) {
             begin(out, Type.KAFKA_GROUP_PLACEMENT);
+        } else if (record instanceof MetadataRecord.VotersSet voters) {
+            begin(out, Type.VOTERS_SET)
+                    .i32(voters.set().version())
+                    .i32List(voters.set().voters());
         } else if (record instanceof MetadataRecord.SecurityRecord security) {
             encode(out, security);
         } else if (record instanceof MetadataRecord.TierRecord tier) {
@@ -272,7 +279,16 @@ public final class MetadataCodec {
             case TIER_ENDED -> new MetadataRecord.TierEnded(ended(in));
             case TIER_FORGOTTEN -> new MetadataRecord.TierForgotten(ended(in));
             case RESTORING_SET -> new MetadataRecord.RestoringSet(in.i8() != 0);
+            case VOTERS_SET -> new MetadataRecord.VotersSet(voters(in));
         };
+    }
+
+    private static ReplicaSet voters(ByteReader in) {
+        try {
+            return new ReplicaSet(in.i32(), in.i32List());
+        } catch (IllegalArgumentException invalid) {
+            throw new MetadataFormatException("invalid voters: " + invalid.getMessage());
+        }
     }
 
     private static MetadataLevels levels(ByteReader in) {

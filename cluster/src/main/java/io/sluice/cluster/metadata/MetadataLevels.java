@@ -17,6 +17,7 @@ package io.sluice.cluster.metadata;
  *   level 8   the schema registry, and its topic settings
  *   level 9   SQL: its catalog, the logins of queries, and the names that belong to them
  *   level 10  tiered topics
+ *   level 11  the voters are in the metadata, and can change
  * </pre>
  *
  * @param min lowest that it can work at
@@ -30,7 +31,7 @@ public record MetadataLevels(short min, short max) {
     public static final MetadataLevels FIRST = new MetadataLevels(1, 1);
 
     /** Of this program. */
-    public static final MetadataLevels KNOWN = new MetadataLevels(1, 10);
+    public static final MetadataLevels KNOWN = new MetadataLevels(1, 11);
 
     /** From this level on a registered broker has an address for each of its listeners. */
     public static final short LISTENERS = 2;
@@ -61,6 +62,9 @@ public record MetadataLevels(short min, short max) {
 
     /** From this level on topics can be tiered. An older node would take the first record on its disk for the start of the log. */
     public static final short TIERING = 10;
+
+    /** From this level on the voters can change. An older node would keep counting those of its configuration. */
+    public static final short VOTERS = 11;
 
     public MetadataLevels {
         if (min < 1 || max < min) {

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.metadata;
 
+import io.sluice.actors.replication.ReplicaSet;
 import io.sluice.cluster.quota.QuotaChange;
 import io.sluice.cluster.security.ClusterSecret;
 import io.sluice.cluster.security.Logouts;
@@ -80,6 +81,9 @@ public sealed interface MetadataRecord {
 
     /** The cluster maps groups to partitions by Kafka's rule. This is only written when a cluster is created. */
     record KafkaGroupPlacement() implements MetadataRecord {}
+
+    /** The replica set of the metadata itself, once this is committed. It belongs to level {@link MetadataLevels#VOTERS}. */
+    record VotersSet(ReplicaSet set) implements MetadataRecord {}
 
     /** A change of the {@linkplain MetadataImage#security security image}. These belong to level {@link MetadataLevels#SECURITY}. */
     sealed interface SecurityRecord extends MetadataRecord {}

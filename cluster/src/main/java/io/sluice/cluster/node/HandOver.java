@@ -102,7 +102,7 @@ final class HandOver {
 
     private List<Integer> replicas(ClusterImage image, TopicPartition partition) {
         if (partition.topicId().equals(EntityIds.METADATA_TOPIC_ID)) {
-            return parts.options.settings().cluster().voters();
+            return parts.voters.ids();
         }
         return image.topic(partition.topicId())
                 .map(topic -> inTurn(image, topic.id(), topic.partitions().get(partition.partition())))

@@ -16,6 +16,7 @@ import io.sluice.actors.partition.PartitionMeters;
 import io.sluice.actors.partition.PartitionStore;
 import io.sluice.actors.partition.TopicPartition;
 import io.sluice.actors.replication.ReplicaKey;
+import io.sluice.actors.replication.ReplicaMessage;
 import io.sluice.actors.replication.ReplicaStateKeeper;
 import io.sluice.actors.share.ShareStates;
 import io.sluice.actors.subscription.PartitionDirectory;
@@ -55,7 +56,6 @@ import io.sluice.cluster.metadata.ClusterImage;
 import io.sluice.cluster.metadata.ConfigRules;
 import io.sluice.cluster.metadata.MetadataBatches;
 import io.sluice.cluster.metadata.MetadataImage;
-import io.sluice.cluster.metadata.MetadataLogConfig;
 import io.sluice.cluster.metadata.MetadataPublisher;
 import io.sluice.cluster.metadata.MetadataReplayer;
 import io.sluice.cluster.metadata.MetadataSnapshots;
@@ -82,6 +82,7 @@ import io.sluice.cluster.sharding.ReplicaHome;
 import io.sluice.cluster.tier.NodeTier;
 import io.sluice.cluster.transaction.LocalMarkers;
 import io.sluice.cluster.transaction.NodeTransactions;
+import io.sluice.cluster.voters.KnownVoters;
 import io.sluice.log.ErrorCode;
 import io.sluice.log.LogConfig;
 import io.sluice.log.LogContext;
@@ -106,6 +107,8 @@ final class NodeParts {
 
     final NodeOptions options;
     final DataDirectory directory;
+    final KnownVoters voters;
+    final MetadataReplica metadataReplica;
     final DiskReserve reserve;
     final DiskGuard disk;
     final ActorSystem<?> system;
@@ -153,6 +156,8 @@ final class NodeParts {
         BrokerSettings settings = options.settings();
         this.options = options;
         this.directory = directory;
+        this.voters = directory.voters();
+        this.metadataReplica = new MetadataReplica(voters, partitions);
         this.system = system;
         this.ports = ports;
         this.security = new Security(settings, images::image, ports::tls, options.metrics(), options.clock());
@@ -197,7 +202,7 @@ final class NodeParts {
         this.partitionContext = partitionContext();
         ReplicaHome home = new ReplicaHome(directory.directoryId(), BootId.read());
         this.localReplicas = new LocalReplicas(system, partitionContext, home, partitions, folders, rules);
-        this.router = ReplicaRouter.start(system, peers, leaderships, replicas::deliver);
+        this.router = ReplicaRouter.start(system, peers, leaderships, this::deliver);
         connectSnapshots();
         this.successors = new Successors(broker -> peers.isPresent(broker) && !peers.hasFullDisk(broker));
         this.sharding = startSharding(settings);
@@ -216,17 +221,18 @@ final class NodeParts {
     }
 
     private PartitionSharding startSharding(BrokerSettings settings) {
-        PartitionSharding started = PartitionSharding.init(
-                system,
-                peers.self(),
-                successors,
-                partitions,
-                images,
-                settings.cluster().voters());
+        PartitionSharding started =
+                PartitionSharding.init(system, peers.self(), successors, partitions, images, voters::ids);
         if (settings.cluster().hasSeeds()) {
             PartitionSharding.keepRegistered(system);
         }
         return started;
+    }
+
+    private void deliver(int from, ReplicaKey key, ReplicaMessage message) {
+        if (metadataReplica.admits(key, message)) {
+            replicas.deliver(from, key, message);
+        }
     }
 
     private void connectSnapshots() {
@@ -248,7 +254,8 @@ final class NodeParts {
                 batches,
                 limits.controllerRequests(),
                 controllerRelayMeters,
-                this::liveBrokers);
+                this::liveBrokers,
+                metadataReplica::set);
         // Only the controller itself and its directory send to it.
         services.add(
                 TopicNames.METADATA,
@@ -318,6 +325,7 @@ final class NodeParts {
         partitions.onResign(this::resigned);
         partitions.onConfirm(this::confirmSet);
         partitions.onFailure((partition, reason) -> leaderships.failed(partition.topicId(), partition.partition()));
+        images.onChange((before, after) -> metadataReplica.replayed(after));
         images.onChange((before, after) -> partitions.setRestoring(after.tier().restoring()));
         images.onChange(restoreGate);
         images.onChange(reporter::changed);
@@ -384,7 +392,7 @@ final class NodeParts {
 
     /** Starts the replica of the metadata. */
     void startMetadata() {
-        localReplicas.startMetadata(options.settings().cluster().voters(), MetadataLogConfig.create(), snapshots);
+        metadataReplica.start(localReplicas, snapshots);
     }
 
     /** The log loses its beginning when there is a snapshot more. */
@@ -407,11 +415,10 @@ final class NodeParts {
         return live;
     }
 
-    /** The metadata's own set is in the configuration and never changes; of others the controller knows the newest. */
     private void confirmSet(TopicPartition partition, int epoch, int version) {
         PartitionCommand confirmed = new PartitionCommand.SetConfirmed(epoch);
         if (partition.topicId().equals(EntityIds.METADATA_TOPIC_ID)) {
-            partitions.tell(partition.topicId(), partition.partition(), confirmed);
+            metadataReplica.confirmSet(epoch, version);
             return;
         }
         controllerClient

@@ -89,6 +89,7 @@ public final class NodeStart {
             directory = DataDirectory.open(
                     options.dataDirectory(), options.settings().nodeId());
             directory.protect(options.settings().security().kafkaAuthenticates());
+            directory.voters().assume(options.settings().cluster().voters());
             system = actorSystem(options, ports);
             NodeParts parts = new NodeParts(options, directory, system, ports);
             RunningNode node =

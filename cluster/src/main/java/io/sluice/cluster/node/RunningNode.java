@@ -338,6 +338,11 @@ final class RunningNode implements SluiceNode {
     }
 
     @Override
+    public List<Integer> voters() {
+        return parts.voters.ids();
+    }
+
+    @Override
     public CompletionStage<Quorum> quorum(int timeoutMs) {
         long nowMs = parts.options.clock().millis();
         return parts.controllerClient

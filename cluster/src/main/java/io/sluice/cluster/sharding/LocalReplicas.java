@@ -13,13 +13,13 @@ import io.sluice.actors.partition.PartitionSpec;
 import io.sluice.actors.partition.TopicPartition;
 import io.sluice.actors.replication.ReplicaOrigin;
 import io.sluice.actors.replication.ReplicaSet;
+import io.sluice.actors.replication.VoterRules;
 import io.sluice.cluster.backup.Restores;
 import io.sluice.cluster.metadata.ClusterImage;
 import io.sluice.cluster.metadata.ConfigRules;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.TopicNames;
 import io.sluice.log.LogConfig;
-import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -55,14 +55,14 @@ public final class LocalReplicas {
      * @param config forces every write
      * @param snapshots what the log may lose its beginning to
      */
-    public void startMetadata(List<Integer> voters, LogConfig config, LogSnapshots snapshots) {
+    public void startMetadata(ReplicaSet voters, LogConfig config, LogSnapshots snapshots) {
         start(
                 TopicNames.METADATA,
                 EntityIds.METADATA_TOPIC_ID,
                 0,
                 config,
-                ReplicaSet.first(voters),
-                home.originOfForced(voters.size() == 1),
+                voters,
+                home.originOfForced(new VoterRules().expectsBlank(voters, node.brokerId())),
                 snapshots,
                 0);
     }

@@ -15,6 +15,7 @@ import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
 import io.sluice.cluster.metadata.MetadataPublisher;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** The one entity type: the claim to lead a partition. */
 public final class PartitionSharding {
@@ -37,7 +38,7 @@ public final class PartitionSharding {
             Successors successors,
             LocalPartitions partitions,
             MetadataPublisher images,
-            List<Integer> voters) {
+            Supplier<List<Integer>> voters) {
         PlacementRule rule = new PlacementRule(voters, () -> images.image().placementGroups());
         Entity<ClaimCommand, ClaimCommand> entity = Entity.of(
                         KEY,

@@ -8,14 +8,14 @@ import java.util.function.Supplier;
 
 /** Which broker a shard belongs on: the first of its group's list that lives. Pure. */
 final class PlacementRule {
-    private final List<Integer> voters;
+    private final Supplier<List<Integer>> voters;
     private final Supplier<List<List<Integer>>> placementGroups;
 
     /**
      * @param voters brokers that may lead the metadata partition, preferred first
      * @param placementGroups the newest broker lists
      */
-    PlacementRule(List<Integer> voters, Supplier<List<List<Integer>>> placementGroups) {
+    PlacementRule(Supplier<List<Integer>> voters, Supplier<List<List<Integer>>> placementGroups) {
         this.voters = voters;
         this.placementGroups = placementGroups;
     }
@@ -30,7 +30,7 @@ final class PlacementRule {
 
     private List<Integer> brokersOf(String shard) {
         if (shard.equals(EntityIds.METADATA_SHARD)) {
-            return voters;
+            return voters.get();
         }
         List<List<Integer>> groups = placementGroups.get();
         int group = Integer.parseInt(shard);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.typed.ActorRef;
 import io.sluice.actors.partition.AppendReply;
+import io.sluice.actors.replication.ReplicaSet;
 import io.sluice.cluster.FakeLeader;
 import io.sluice.cluster.controller.ControllerDirectory.Answer;
 import io.sluice.cluster.membership.RelayMeters;
@@ -41,7 +42,8 @@ class ControllerActorTest {
             new MetadataBatches(InstantSource.system()),
             10,
             new RelayMeters(),
-            () -> Set.of(1));
+            () -> Set.of(1),
+            () -> ReplicaSet.first(List.of(1)));
 
     /** A log that grows by one offset with each append, and commits none. */
     private static final class Log extends FakeLeader {

@@ -86,6 +86,7 @@ class ControllerCodecTest {
             new ControllerRequest.Restore(
                     new ControllerRequest.Bootstrap("c", 8, List.of(1)), List.of(new MetadataRecord.TierStoreSet(ID))),
             new ControllerRequest.FinishRestore(),
+            new ControllerRequest.ChangeVoter(3, true, 2, 77),
             new ControllerRequest.ConfirmSet(ID, 3, 4),
             new ControllerRequest.SetFeature(ClusterFeature.TRANSACTION, (short) 1, true, false),
             new ControllerRequest.RaiseLevel((short) 3, true));

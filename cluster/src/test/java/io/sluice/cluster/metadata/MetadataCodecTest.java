@@ -4,6 +4,7 @@ package io.sluice.cluster.metadata;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sluice.actors.replication.ReplicaSet;
 import io.sluice.cluster.security.ClusterSecret;
 import io.sluice.cluster.security.Logouts;
 import io.sluice.cluster.security.Principal;
@@ -36,6 +37,7 @@ class MetadataCodecTest {
                 new MetadataRecord.TierEnded(new TierImage.Ended(ID, 2)),
                 new MetadataRecord.TierForgotten(new TierImage.Ended(ID, 1)),
                 new MetadataRecord.RestoringSet(true),
+                new MetadataRecord.VotersSet(new ReplicaSet(4, List.of(3, 0, 1))),
                 new MetadataRecord.LogoutsSet(Principal.user("a"), new Logouts(List.of(1L, 2L), 3)),
                 new MetadataRecord.ClusterCreated("kXb2tV5oQzK0pJ7H1n6v9w", 64),
                 new MetadataRecord.BrokerRegistered(1, "höst", 9092, null, 17, ID, MetadataLevels.FIRST),

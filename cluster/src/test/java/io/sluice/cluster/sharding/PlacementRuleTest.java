@@ -8,7 +8,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class PlacementRuleTest {
-    private final PlacementRule rule = new PlacementRule(List.of(3, 1), () -> List.of(List.of(1, 2), List.of(2, 1)));
+    private final PlacementRule rule =
+            new PlacementRule(() -> List.of(3, 1), () -> List.of(List.of(1, 2), List.of(2, 1)));
 
     @Test
     void theFirstOfTheListThatLivesHasTheShard() {

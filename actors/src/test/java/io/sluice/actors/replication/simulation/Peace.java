@@ -67,7 +67,7 @@ final class Peace {
     }
 
     private SimulatedNode proposed() {
-        List<Integer> voters = simulation.newest().voters();
+        List<Integer> voters = simulation.published().voters();
         return nodes.get(voters.get(simulation.random(voters.size())));
     }
 

@@ -76,7 +76,8 @@ final class SimulatedNode {
     void start(ReplicaSet set, int minInsyncReplicas, Mistake mistake) {
         starts++;
         knownSet = set;
-        ReplicaOrigin origin = new ReplicaOrigin(directoryId(), bootId(), original && directory == 0, false);
+        boolean isNew = (original && directory == 0) || simulation.expectsBlank(this);
+        ReplicaOrigin origin = new ReplicaOrigin(directoryId(), bootId(), isNew, false);
         ReplicaCore.Identity identity = new ReplicaCore.Identity(
                 id, (long) (starts * 100 + id) * NUMBERS_A_SESSION, set, minInsyncReplicas, origin);
         core = mistake.core(identity, mistake.remembered(onDisk), log);
@@ -250,7 +251,7 @@ final class SimulatedNode {
         } else if (effect instanceof ReplicaEffect.StepDown) {
             leads = -1;
         } else if (effect instanceof ReplicaEffect.HighWatermark highWatermark) {
-            simulation.oracle.committed(this, highWatermark.offset());
+            simulation.committed(this, highWatermark.offset());
         } else if (effect instanceof ReplicaEffect.UncleanElection unclean) {
             simulation.census.uncleanElections++;
             simulation.oracle.unclean(unclean);

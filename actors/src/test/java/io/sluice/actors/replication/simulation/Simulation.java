@@ -11,11 +11,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** One run: some hundred steps of trouble, then peace, in which the partition must serve again. */
-final class Simulation {
+class Simulation {
     private static final int RECORDS_A_FETCH_MAX = 3;
     private static final int UNCLEAN_FLOOR = 10_000;
     private static final int PEACEFUL_RECORDS_MAX = 1_000;
@@ -26,18 +27,27 @@ final class Simulation {
     private final Mistake mistake;
     final Census census;
     private final List<String> trace;
-    private final Network<List<SimulatedRecord>> network;
-    private final List<SimulatedNode> nodes = new ArrayList<>();
-    private final List<ReplicaSet> sets = new ArrayList<>();
+    final Network<List<SimulatedRecord>> network;
+    final List<SimulatedNode> nodes = new ArrayList<>();
+    final List<ReplicaSet> sets = new ArrayList<>();
     private int inForce = -1;
-    private boolean peace;
+    boolean peace;
     private int step;
 
     /** @param trace takes what happens, line by line; null if nobody wants to read it */
     Simulation(long seed, Mistake mistake, Census census, List<String> trace) {
+        this(seed, Weather::new, mistake, census, trace);
+    }
+
+    Simulation(
+            long seed,
+            Function<SplittableRandom, Weather> forecast,
+            Mistake mistake,
+            Census census,
+            List<String> trace) {
         this.census = census;
         this.random = new SplittableRandom(seed);
-        this.weather = new Weather(random);
+        this.weather = forecast.apply(random);
         this.mistake = mistake;
         this.trace = trace;
         this.oracle = new Oracle(weather.catastrophic);
@@ -160,7 +170,7 @@ final class Simulation {
         return nodes.get(random.nextInt(nodes.size()));
     }
 
-    private Optional<SimulatedNode> anyOf(Predicate<SimulatedNode> which) {
+    Optional<SimulatedNode> anyOf(Predicate<SimulatedNode> which) {
         int first = random.nextInt(nodes.size());
         for (int i = 0; i < nodes.size(); i++) {
             SimulatedNode node = nodes.get((first + i) % nodes.size());
@@ -313,8 +323,12 @@ final class Simulation {
     private void wipe(SimulatedNode node) {
         if (mayDamage(node)) {
             trace("%5d %d loses its disk", step, node.id);
-            node.wipe();
+            loseDisk(node);
         }
+    }
+
+    void loseDisk(SimulatedNode node) {
+        node.wipe();
     }
 
     private void wipeState(SimulatedNode node) {
@@ -325,19 +339,16 @@ final class Simulation {
     }
 
     /** Each set that may still elect or commit must keep a majority that has lost nothing. */
-    private boolean mayDamage(SimulatedNode damaged) {
-        return weather.catastrophic
-                || sets.stream()
-                        .skip(Math.max(0, inForce))
-                        .allMatch(set ->
-                                wholeWithout(set, damaged) >= set.voters().size() / 2 + 1);
+    boolean mayDamage(SimulatedNode damaged) {
+        return weather.catastrophic || sets.stream().skip(Math.max(0, inForce)).allMatch(set -> survives(set, damaged));
     }
 
-    private long wholeWithout(ReplicaSet set, SimulatedNode damaged) {
+    boolean survives(ReplicaSet set, SimulatedNode damaged) {
         return set.voters().stream()
-                .map(nodes::get)
-                .filter(node -> node != damaged && node.whole)
-                .count();
+                        .map(nodes::get)
+                        .filter(node -> node != damaged && node.whole)
+                        .count()
+                > set.voters().size() / 2;
     }
 
     private void stopCleanly(SimulatedNode node) {
@@ -353,7 +364,7 @@ final class Simulation {
         }
     }
 
-    private void start(SimulatedNode node) {
+    void start(SimulatedNode node) {
         trace("%5d %d starts with %s and log %s", step, node.id, node.onDisk, node.log);
         node.start(node.knownSet == null ? newest() : node.knownSet, weather.minInsyncReplicas, mistake);
     }
@@ -385,11 +396,25 @@ final class Simulation {
         return sets.get(sets.size() - 1);
     }
 
+    /** The set from which sharding chooses a candidate. */
+    ReplicaSet published() {
+        return newest();
+    }
+
+    void committed(SimulatedNode node, long highWatermark) {
+        oracle.committed(node, highWatermark);
+    }
+
+    /** Whether a replica is taken for new although it may have lost its disk. */
+    boolean expectsBlank(SimulatedNode node) {
+        return false;
+    }
+
     private ReplicaSet known(SimulatedNode node) {
         return node.knownSet == null ? sets.get(0) : node.knownSet;
     }
 
-    private void changeSet() {
+    void changeSet() {
         ReplicaSet now = newest();
         if (inForce < now.version() && mistake != Mistake.CHANGES_THE_SET_TWICE_AT_ONCE) {
             return;

@@ -46,7 +46,8 @@ final class Weather {
         ANY,
         WIPED_DISKS,
         CHANGING_SETS,
-        MISSING_REPLICAS;
+        MISSING_REPLICAS,
+        CHANGING_VOTERS;
 
         static Kind of(int tenth) {
             return tenth < 5 ? ANY : tenth < 6 ? WIPED_DISKS : tenth < 8 ? CHANGING_SETS : MISSING_REPLICAS;
@@ -67,13 +68,24 @@ final class Weather {
     private final int total;
 
     Weather(SplittableRandom random) {
-        kind = Kind.of(random.nextInt(10));
-        voters = kind == Kind.MISSING_REPLICAS
-                ? 2 + random.nextInt(3)
-                : random.nextInt(5) < 3 ? 3 : random.nextInt(4) == 0 ? 4 : 5;
+        this(random, Kind.of(random.nextInt(10)));
+    }
+
+    Weather(SplittableRandom random, Kind kind) {
+        this.kind = kind;
+        voters = switch (kind) {
+            case MISSING_REPLICAS -> 2 + random.nextInt(3);
+            case CHANGING_VOTERS -> random.nextBoolean() ? 1 : 3;
+            default -> random.nextInt(5) < 3 ? 3 : random.nextInt(4) == 0 ? 4 : 5;
+        };
         boolean membership = kind == Kind.CHANGING_SETS || (kind == Kind.ANY && random.nextInt(4) == 0);
-        spares = membership ? 1 + random.nextInt(2) : random.nextInt(4) == 0 ? 1 : 0;
-        minInsyncReplicas = random.nextInt(4) == 0 ? 1 + random.nextInt(voters) : 1;
+        if (kind == Kind.CHANGING_VOTERS) {
+            spares = 3 + random.nextInt(3) - voters;
+            minInsyncReplicas = 1;
+        } else {
+            spares = membership ? 1 + random.nextInt(2) : random.nextInt(4) == 0 ? 1 : 0;
+            minInsyncReplicas = random.nextInt(4) == 0 ? 1 + random.nextInt(voters) : 1;
+        }
         steps = 300 + random.nextInt(2_000);
         overtaking = kind == Kind.WIPED_DISKS || random.nextInt(3) == 0 ? random.nextInt(90) : 0;
         catastrophic = kind == Kind.ANY && random.nextInt(12) == 0;
@@ -117,6 +129,11 @@ final class Weather {
             set(weights, Event.CHANGE_SET, 5 + random.nextInt(50));
             set(weights, Event.PASS_ON, random.nextInt(50));
             set(weights, Event.LEARN_SET, 10 + random.nextInt(1 << random.nextInt(8)));
+        } else if (kind == Kind.CHANGING_VOTERS) {
+            set(weights, Event.CHANGE_SET, 30 + random.nextInt(150));
+            set(weights, Event.FOLLOW, 150);
+            set(weights, Event.PASS_ON, random.nextInt(30));
+            set(weights, Event.LEARN_SET, 50 + random.nextInt(400));
         } else if (membership) {
             set(weights, Event.CHANGE_SET, 20 + random.nextInt(60));
             set(weights, Event.LEARN_SET, 2 + random.nextInt(1 << random.nextInt(8)));
