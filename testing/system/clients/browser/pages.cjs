@@ -189,7 +189,10 @@ async function settings(page) {
     await page.keyboard.press('Escape');
     expecting(null);
   });
-  await check('a topic gets more partitions', async () => {
+  await check('a topic keeps its replica and gets more partitions', async () => {
+    await page.locator('main [name=replicas]').fill('1');
+    await page.getByRole('button', { name: 'Set replicas' }).click();
+    await page.getByText('greetings has 1 replica.').waitFor();
     await page.locator('main [name=partitions]').fill('4');
     await page.getByRole('button', { name: 'Add partitions' }).click();
     await page.getByText('greetings now has 4 partitions.').waitFor();

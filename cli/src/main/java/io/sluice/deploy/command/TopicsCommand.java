@@ -14,9 +14,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
-import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.Node;
@@ -34,7 +32,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "topics",
         description = "List, create, describe, configure, purge and delete topics.",
-        subcommands = PurgeCommand.class)
+        subcommands = {TopicConfigureCommand.class, PurgeCommand.class})
 public final class TopicsCommand {
     @Command(description = "List the topics.")
     void list(
@@ -164,43 +162,6 @@ public final class TopicsCommand {
                 }
             }
             output.printedJson(json);
-        }
-    }
-
-    @Command(description = "Change the settings of a topic, or add partitions.")
-    void configure(
-            @Mixin Connection connection,
-            @Mixin Output output,
-            @Parameters(index = "0", paramLabel = "TOPIC") String name,
-            @Parameters(index = "1..*", arity = "0..*", paramLabel = "KEY=VALUE", description = "Settings to change.")
-                    Map<String, String> set,
-            @Option(
-                            names = "--default",
-                            paramLabel = "KEY",
-                            description = "Reset this setting to its default. Can be repeated.")
-                    List<String> unset,
-            @Option(
-                            names = {"-p", "--partitions"},
-                            paramLabel = "N",
-                            description = "The new, larger number of partitions.")
-                    Integer partitions)
-            throws Exception {
-        List<AlterConfigOp> changes = Configs.changes(set, unset);
-        if (changes.isEmpty() && partitions == null) {
-            throw CommandFailure.usage("nothing to change: give KEY=VALUE, --default KEY or --partitions N");
-        }
-        try (Admin admin = connection.admin()) {
-            describeOne(connection, admin, name);
-            Map<String, String> configs =
-                    Configs.ofTopic(connection, admin, name).alter(changes);
-            if (partitions != null) {
-                connection.await(admin.createPartitions(Map.of(name, NewPartitions.increaseTo(partitions)))
-                        .all());
-                output.say(name + " now has " + plural(partitions, "partition"));
-            }
-            if (!output.printedJson(ordered("topic", name, "configs", configs))) {
-                configs.forEach((key, value) -> output.say(key + " = " + value));
-            }
         }
     }
 

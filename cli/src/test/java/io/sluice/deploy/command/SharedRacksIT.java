@@ -11,6 +11,9 @@ import io.sluice.deploy.testing.SluiceBroker;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,6 +78,62 @@ class SharedRacksIT {
             await("so does REST")
                     .untilAsserted(() -> assertThat(sharing(cluster(broker))).isEqualTo(2));
         }
+    }
+
+    @Test
+    void aTopicKeepsItsRecordsWhileItsReplicasAreRaisedAndLowered() throws Exception {
+        // Given
+        Cli cli = new Cli(bootstrap);
+        cli.out("topics", "create", "orders", "-p", "3", "-r", "1", "-c", "min.insync.replicas=2");
+        awaitReplicas(3, 1);
+        Cli.succeeded(cli.run("a\nb\nc\n", "produce", "orders"));
+
+        // When, then
+        assertThat(cli.run("", "topics", "configure", "orders", "-r", "4").err())
+                .contains("only 3 nodes are running");
+        assertThat(cli.out("topics", "configure", "orders", "-r", "3", "-p", "4"))
+                .isEqualTo("orders now has 4 partitions\norders now has 3 replicas\n");
+        awaitReplicas(4, 3);
+        assertThat(cli.run("", "topics", "configure", "orders", "-r", "1").err())
+                .contains("min.insync.replicas is 2");
+        assertThat(patch("{'replicas': 1}")).contains("min.insync.replicas is 2");
+        assertThat(patch("{'replicas': 1, 'configs': {'min.insync.replicas': 1}}"))
+                .doesNotContain("detail");
+        awaitReplicas(4, 1);
+        assertThat(cli.out("topics", "configure", "--all", "-r", "2")).isEqualTo("all topics now have 2 replicas\n");
+        awaitReplicas(4, 2);
+        assertThat(cli.out("topics", "configure", "orders", "-r", "2")).isEqualTo("orders now has 2 replicas\n");
+        await().untilAsserted(() ->
+                assertThat(cli.out("topics", "describe", "orders")).contains(", 3 records)"));
+    }
+
+    private static void awaitReplicas(int partitions, int replicas) {
+        for (SluiceBroker broker : BROKERS) {
+            await().ignoreExceptions().untilAsserted(() -> {
+                try (InputStream answer = orders(broker).toURL().openStream()) {
+                    JsonNode topic = JSON.readTree(answer);
+                    assertThat(topic.has("partitionsMoving")).isFalse();
+                    assertThat(topic.get("partitions"))
+                            .hasSize(partitions)
+                            .allMatch(one -> one.get("replicas").size() == replicas);
+                }
+            });
+        }
+    }
+
+    private static URI orders(SluiceBroker broker) {
+        return broker.http().orElseThrow().resolve("/v1/topics/orders");
+    }
+
+    private static String patch(String body) throws Exception {
+        HttpRequest request = HttpRequest.newBuilder(orders(BROKERS.get(1)))
+                .version(HttpClient.Version.HTTP_1_1)
+                .header("Content-Type", "application/json")
+                .method("PATCH", HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')))
+                .build();
+        return HttpClient.newHttpClient()
+                .send(request, HttpResponse.BodyHandlers.ofString())
+                .body();
     }
 
     private static JsonNode cluster(SluiceBroker broker) throws IOException {

@@ -73,7 +73,10 @@ class SluiceCommandTest {
                 "connect create c | give one of --from URL, --to URL and --file FILE",
                 "connect create c --to mysql://db/shop | --to needs --topics, or the setting topics.regex",
                 "connect create c --from mysql://a@db/shop --tables a,,b | --tables: a name is empty",
-                "topics configure t | nothing to change: give KEY=VALUE, --default KEY or --partitions N",
+                "topics configure t | nothing to change: give KEY=VALUE, --default KEY, --partitions N or --replicas N",
+                "topics configure t --replicas 0 | --replicas: must be at least 1",
+                "topics configure --replicas 3 | name a topic, or give --all with --replicas N",
+                "topics configure t --all -r 3 | --all: needs --replicas N, and takes no topic and no other change",
             })
     void aWrongCallIsOneLineAndExitCode2(String arguments, String line) {
         int exitCode = run(arguments.split(" "));

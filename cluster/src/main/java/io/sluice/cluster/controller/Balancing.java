@@ -11,6 +11,7 @@ import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.cluster.metadata.MetadataRecord;
 import io.sluice.cluster.metadata.Racks;
+import io.sluice.cluster.security.EngineResources;
 import io.sluice.log.ErrorCode;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -51,7 +52,7 @@ final class Balancing {
         }
         balancer.empty(draining);
         if (rebalances) {
-            widen(balancer, topics, rules);
+            complete &= widen(balancer, image, rules, targets.size());
             balancer.even();
         }
         Reassignments reassignments = new Reassignments(image);
@@ -96,24 +97,37 @@ final class Balancing {
         return complete;
     }
 
-    /** Topics that the brokers keep for themselves were made with as many replicas as there were brokers: they get the rest as brokers join. */
-    private static void widen(Balancer balancer, List<TopicInfo> topics, ConfigRules rules) {
-        for (InternalTopic internal : rules.internalTopics().all()) {
-            for (int t = 0; t < topics.size(); t++) {
-                if (topics.get(t).name().equals(internal.topic())) {
-                    balancer.widen(t, rules.replicationFactor(internal));
-                }
-            }
+    /**
+     * Internal topics were created with as many replicas as there were brokers. They get the rest as brokers join.
+     *
+     * @return false if a replica has to wait for a broker that is away, whose return starts no rebalance
+     */
+    private static boolean widen(Balancer balancer, ClusterImage image, ConfigRules rules, int present) {
+        int brokers = image.brokers().size() - image.draining().size();
+        boolean complete = true;
+        int index = 0;
+        for (TopicInfo topic : image.topics().values()) {
+            int factor = Math.min(brokers, leastReplicas(image, topic, rules));
+            balancer.widen(index++, factor);
+            complete &= factor <= present
+                    || topic.partitions().stream()
+                            .allMatch(partition -> partition.target().size() >= factor);
         }
-        for (int t = 0; t < topics.size(); t++) {
-            TopicInfo topic = topics.get(t);
-            InternalTopic owned = rules.internalTopics().owns(topic)
-                    ? rules.internalTopics().unreserved().get(topic.name())
-                    : InternalTopics.ofEngine(topic).orElse(null);
-            if (owned != null) {
-                balancer.widen(t, rules.replicationFactor(owned));
-            }
+        return complete;
+    }
+
+    /** A query needs its state as much as its offsets, so both follow the same setting. */
+    private static int leastReplicas(ClusterImage image, TopicInfo topic, ConfigRules rules) {
+        InternalTopics internal = rules.internalTopics();
+        if (EngineResources.isLastingQueryTopic(topic.name(), image)) {
+            return rules.replicationFactor(InternalTopic.CONSUMER_OFFSETS);
+        } else if (internal.owns(topic)) {
+            return rules.replicationFactor(internal.unreserved().get(topic.name()));
         }
+        return internal.named(topic.name())
+                .or(() -> InternalTopics.ofEngine(topic))
+                .map(rules::replicationFactor)
+                .orElse(1);
     }
 
     /** Begins to spread replicas and leaders evenly, or ends it. */

@@ -7,6 +7,7 @@ import io.sluice.cluster.metadata.MetadataEntries;
 import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.metadata.MetadataRecord;
 import io.sluice.cluster.metadata.Racks;
+import io.sluice.cluster.placement.BrokerLists;
 import io.sluice.cluster.security.Users;
 import io.sluice.log.ErrorCode;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import java.util.function.Supplier;
 public final class ControllerCore {
     private final ConfigRules rules;
     private final TopicCreation creation;
+    private final PartitionLimits limits;
     private final TopicGrowth growth;
     private final ConfigAlteration configs;
     private final MetadataLevels levels;
@@ -45,6 +47,7 @@ public final class ControllerCore {
         this.rules = rules;
         this.levels = levels;
         this.creation = new TopicCreation(rules, limits, topicIds);
+        this.limits = limits;
         this.growth = new TopicGrowth(limits);
         this.configs = new ConfigAlteration(rules);
     }
@@ -77,7 +80,7 @@ public final class ControllerCore {
         } else if (request instanceof ControllerRequest.RegisterBroker register) {
             return register(image, register);
         } else if (request instanceof ControllerRequest.AlterReassignments alter) {
-            return Reassignments.decide(image, alter);
+            return reassign(image, alter);
         } else if (request instanceof ControllerRequest.ReportReplicas report) {
             return Reassignments.decide(image, report);
         } else if (request instanceof ControllerRequest.ReduceSets reduce) {
@@ -108,6 +111,16 @@ public final class ControllerCore {
         }
     }
 
+    private Decision<?> reassign(ClusterImage image, ControllerRequest.AlterReassignments request) {
+        Decision<?> decision = Reassignments.decide(image, request);
+        try {
+            limits.checkReassigned(image, image.with(decision.records(), image.offset()));
+            return decision;
+        } catch (Refusal full) {
+            return Decision.nothing(request.refused(full.error(), full.getMessage()));
+        }
+    }
+
     /** Refuses a decision that adds entries beyond the limit. Every node keeps all of them in memory. */
     private Decision<?> withinLimits(ClusterImage image, ControllerRequest<?> request, Decision<?> decision) {
         ClusterImage after = image.with(decision.records(), image.offset());
@@ -131,7 +144,7 @@ public final class ControllerCore {
                 new MetadataRecord.ClusterCreated(request.clusterId(), request.placementGroups()),
                 new MetadataRecord.FeatureLevelSet(MetadataLevels.FEATURE, levels.max()),
                 new MetadataRecord.PlacementGroupsSet(
-                        Placement.groups(request.placementGroups(), request.brokers(), Racks.UNKNOWN))));
+                        BrokerLists.forGroups(request.placementGroups(), request.brokers(), Racks.UNKNOWN))));
         records.addAll(LevelRaising.recordsFor(levels.max(), image, rules));
         records.addAll(firstUsers(image, levels.max()));
         if (levels.max() >= MetadataLevels.GROUP_PROTOCOLS) {

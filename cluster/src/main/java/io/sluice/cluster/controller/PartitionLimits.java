@@ -53,6 +53,29 @@ public final class PartitionLimits {
         }
     }
 
+    /**
+     * Moves that add no replicas are always allowed, so that a full cluster can still replace a node.
+     *
+     * @throws Refusal if reassignments add replicas, and give a node too many
+     */
+    void checkReassigned(MetadataImage before, MetadataImage after) throws Refusal {
+        Room old = beside(before);
+        Room room = beside(after);
+        if (room.total() > old.total()) {
+            for (var node : room.replicas.entrySet()) {
+                if (node.getValue() > Math.max(nodeReplicasMax, old.replicas.getOrDefault(node.getKey(), 0))) {
+                    refused.increment();
+                    throw new Refusal(ErrorCode.INVALID_REPLICATION_FACTOR, full(node.getKey()));
+                }
+            }
+        }
+    }
+
+    private String full(int broker) {
+        return "Node " + broker + " may have at most " + nodeReplicasMax
+                + " replicas (sluice.node.replicas.max). Add nodes, or give all nodes a larger heap.";
+    }
+
     /** What there is room for beside the topics of an image, for one request. */
     Room beside(MetadataImage image) {
         Room room = new Room();
@@ -65,10 +88,14 @@ public final class PartitionLimits {
         private final Map<Integer, Integer> replicas = new HashMap<>();
         private long left = max;
 
+        private long total() {
+            return replicas.values().stream().mapToLong(Integer::longValue).sum();
+        }
+
         private void count(List<PartitionInfo> partitions, int each) {
             left -= (long) each * partitions.size();
             partitions.forEach(
-                    partition -> partition.replicas().forEach(broker -> replicas.merge(broker, each, Integer::sum)));
+                    partition -> partition.target().forEach(broker -> replicas.merge(broker, each, Integer::sum)));
         }
 
         /**
@@ -93,8 +120,7 @@ public final class PartitionLimits {
                 for (int broker : partition.replicas()) {
                     if (replicas.get(broker) > nodeReplicasMax) {
                         count(added, -1);
-                        throw refusal("Node " + broker + " may have at most " + nodeReplicasMax
-                                + " replicas (sluice.node.replicas.max). Add nodes, or give all nodes a larger heap.");
+                        throw refusal(full(broker));
                     }
                 }
             }

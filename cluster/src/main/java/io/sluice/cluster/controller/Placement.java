@@ -5,9 +5,9 @@ import io.sluice.cluster.metadata.ClusterImage;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
 import io.sluice.cluster.metadata.Racks;
+import io.sluice.cluster.placement.BrokerLists;
 import io.sluice.log.ErrorCode;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
@@ -22,23 +22,9 @@ import java.util.stream.Stream;
  * Where a group keeps another list, because it has partitions already, its place is taken by one with the right list.
  */
 final class Placement {
-    /** Each variant of the lists may need additional groups when brokers come or go, and those are limited. */
-    private static final int VARIANTS_MAX = 4;
-
     private Placement() {}
 
-    /** The broker list of each of {@code count} groups. */
-    static List<List<Integer>> groups(int count, Collection<Integer> brokers, Racks racks) {
-        int width = brokers.size();
-        List<List<List<Integer>>> variants =
-                BrokerLists.variants(brokers, racks, Math.max(1, Math.min(VARIANTS_MAX, count / width)));
-        return IntStream.range(0, count)
-                .mapToObj(group -> List.copyOf(
-                        variants.get(group / width % variants.size()).get(group % width)))
-                .toList();
-    }
-
-    /** The same for a cluster's groups, with brokers that are being drained last. */
+    /** The broker lists for a cluster's groups, with brokers that are being drained last. */
     static List<List<Integer>> groups(ClusterImage image, Set<Integer> brokers, Racks racks) {
         Set<Integer> draining = image.draining();
         List<Integer> last =
@@ -46,9 +32,9 @@ final class Placement {
         List<Integer> wanted =
                 brokers.stream().filter(broker -> !draining.contains(broker)).toList();
         if (wanted.isEmpty()) {
-            return groups(image.placementGroupCount(), last, racks);
+            return BrokerLists.forGroups(image.placementGroupCount(), last, racks);
         }
-        return groups(image.placementGroupCount(), wanted, racks).stream()
+        return BrokerLists.forGroups(image.placementGroupCount(), wanted, racks).stream()
                 .map(list -> Stream.concat(list.stream(), last.stream()).toList())
                 .toList();
     }

@@ -182,6 +182,11 @@ public interface MetadataImage {
             return isMoving() ? everywhere() : expected();
         }
 
+        /** The replicas that it has once its reassignment, if any, is done. */
+        public List<Integer> target() {
+            return reassignment == null ? replicas : reassignment.to();
+        }
+
         /** Whether replicas come or go for good: not if they are only missing. */
         public boolean isMoving() {
             return reassignment == null

@@ -75,6 +75,11 @@ public record EngineResources(
         return resource.name().startsWith(QUERY_PREFIX) && SQL.isClaimed(image);
     }
 
+    /** Whether a topic belongs to a query, and is not just the buffer for the rows of a live one. */
+    public static boolean isLastingQueryTopic(String topic, MetadataImage image) {
+        return isOfQuery(Resource.topic(topic), image) && !topic.endsWith("_rows");
+    }
+
     /** The topic with the errors of a user's queries. It has a hash, because a user's name may have any length and character. */
     public static Resource processingLog(Principal user) {
         byte[] hash = ScramMechanism.SHA_256.hash(user.toString().getBytes(UTF_8));

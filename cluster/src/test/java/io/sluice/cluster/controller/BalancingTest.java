@@ -16,6 +16,7 @@ import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.cluster.metadata.MetadataLevels;
+import io.sluice.cluster.security.EngineResources;
 import io.sluice.log.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
@@ -208,6 +209,31 @@ class BalancingTest {
         }
         assertThat(image.isRebalancing()).isFalse();
         assertThat(finish()).as("moved afterwards").isZero();
+    }
+
+    @Test
+    void theStateOfQueriesGetsItsLastReplicaWhenAMissingBrokerIsBack() {
+        // Given
+        String changelog = "_sluice_sql_1_query-sums-changelog";
+        run(new ControllerRequest.CreateInternalTopic(EngineResources.SQL_CATALOG.topic()));
+        for (String topic : List.of(changelog, "_sluice_sql_2_rows")) {
+            run(new ControllerRequest.CreateTopics(
+                    List.of(new NewTopic(topic, -1, (short) -1, List.of(List.of(1)), Map.of())), false));
+        }
+        live.remove(Integer.valueOf(3));
+        set(this::run, "", MetadataImage.REBALANCE, "true");
+        finish();
+        assertThat(of(changelog)).allMatch(replicas -> replicas.size() == 2);
+        assertThat(of("__sluice_sql")).allMatch(replicas -> replicas.size() == 3);
+
+        // When
+        live.add(3);
+        finish();
+
+        // Then
+        assertThat(of(changelog)).allMatch(replicas -> replicas.size() == 3);
+        assertThat(of("_sluice_sql_2_rows")).allMatch(replicas -> replicas.size() == 1);
+        assertThat(image.isRebalancing()).isFalse();
     }
 
     private int finish() {

@@ -19,6 +19,7 @@ import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.metadata.MetadataRecord;
 import io.sluice.cluster.metadata.Racks;
+import io.sluice.cluster.placement.BrokerLists;
 import io.sluice.cluster.share.ShareGroups;
 import io.sluice.log.ErrorCode;
 import io.sluice.log.LogConfig;
@@ -41,7 +42,7 @@ class ControllerCoreTest {
         return ClusterImage.EMPTY.with(
                 List.of(
                         new MetadataRecord.ClusterCreated("c", 64),
-                        new MetadataRecord.PlacementGroupsSet(Placement.groups(64, List.of(1), Racks.UNKNOWN)),
+                        new MetadataRecord.PlacementGroupsSet(BrokerLists.forGroups(64, List.of(1), Racks.UNKNOWN)),
                         new MetadataRecord.BrokerRegistered(
                                 1, "h", 9092, null, 0, new UUID(0, 1), MetadataLevels.FIRST)),
                 3);

@@ -57,6 +57,11 @@ final class TopicDescriptions {
         description.put("id", TopicIds.text(topic.id()));
         description.put("internal", topic.internal());
         description.put("replicas", replicas(topic));
+        long moving =
+                topic.partitions().stream().filter(PartitionInfo::isMoving).count();
+        if (moving > 0) {
+            description.put("partitionsMoving", moving);
+        }
         Set<Integer> live = node.liveBrokers();
         description.put(
                 "partitions",

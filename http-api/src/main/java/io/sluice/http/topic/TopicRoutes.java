@@ -10,6 +10,7 @@ import io.sluice.cluster.metadata.Controller.ConfigChange;
 import io.sluice.cluster.metadata.Controller.ConfigOp;
 import io.sluice.cluster.metadata.Controller.NewPartitions;
 import io.sluice.cluster.metadata.Controller.NewTopic;
+import io.sluice.cluster.metadata.Controller.ReassignmentChange;
 import io.sluice.cluster.metadata.Controller.ResourceType;
 import io.sluice.cluster.metadata.Controller.TopicResult;
 import io.sluice.cluster.metadata.MetadataImage;
@@ -94,7 +95,8 @@ public final class TopicRoutes implements Routes {
                 Endpoint.of(
                                 HttpMethods.PATCH,
                                 ONE,
-                                Right.inHandler("ALTER on the topic for `partitions`, ALTER_CONFIGS for `configs`"),
+                                Right.inHandler(
+                                        "ALTER on the topic for `partitions`, ALTER_CONFIGS for `configs`; ALTER on the cluster for `replicas`"),
                                 exchange -> bodies.whole(exchange, body -> change(exchange, body)))
                         .with("validate", "timeout"),
                 Endpoint.of(
@@ -198,15 +200,18 @@ public final class TopicRoutes implements Routes {
     private CompletionStage<HttpResponse> change(Exchange exchange, ByteString bytes) {
         boolean validate = exchange.query("validate", false);
         int timeoutMs = timeoutMs(exchange);
-        JsonBody body = JsonBody.parse(exchange, bytes, "partitions", "configs");
+        JsonBody body = JsonBody.parse(exchange, bytes, "partitions", "replicas", "configs");
         Caller caller = exchange.caller();
         Resource resource = Resource.topic(exchange.path("topic"));
         if (body.has("partitions")) {
             caller.require(Operation.ALTER, resource);
             caller.requireQuota(QuotaType.MUTATION);
         }
+        if (body.has("replicas")) {
+            caller.require(Operation.ALTER, Resource.CLUSTER);
+        }
         // An empty body must not reveal whether the topic exists.
-        if (body.has("configs") || !body.has("partitions")) {
+        if (body.has("configs") || !(body.has("partitions") || body.has("replicas"))) {
             caller.require(Operation.ALTER_CONFIGS, resource);
         }
         if (node.internalTopics()
@@ -216,22 +221,30 @@ public final class TopicRoutes implements Routes {
         TopicInfo topic = TopicRules.known(node.metadata(), resource.name());
         List<ConfigOp> ops = rules.changes(node.metadata(), topic, body);
         int partitions = rules.partitions(topic, body);
-        if (ops.isEmpty() && partitions < 0) {
-            throw JsonBody.bad("The body must change something: partitions, configs or both.");
+        int replicas = body.number("replicas", -1, 1, Short.MAX_VALUE);
+        if (ops.isEmpty() && partitions < 0 && replicas < 0) {
+            throw JsonBody.bad("The body must change something: partitions, replicas or configs.");
         }
-        // Both are tried before either is done.
-        CompletionStage<Void> changed = grow(topic, partitions, true, timeoutMs)
-                .thenCompose(fits -> configure(topic, ops, validate))
-                .thenCompose(set -> validate
-                        ? CompletableFuture.completedFuture(null)
-                        : ErrorProblems.afterWrite(grow(topic, partitions, false, timeoutMs), () -> !ops.isEmpty()));
+        List<ReassignmentChange> moves = replicas < 0
+                ? List.of()
+                : rules.reassignments(node.metadata(), node.liveBrokers(), topic, replicas, ops);
+        // All are tried before any is done. Partitions come last, so that they begin with the new number of replicas.
+        CompletionStage<Void> changed =
+                grow(topic, partitions, true, timeoutMs).thenCompose(fits -> configure(topic, ops, validate));
+        if (!validate) {
+            changed = changed.thenCompose(
+                            set -> ErrorProblems.afterWrite(reassign(moves, timeoutMs), () -> !ops.isEmpty()))
+                    .thenCompose(moving -> ErrorProblems.afterWrite(
+                            grow(topic, partitions, false, timeoutMs), () -> !ops.isEmpty() || !moves.isEmpty()));
+        }
         return changed.thenApply(all -> {
             if (!validate) {
                 caller.charge(
                         QuotaType.MUTATION,
                         Math.max(0, partitions - topic.partitions().size()));
                 caller.changed("altered topic " + topic.name() + ": settings "
-                        + body.texts("configs").keySet() + (partitions < 0 ? "" : ", partitions " + partitions));
+                        + body.texts("configs").keySet() + (partitions < 0 ? "" : ", partitions " + partitions)
+                        + (replicas < 0 ? "" : ", replicas " + replicas));
             }
             if (!caller.may(Operation.DESCRIBE, resource)) {
                 return Answers.nothing(NO_CONTENT);
@@ -248,6 +261,14 @@ public final class TopicRoutes implements Routes {
                         .createPartitions(
                                 List.of(new NewPartitions(topic.name(), partitions, List.of())), validate, timeoutMs)
                         .thenAccept(TopicRoutes::done);
+    }
+
+    private CompletionStage<Void> reassign(List<ReassignmentChange> moves, int timeoutMs) {
+        return moves.isEmpty()
+                ? CompletableFuture.completedFuture(null)
+                : node.controller()
+                        .alterReassignments(moves, true, timeoutMs)
+                        .thenAccept(results -> results.forEach(result -> check(result.error(), result.message())));
     }
 
     private CompletionStage<Void> configure(TopicInfo topic, List<ConfigOp> ops, boolean validate) {

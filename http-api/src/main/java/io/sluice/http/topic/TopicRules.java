@@ -3,21 +3,28 @@ package io.sluice.http.topic;
 
 import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.config.ConfigChanges;
+import io.sluice.cluster.config.TopicConfigs;
 import io.sluice.cluster.metadata.Controller.ConfigOp;
 import io.sluice.cluster.metadata.Controller.NewTopic;
 import io.sluice.cluster.metadata.Controller.Operation;
+import io.sluice.cluster.metadata.Controller.ReassignmentChange;
 import io.sluice.cluster.metadata.InternalTopics;
 import io.sluice.cluster.metadata.MetadataImage;
+import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
+import io.sluice.cluster.metadata.Racks;
 import io.sluice.cluster.metadata.TopicNames;
+import io.sluice.cluster.placement.ReplicaPlan;
 import io.sluice.http.route.ErrorProblems;
 import io.sluice.http.route.JsonBody;
 import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemException;
 import io.sluice.http.route.ProblemKind;
 import io.sluice.log.ErrorCode;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** What is wrong with a request about topics, as far as this node can see alone; the controller sees the rest. */
 final class TopicRules {
@@ -88,6 +95,25 @@ final class TopicRules {
                     .asException();
         }
         return partitions;
+    }
+
+    /** @param ops the changes of settings in the same request, which may lower {@code min.insync.replicas} */
+    List<ReassignmentChange> reassignments(
+            MetadataImage image, Set<Integer> live, TopicInfo topic, int replicas, List<ConfigOp> ops) {
+        Map<String, String> changed =
+                configs.in(image).topic(topic.configs(), false, ops).configs();
+        int minInsync = new TopicConfigs(settings).effective(image, changed).minInsyncReplicas();
+        Set<Integer> running = new HashSet<>(live);
+        running.retainAll(image.brokers().keySet());
+        List<List<Integer>> partitions =
+                topic.partitions().stream().map(PartitionInfo::target).toList();
+        try {
+            return new ReplicaPlan(replicas, running, image.draining(), Racks.of(image))
+                    .changes(topic.name(), partitions, minInsync);
+        } catch (ReplicaPlan.RefusedException refused) {
+            throw Problem.of(ProblemKind.BAD_TOPIC, "The topic " + refused.getMessage())
+                    .asException();
+        }
     }
 
     void mayBeDeleted(TopicInfo topic) {

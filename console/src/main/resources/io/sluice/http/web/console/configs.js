@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-/** A topic's settings; more partitions; deleting records or the topic. */
+/** A topic's settings; more partitions; its replicas; deleting records or the topic. */
 import { call, topicPath } from './api.js';
-import { announce, field, h } from './dom.js';
+import { announce, field, h, say } from './dom.js';
 import { problemLine } from './forms.js';
+import { plural } from './format.js';
 import { may } from './rights.js';
 import { samples } from './samples.js';
 import { settings } from './settings.js';
@@ -16,9 +17,43 @@ const OF_TIERED = ['remote.storage.enable', 'local.retention.ms', 'local.retenti
 /** @param {import('./settings.js').Setting[]} known */
 const important = (known) => (known.some(({ name, value }) => name === 'remote.storage.enable' && value === 'true') ? [...IMPORTANT, ...OF_TIERED] : IMPORTANT);
 
+function replicasForm(/** @type {string} */ name) {
+  const problem = problemLine();
+  const replicas = h('input', { type: 'number', min: '1', required: true, name: 'replicas' });
+  const note = h('p', { class: 'note' });
+
+  async function change(/** @type {Event} */ event) {
+    event.preventDefault();
+    const wanted = Number(replicas.value);
+    try {
+      const topic = await call('PATCH', topicPath(name), { replicas: wanted });
+      problem.tell(null);
+      announce(`${name} ${topic.partitionsMoving ? 'is getting' : 'has'} ${plural(wanted, 'replica')}.`);
+      samples.look();
+    } catch (error) {
+      problem.tell(error.message);
+    }
+  }
+
+  const element = h('section', null, h('h2', null, 'Replicas'), note,
+    h('form', { class: 'tools', onsubmit: change }, field('Replicas', replicas), h('button', null, 'Set replicas')),
+    problem.element);
+  return {
+    element,
+    update(/** @type {any} */ topic) {
+      element.hidden = !may('ALTER', samples.session);
+      say(note, topic?.partitionsMoving
+        ? `The replicas of ${plural(topic.partitionsMoving, 'partition')} are changing.`
+        : 'Each replica needs its own node. With three, the topic survives the loss of a node.');
+      if (topic && document.activeElement !== replicas && !replicas.value) replicas.value = topic.replicas;
+    },
+  };
+}
+
 export function configs(/** @type {string} */ name) {
   const problem = problemLine();
   const partitions = h('input', { type: 'number', min: '1', name: 'partitions' });
+  const replicas = replicasForm(name);
 
   async function grow(/** @type {Event} */ event) {
     event.preventDefault();
@@ -38,8 +73,10 @@ export function configs(/** @type {string} */ name) {
     h('div', { class: 'tools' }, h('button', { type: 'button', class: 'danger', onclick: () => purgeTopic(name) }, 'Delete records…'), h('button', { type: 'button', class: 'danger', onclick: () => deleteTopic(name) }, 'Delete topic…')));
 
   return {
-    element: h('div', null, h('div', { class: 'topic-actions' }, growing, deleting), settings('topic', topicPath(name), important)),
+    element: h('div', null, h('div', { class: 'topic-actions' }, growing, replicas.element, deleting),
+      settings('topic', topicPath(name), important)),
     update(/** @type {any} */ topic) {
+      replicas.update(topic);
       growing.hidden = !may('ALTER', topic);
       deleting.hidden = !may('DELETE', topic) && !may('DELETE', samples.session);
       if (!topic || document.activeElement === partitions || partitions.value) return;

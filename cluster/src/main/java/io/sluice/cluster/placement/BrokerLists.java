@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.cluster.controller;
+package io.sluice.cluster.placement;
 
 import io.sluice.cluster.metadata.Racks;
 import java.util.ArrayList;
@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * Lists of brokers for placement groups: each broker is first in one of them, and however many a topic takes from a list, they are in as many racks as they can be.
@@ -26,8 +27,22 @@ import java.util.TreeMap;
  * <p>Racks come before even shares: a rack with few brokers has a replica of everything all the same, and its brokers have more than others. Within a rack all have the same, as
  * long as a topic has no more replicas than there are racks. Without racks each list is the brokers in turn.
  */
-final class BrokerLists {
+public final class BrokerLists {
+    /** Each variant of the lists may need additional groups when brokers come or go, and those are limited. */
+    private static final int VARIANTS_MAX = 4;
+
     private BrokerLists() {}
+
+    /** The broker list of each of {@code count} groups. */
+    public static List<List<Integer>> forGroups(int count, Collection<Integer> brokers, Racks racks) {
+        int width = brokers.size();
+        List<List<List<Integer>>> variants =
+                variants(brokers, racks, Math.max(1, Math.min(VARIANTS_MAX, count / width)));
+        return IntStream.range(0, count)
+                .mapToObj(group -> List.copyOf(
+                        variants.get(group / width % variants.size()).get(group % width)))
+                .toList();
+    }
 
     /** As many lists as there are brokers. */
     static List<List<Integer>> of(Collection<Integer> brokers, Racks racks) {
@@ -71,7 +86,7 @@ final class BrokerLists {
     }
 
     /** So many of these brokers: the first, and behind it always the next of a rack that has given least. */
-    static List<Integer> first(int count, List<Integer> brokers, Racks racks) {
+    public static List<Integer> first(int count, List<Integer> brokers, Racks racks) {
         List<Integer> list = new ArrayList<>();
         while (list.size() < Math.min(count, brokers.size())) {
             list.add(next(list, brokers, racks, Map.of()));

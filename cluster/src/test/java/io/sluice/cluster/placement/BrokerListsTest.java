@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.cluster.controller;
+package io.sluice.cluster.placement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -62,7 +62,7 @@ class BrokerListsTest {
         int there = racks.counts(byBroker.keySet()).size();
 
         // When
-        List<List<Integer>> lists = Placement.groups(GROUPS, byBroker.keySet(), racks);
+        List<List<Integer>> lists = BrokerLists.forGroups(GROUPS, byBroker.keySet(), racks);
 
         // Then: many groups have the same list, and each list is checked once
         for (List<Integer> list : new LinkedHashSet<>(lists)) {
