@@ -45,7 +45,7 @@ class NodeHealthTest {
             CompletionStage<Void> entering = node.enter(address, address);
 
             assertThat(node.health().ready()).isFalse();
-            assertThat(node.health().state()).endsWith("majority of the voters [1, 2, 3]");
+            assertThat(node.health().state()).endsWith("all of the voters [1, 2, 3]");
             assertThat(entering.toCompletableFuture()).isNotDone();
         } finally {
             await(node.stop());

@@ -39,11 +39,11 @@ public record ReplicaSet(int version, List<Integer> voters, int assigned) {
         return new ReplicaSet(version + 1, changed);
     }
 
-    int size() {
+    public int size() {
         return voters.size();
     }
 
-    int majority() {
+    public int majority() {
         return voters.size() / 2 + 1;
     }
 
@@ -57,7 +57,7 @@ public record ReplicaSet(int version, List<Integer> voters, int assigned) {
         return Math.min(size(), Math.max(majority(), minInsyncReplicas));
     }
 
-    boolean has(int node) {
+    public boolean has(int node) {
         return voters.contains(node);
     }
 

@@ -7,6 +7,7 @@ import io.sluice.cluster.config.Findings;
 import io.sluice.cluster.config.SettingsSource;
 import io.sluice.cluster.security.FirstUsers;
 import io.sluice.cluster.security.port.NodePorts;
+import io.sluice.cluster.voters.StartingVoters;
 import io.sluice.connect.service.PluginFolder;
 import io.sluice.deploy.broker.Broker;
 import io.sluice.deploy.logging.Logging;
@@ -48,7 +49,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "--config and -D take Kafka's settings (num.partitions, log.retention.ms, ...) and Sluice's own (sluice.*). Each of these overrides those before it: --default, the file, KAFKA_* variables, -D, the other options.",
-            "To start a cluster, give every node the same --seeds and --voters, and its own --node, --akka, --kafka, --http and --data."
+            "To start a cluster, give every node the same --seeds and --voters, and its own --node, --akka, --kafka, --http and --data. A node that joins later needs no --voters."
         })
 final class StartCommand implements Callable<Integer> {
     static final String DATA_LINK = "SLUICE_DATA_LINK";
@@ -92,7 +93,7 @@ final class StartCommand implements Callable<Integer> {
             names = "--voters",
             paramLabel = "N,...",
             description =
-                    "Numbers of the 1, 3 or 5 nodes that vote on the cluster's metadata; give every node the same list. Required with --seeds.")
+                    "Numbers of the 1, 3 or 5 nodes that found a new cluster and vote on its metadata; give each of them the same list. Later, only 'sluice cluster voters' changes them.")
     private String voters;
 
     @Option(
@@ -198,6 +199,8 @@ final class StartCommand implements Callable<Integer> {
 
     private int report(Findings findings, BrokerSettings settings) {
         PrintWriter err = command.commandLine().getErr();
+        List<Integer> actualVoters =
+                findings.refusals().isEmpty() ? StartingVoters.check(settings, findings) : List.of();
         findings.refusals().forEach(line -> err.println("sluice: " + StartOptions.inWords(line)));
         findings.warnings().forEach(line -> err.println("sluice: warning: " + StartOptions.inWords(line)));
         if (!findings.refusals().isEmpty()) {
@@ -206,7 +209,7 @@ final class StartCommand implements Callable<Integer> {
         command.commandLine()
                 .getOut()
                 .println("The settings are valid: node=" + settings.nodeId() + " listeners=" + settings.listeners()
-                        + " voters=" + settings.cluster().voters() + " data=" + folder(settings));
+                        + " voters=" + actualVoters + " data=" + folder(settings));
         return 0;
     }
 

@@ -204,7 +204,7 @@ public final class BrokerSettings {
     }
 
     /** Whether seeds and voters come from {@code controller.quorum.voters}. */
-    boolean followsKafkaQuorum() {
+    public boolean followsKafkaQuorum() {
         return followsKafkaQuorum;
     }
 

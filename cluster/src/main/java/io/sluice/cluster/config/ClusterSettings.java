@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * @param listen where the other nodes reach this one
  * @param seeds who lets a starting node in, the same list everywhere
  * @param discovery where seeds are asked for instead; empty if they are listed
- * @param voters node ids that vote on metadata and on who is gone, preferred controller first
+ * @param voters node ids that found a new cluster, preferred controller first; empty if this node only joins. Stored voters win
  * @param heartbeatPauseMs silence that means gone
  * @param startPauseMs a node that has come is not taken for gone for its silence before
  * @param minorityGraceMs without a majority of voters for so long, a node stops itself
@@ -106,11 +106,7 @@ public record ClusterSettings(
         }
         int self = settings.nodeId();
         if (voters.isEmpty()) {
-            if (seeds) {
-                throw new InvalidConfigException(
-                        VOTERS + "=: must name the voting nodes if there are seeds, like --voters 1,2,3");
-            }
-            return List.of(self);
+            return seeds ? List.of() : List.of(self);
         } else if (!seeds && !voters.equals(List.of(self))) {
             throw new InvalidConfigException(
                     VOTERS + "=" + text + ": needs seeds, like --seeds HOST:PORT,HOST:PORT; without them node " + self

@@ -54,7 +54,7 @@ final class TierChecks {
         }
         if (settings.booleanValue(DEFAULT)
                 && settings.cluster() != null
-                && settings.cluster().voters().size() > 1) {
+                && settings.cluster().voters().size() != 1) {
             findings.refuse(DEFAULT + "=true: a cluster of several nodes needs a store; " + SET_STORE);
         }
     }

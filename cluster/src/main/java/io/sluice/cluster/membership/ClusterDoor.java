@@ -7,6 +7,7 @@ import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
+import akka.actor.typed.eventstream.EventStream;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
@@ -14,10 +15,12 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import akka.cluster.Cluster;
 import akka.cluster.Member;
 import akka.cluster.MemberStatus;
+import io.sluice.cluster.config.ClusterSettings.HostPort;
 import io.sluice.cluster.membership.DoorMessage.Knock;
 import io.sluice.cluster.membership.DoorMessage.Opened;
 import io.sluice.cluster.membership.DoorMessage.Refused;
 import io.sluice.cluster.membership.DoorMessage.Waits;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -28,6 +31,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -35,9 +39,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The way into the cluster. A node that starts knocks at the seeds until one that is in the cluster lets it in, or refuses it for good;
- * where all wait, the {@link FormationRule} says who begins. Afterwards the node answers those that knock at it.
+ * where all wait, the {@link JoinRule} says who begins. Afterwards the node answers those that knock at it.
  *
- * <p>A node is refused if its data is another cluster's, if it has other voters in its configuration, or if its number is taken by a
+ * <p>A node is refused if its data is another cluster's, if it insists on other voters, or if its number is taken by a
  * node that lives.
  */
 public final class ClusterDoor extends AbstractOnMessageBehavior<ClusterDoor.Command> {
@@ -46,12 +50,6 @@ public final class ClusterDoor extends AbstractOnMessageBehavior<ClusterDoor.Com
     private static final String DISPATCHER = "sluice.cluster-dispatcher";
     private static final Duration TICK = Duration.ofMillis(100);
 
-    /** A join that has not worked for so long is tried again. */
-    private static final long JOIN_MS = 1_000;
-
-    /** For so long after a cluster was heard of nobody begins another. */
-    private static final long A_CLUSTER_MS = 10_000;
-
     private static final long ORIGIN_NANOS = System.nanoTime();
 
     /** Before it begins a cluster a node listens for one. */
@@ -59,11 +57,24 @@ public final class ClusterDoor extends AbstractOnMessageBehavior<ClusterDoor.Com
 
     private static final long SAY_SO_MS = 10_000;
 
+    /** Silent seeds are probed so long before the log tells of them. */
+    private static final long PROBE_AHEAD_MS = 3_000;
+
+    /** A node that a flag makes the only voter waits so long for a seed that runs but does not answer. */
+    private static final long SILENT_SEED_MS = 9_000;
+
     /** How often others are looked for. */
     private static final long LOOK_MS = 1_000;
 
     /** What the door is told. */
-    public sealed interface Command permits DoorMessage, Own, Found, NotFound {}
+    public sealed interface Command permits DoorMessage, Own, NoMajority, Found, NotFound, Probed {}
+
+    /** From {@link VoterDowning}, by the event stream: time to ask the seeds whether there is another cluster. */
+    enum NoMajority implements Command {
+        INSTANCE
+    }
+
+    private record Probed(Address seed, SeedProbe probe) implements Command {}
 
     private enum Own implements Command {
         TICK
@@ -77,10 +88,11 @@ public final class ClusterDoor extends AbstractOnMessageBehavior<ClusterDoor.Com
      * Who is at the door.
      *
      * @param clusterId of this node's data, null as long as it has none
+     * @param hasMetadata whether its data folder has any of the metadata log
      * @param listen how long it listens for a cluster before it begins one
      */
     public record Visitor(
-            int broker, SeedSource seeds, List<Integer> voters, Supplier<String> clusterId, Duration listen) {}
+            int broker, SeedSource seeds, Supplier<String> clusterId, boolean hasMetadata, Duration listen) {}
 
     private final Visitor visitor;
     private final TimerScheduler<Command> timers;
@@ -88,12 +100,13 @@ public final class ClusterDoor extends AbstractOnMessageBehavior<ClusterDoor.Com
     private final ActorRefResolver resolver;
     private final Cluster cluster;
     private final Address here;
-    private final FormationRule formation;
-    private final Set<Address> known = new TreeSet<>(Member.addressOrdering());
+    private final HostPort at;
+    private final JoinRule rule;
+    private final Seeds seeds;
     private final Set<Address> refused = new TreeSet<>(Member.addressOrdering());
-    private long joinedAtMs = nowMs() - A_CLUSTER_MS;
     private long saidAtMs = nowMs();
     private long mayBeginAtMs = Long.MAX_VALUE;
+    private long probeAtMs = nowMs() + SAY_SO_MS - PROBE_AHEAD_MS;
     private boolean looks;
     private long lookedAtMs;
     private String notFound = "";
@@ -110,7 +123,14 @@ public final class ClusterDoor extends AbstractOnMessageBehavior<ClusterDoor.Com
         this.resolver = ActorRefResolver.get(context.getSystem());
         this.cluster = Cluster.get(context.getSystem());
         this.here = cluster.selfAddress();
-        this.formation = new FormationRule(visitor.broker(), visitor.voters());
+        this.at = Seeds.hostPort(here);
+        this.seeds = new Seeds(here);
+        this.rule = new JoinRule(
+                visitor.broker(), new DiskVoterStore(cluster.system()), visitor.clusterId(), visitor.hasMetadata());
+        context.getSystem()
+                .eventStream()
+                .tell(new EventStream.Subscribe<>(
+                        NoMajority.class, context.getSelf().narrow()));
         timers.startTimerWithFixedDelay(Own.TICK, TICK);
         look();
     }
@@ -142,7 +162,14 @@ public final class ClusterDoor extends AbstractOnMessageBehavior<ClusterDoor.Com
         if (message instanceof Knock knock) {
             answer(knock);
         } else if (message instanceof Opened opened) {
-            join(address(opened.host(), opened.port()));
+            onOpened(opened);
+        } else if (message instanceof Probed probed) {
+            seeds.probed(probed.seed(), probed.probe(), nowMs());
+        } else if (message instanceof NoMajority) {
+            if (isIn()) {
+                knock();
+                lookAgain();
+            }
         } else if (message instanceof Waits waits) {
             onWaits(waits);
         } else if (message instanceof Found found) {
@@ -166,20 +193,46 @@ public final class ClusterDoor extends AbstractOnMessageBehavior<ClusterDoor.Com
         getContext()
                 .pipeToSelf(
                         visitor.seeds().find(),
-                        (seeds, failure) -> failure == null ? new Found(seeds) : new NotFound(failure));
+                        (found, failure) -> failure == null ? new Found(found) : new NotFound(failure));
     }
 
-    private void onFound(List<Address> seeds) {
+    private void lookAgain() {
+        if (!looks && nowMs() - lookedAtMs >= LOOK_MS) {
+            look();
+        }
+    }
+
+    private void onFound(List<Address> found) {
         looks = false;
         notFound = "";
-        boolean more = known.addAll(seeds);
-        known.remove(here);
+        int before = seeds.addresses().size();
+        found.forEach(seeds::add);
         if (mayBeginAtMs == Long.MAX_VALUE) {
-            mayBeginAtMs =
-                    known.isEmpty() ? nowMs() : nowMs() + visitor.listen().toMillis();
+            mayBeginAtMs = seeds.addresses().isEmpty()
+                    ? nowMs()
+                    : nowMs() + visitor.listen().toMillis();
         }
-        if (more && !isIn()) {
+        if (seeds.addresses().size() > before && waits()) {
             knock();
+            if (rule.isOnlyVoterByFlag()) {
+                probe();
+            }
+        }
+    }
+
+    private void probe() {
+        Executor blocking = getContext().getSystem().dispatchers().lookup(DispatcherSelector.blocking());
+        for (Address seed : seeds.startProbes(nowMs())) {
+            HostPort target = Seeds.hostPort(seed);
+            getContext()
+                    .pipeToSelf(
+                            CompletableFuture.supplyAsync(
+                                    () -> SeedProbe.of(new InetSocketAddress(target.host(), target.port())), blocking),
+                            (probe, failure) -> new Probed(
+                                    seed,
+                                    failure == null
+                                            ? probe
+                                            : new SeedProbe(false, "can't be reached (" + failure + ")")));
         }
     }
 
@@ -193,13 +246,53 @@ public final class ClusterDoor extends AbstractOnMessageBehavior<ClusterDoor.Com
     }
 
     private void onWaits(Waits waits) {
-        meet(waits.host(), waits.port());
-        if (waits.supports() == Waits.A_CLUSTER) {
-            mayBeginAtMs = nowMs() + A_CLUSTER_MS;
-        } else {
-            formation.waits(waits.from(), waits.supports(), nowMs());
+        if (waits()) {
+            rule.onWaits(waits.from(), waits.supports(), waits.view(), nowMs());
+            seeds.answered(
+                    address(waits.host(), waits.port()), "is node " + waits.from() + " and " + state(waits), nowMs());
             formIfMay();
         }
+    }
+
+    private String state(Waits waits) {
+        VoterView theirs = waits.view();
+        if (theirs.isForeignTo(view())) {
+            return "belongs to another cluster, " + theirs.clusterId();
+        } else if (waits.supports() == Waits.A_CLUSTER) {
+            return "is joining, or its cluster still has a member with this node's number";
+        }
+        return theirs.ids().isEmpty() || theirs.agreesWith(view())
+                ? "waits too"
+                : "waits with the voters " + theirs.ids();
+    }
+
+    private void onOpened(Opened opened) {
+        Address member = address(opened.host(), opened.port());
+        if (waits()) {
+            seeds.answered(
+                    member,
+                    "is node " + opened.from()
+                            + " and in the cluster, which admits nodes only while its members reach each other",
+                    nowMs());
+            if (rule.onOpened(opened.from(), opened.view(), nowMs())) {
+                join(member);
+            }
+        } else if (isIn() && !opened.view().isOlderBuild() && rule.hearAsMember(opened.view(), nowMs())) {
+            publish(new VoterDowning.MemberFound(new GoneVotes.Process(opened.from(), opened.uid())));
+        }
+    }
+
+    private void publish(Object event) {
+        cluster.system().getEventStream().publish(event);
+    }
+
+    private VoterView view() {
+        return rule.view(nowMs());
+    }
+
+    /** A node that was refused, or is leaving, is not in the cluster either. */
+    private boolean waits() {
+        return !isIn() && !entered.isDone();
     }
 
     private boolean isIn() {
@@ -207,7 +300,7 @@ public final class ClusterDoor extends AbstractOnMessageBehavior<ClusterDoor.Com
     }
 
     private void tick() {
-        if (isIn()) {
+        if (isIn() && !rule.isStoring()) {
             timers.cancel(Own.TICK);
             olderTwin()
                     .ifPresentOrElse(
@@ -217,21 +310,27 @@ public final class ClusterDoor extends AbstractOnMessageBehavior<ClusterDoor.Com
         }
         knock();
         formIfMay();
-        if (!looks && nowMs() - lookedAtMs >= LOOK_MS) {
-            look();
+        lookAgain();
+        if (nowMs() >= probeAtMs) {
+            probeAtMs = Long.MAX_VALUE;
+            probe();
         }
         if (nowMs() - saidAtMs >= SAY_SO_MS) {
             saidAtMs = nowMs();
-            LOG.warn(
-                    "waiting to join the cluster through one of {}, or for a majority of the voters {}; if they are running, check that all nodes have the same sluice.cluster.tls and trust each other's certificates",
-                    known,
-                    visitor.voters());
+            probeAtMs = saidAtMs + SAY_SO_MS - PROBE_AHEAD_MS;
+            LOG.warn("waiting to join the cluster{}: {}", alternative(), seeds.describe());
         }
     }
 
-    /** It has begun a cluster, or was asked into one: there will be no other, unless that one is gone before it has let this node in. */
-    private boolean joins() {
-        return nowMs() - joinedAtMs < A_CLUSTER_MS;
+    private String alternative() {
+        List<Integer> voters = view().ids();
+        if (voters.isEmpty()) {
+            return " (to found one, start its first nodes with --voters)";
+        } else if (rule.votersLackMetadata()) {
+            return " (other nodes have its data, but none of the voters " + voters
+                    + " that run; check --data, or see docs/guides/lost-nodes.md)";
+        }
+        return ", or for " + (visitor.clusterId().get() == null ? "all" : "a majority") + " of the voters " + voters;
     }
 
     /** Real time, not ticks: those come late on a busy machine, just when it matters. */
@@ -240,66 +339,78 @@ public final class ClusterDoor extends AbstractOnMessageBehavior<ClusterDoor.Com
     }
 
     private void knock() {
-        Knock knock = new Knock(
-                visitor.broker(),
-                here.getHost().orElseThrow(),
-                here.getPort().orElseThrow(),
-                visitor.clusterId().get(),
-                visitor.voters());
-        known.forEach(address -> doorOf(address).tell(knock));
+        Knock knock = new Knock(visitor.broker(), at.host(), at.port(), view(), isIn());
+        seeds.addresses().forEach(address -> doorOf(address).tell(knock));
     }
 
     private void formIfMay() {
-        if (!isIn() && !joins() && nowMs() >= mayBeginAtMs && formation.mayForm(nowMs())) {
+        if (waits() && hasListened() && rule.founds(nowMs())) {
             join(here);
         }
     }
 
+    /** The flag may be from before the cluster grew, and a node that has just started is slow to get its first answer. */
+    private boolean hasListened() {
+        boolean doubts = rule.isOnlyVoterByFlag() && !seeds.areAccountedFor();
+        return nowMs() - (doubts ? SILENT_SEED_MS : 0) >= mayBeginAtMs;
+    }
+
     private void join(Address address) {
-        if (!isIn() && nowMs() - joinedAtMs >= JOIN_MS) {
-            joinedAtMs = nowMs();
-            LOG.info("joining the cluster at {}", address);
-            cluster.join(address);
-        }
+        LOG.info("joining the cluster at {}", address);
+        cluster.join(address);
     }
 
     private void answer(Knock knock) {
         ActorRef<Command> door = doorOf(address(knock.host(), knock.port()));
-        Optional<String> objection = objection(knock);
-        if (!isIn()) {
-            // Who is wrong will be told by those who are in: until then there is nothing to agree on.
-            if (objection.isEmpty() && knock.from() != visitor.broker()) {
-                meet(knock.host(), knock.port());
-                formation.isThere(knock.from(), nowMs());
-                door.tell(new Waits(
-                        visitor.broker(),
-                        here.getHost().orElseThrow(),
-                        here.getPort().orElseThrow(),
-                        joins() ? Waits.A_CLUSTER : formation.supports(nowMs())));
+        if (isIn()) {
+            if (rule.hearAsMember(knock.view(), nowMs())) {
+                objection(knock.view()).ifPresentOrElse(why -> refuse(knock, door, why), () -> admit(knock, door));
             }
-        } else if (objection.isPresent()) {
-            refuse(knock, door, objection.get());
-        } else if (holder(knock).isPresent()) {
-            passOn(knock, holder(knock).orElseThrow(), door);
-        } else {
-            door.tell(new Opened(
-                    visitor.broker(),
-                    here.getHost().orElseThrow(),
-                    here.getPort().orElseThrow()));
+        } else if (waits() && !knock.member() && knock.from() != visitor.broker()) {
+            int supports = rule.onKnock(knock.from(), knock.view(), nowMs());
+            // An older build takes any answer for agreement.
+            if (!knock.view().isOlderBuild() || knock.view().agreesWith(view())) {
+                door.tell(new Waits(visitor.broker(), at.host(), at.port(), supports, view()));
+            }
+            if (!knock.view().isForeignTo(view())) {
+                seeds.add(address(knock.host(), knock.port()));
+            }
         }
     }
 
-    private Optional<String> objection(Knock knock) {
-        String own = visitor.clusterId().get();
-        if (own != null && knock.clusterId() != null && !own.equals(knock.clusterId())) {
-            return Optional.of("this node's data belongs to cluster " + knock.clusterId() + ", but the nodes at "
-                    + here.getHost().orElseThrow()
-                    + ":" + here.getPort().orElseThrow() + " belong to cluster " + own);
-        } else if (!Set.copyOf(visitor.voters()).equals(Set.copyOf(knock.voters()))) {
-            return Optional.of("this node was started with the voters " + knock.voters() + ", but the cluster has "
-                    + visitor.voters() + " (--voters)");
+    private void admit(Knock knock, ActorRef<Command> door) {
+        if (!knock.member() && knock.view().agreesWith(view())) {
+            publish(new VoterDowning.Waiting(knock.from()));
         }
-        return Optional.empty();
+        Optional<Member> holder = knock.member() ? Optional.empty() : holder(knock);
+        if (holder.isPresent()) {
+            passOn(knock, holder.get(), door);
+        } else {
+            door.tell(new Opened(
+                    visitor.broker(),
+                    at.host(),
+                    at.port(),
+                    view(),
+                    cluster.selfUniqueAddress().longUid()));
+        }
+    }
+
+    private Optional<String> objection(VoterView theirs) {
+        VoterView own = view();
+        if (theirs.isForeignTo(own)) {
+            return Optional.of("this node's data belongs to cluster " + theirs.clusterId() + ", but the nodes at " + at
+                    + " belong to cluster " + own.clusterId());
+        } else if (!rule.conflictsWith(theirs, nowMs())) {
+            return Optional.empty();
+        } else if (theirs.isStored()) {
+            return Optional.of("this node's data has the voters " + theirs.ids() + ", but the node at " + at
+                    + " was started with " + own.ids() + " (--voters)");
+        }
+        return Optional.of(
+                own.version() > 0
+                        ? "the cluster has changed its voters, which this node's release does not support: upgrade it"
+                        : "this node was started with the voters " + theirs.ids() + ", but the cluster has " + own.ids()
+                                + " (--voters)");
     }
 
     private void refuse(Knock knock, ActorRef<Command> door, String why) {
@@ -316,8 +427,7 @@ public final class ClusterDoor extends AbstractOnMessageBehavior<ClusterDoor.Com
             return;
         }
         doorOf(holder.address()).tell(knock);
-        door.tell(new Waits(
-                visitor.broker(), here.getHost().orElseThrow(), here.getPort().orElseThrow(), Waits.A_CLUSTER));
+        door.tell(new Waits(visitor.broker(), at.host(), at.port(), Waits.A_CLUSTER, view()));
     }
 
     /** Two processes with one number may get in at the same moment: whoever came later goes. */
@@ -352,13 +462,6 @@ public final class ClusterDoor extends AbstractOnMessageBehavior<ClusterDoor.Com
             }
         }
         return Optional.empty();
-    }
-
-    private void meet(String host, int port) {
-        Address address = address(host, port);
-        if (!address.equals(here)) {
-            known.add(address);
-        }
     }
 
     private Address address(String host, int port) {

@@ -2,6 +2,7 @@
 package io.sluice.cluster.membership;
 
 import io.sluice.actors.SluiceSerializable;
+import io.sluice.cluster.membership.VoterView.Source;
 import io.sluice.cluster.metadata.ByteReader;
 import io.sluice.cluster.metadata.ByteWriter;
 import io.sluice.cluster.metadata.MetadataFormatException;
@@ -15,11 +16,16 @@ import java.util.Set;
  * of the metadata's records:
  *
  * <pre>
- *   K1 Knock    i32 from, string host, i32 port, string? clusterId, list of i32 voters
- *   K2 Opened   i32 from, string host, i32 port
- *   K3 Waits    i32 from, string host, i32 port, i32 supports
+ *   K1 Knock    i32 from, string host, i32 port, string? clusterId, list of i32 voters | rest, i8 member
+ *   K2 Opened   i32 from, string host, i32 port | view, i64 uid
+ *   K3 Waits    i32 from, string host, i32 port, i32 supports | view
  *   K4 Refused  i32 from, string why
+ *
+ *   view        string? clusterId, list of i32 voters, rest
+ *   rest        i32 version, i8 stored, i8 hearsAll, i8 hasMetadata
  * </pre>
+ *
+ * <p>Builds before metadata level 11 neither write nor read what follows the bar.
  */
 public sealed interface DoorMessage extends ClusterDoor.Command, SluiceSerializable {
     /** Every manifest that {@link #decode} knows. */
@@ -32,21 +38,25 @@ public sealed interface DoorMessage extends ClusterDoor.Command, SluiceSerializa
      * A node would like to get in.
      *
      * @param host where the sender is
-     * @param clusterId of its data; null if it has none yet
-     * @param voters in the sender's configuration
+     * @param member whether the sender is in a cluster without a majority, and only asks whether there is another
      */
-    record Knock(int from, String host, int port, String clusterId, List<Integer> voters) implements DoorMessage {}
+    record Knock(int from, String host, int port, VoterView view, boolean member) implements DoorMessage {}
 
-    /** The sender is in a cluster: join it there. */
-    record Opened(int from, String host, int port) implements DoorMessage {}
+    /**
+     * The sender is in a cluster: join it there.
+     *
+     * @param uid of the sender's actor system; 0 from an older build
+     */
+    record Opened(int from, String host, int port, VoterView view, long uid) implements DoorMessage {}
 
     /**
      * The asker is to wait.
      *
-     * @param supports the voter that may begin the cluster as far as the sender is concerned; -1 if it has not decided, {@link #A_CLUSTER} if
+     * @param supports the voter that may begin the cluster as far as the sender is concerned; {@link #NOBODY} if it has not decided, {@link #A_CLUSTER} if
      *     there is one, which the asker will get into later or be refused by
      */
-    record Waits(int from, String host, int port, int supports) implements DoorMessage {
+    record Waits(int from, String host, int port, int supports, VoterView view) implements DoorMessage {
+        static final int NOBODY = -1;
         static final int A_CLUSTER = -2;
     }
 
@@ -65,11 +75,11 @@ public sealed interface DoorMessage extends ClusterDoor.Command, SluiceSerializa
     static byte[] encode(DoorMessage message) {
         ByteWriter out = new ByteWriter().i32(message.from());
         if (message instanceof Knock knock) {
-            out.string(knock.host()).i32(knock.port()).string(knock.clusterId()).i32List(knock.voters());
+            write(out.string(knock.host()).i32(knock.port()), knock.view()).i8(knock.member() ? 1 : 0);
         } else if (message instanceof Opened opened) {
-            out.string(opened.host()).i32(opened.port());
+            write(out.string(opened.host()).i32(opened.port()), opened.view()).i64(opened.uid());
         } else if (message instanceof Waits waits) {
-            out.string(waits.host()).i32(waits.port()).i32(waits.supports());
+            write(out.string(waits.host()).i32(waits.port()).i32(waits.supports()), waits.view());
         } else if (message instanceof Refused refused) {
             out.string(refused.why());
         }
@@ -82,14 +92,42 @@ public sealed interface DoorMessage extends ClusterDoor.Command, SluiceSerializa
             ByteReader in = new ByteReader(ByteBuffer.wrap(bytes));
             int from = in.i32();
             return switch (manifest) {
-                case "K1" -> new Knock(from, in.string(), in.i32(), in.string(), in.i32List());
-                case "K2" -> new Opened(from, in.string(), in.i32());
-                case "K3" -> new Waits(from, in.string(), in.i32(), in.i32());
+                case "K1" -> new Knock(from, in.string(), in.i32(), readView(in), in.hasRemaining() && in.i8() != 0);
+                case "K2" ->
+                    new Opened(from, in.string(), in.i32(), readOptionalView(in), in.hasRemaining() ? in.i64() : 0);
+                case "K3" -> new Waits(from, in.string(), in.i32(), in.i32(), readOptionalView(in));
                 case "K4" -> new Refused(from, in.string());
                 default -> throw new IllegalArgumentException("unknown manifest " + manifest);
             };
         } catch (BufferUnderflowException | MetadataFormatException torn) {
             throw new IllegalArgumentException("invalid message " + manifest + " of " + bytes.length + " bytes", torn);
         }
+    }
+
+    private static ByteWriter write(ByteWriter out, VoterView view) {
+        return out.string(view.clusterId())
+                .i32List(view.ids())
+                .i32(view.version())
+                .i8(view.isStored() ? 1 : 0)
+                .i8(view.hearsAll() ? 1 : 0)
+                .i8(view.hasMetadata() ? 1 : 0);
+    }
+
+    private static VoterView readOptionalView(ByteReader in) {
+        return in.hasRemaining() ? readView(in) : VoterView.ofOlderBuild(null, List.of());
+    }
+
+    private static VoterView readView(ByteReader in) {
+        String clusterId = in.string();
+        List<Integer> ids = in.i32List();
+        return in.hasRemaining()
+                ? new VoterView(
+                        clusterId,
+                        ids,
+                        in.i32(),
+                        in.i8() != 0 ? Source.STORED : Source.FLAG,
+                        in.i8() != 0,
+                        in.i8() != 0)
+                : VoterView.ofOlderBuild(clusterId, ids);
     }
 }

@@ -29,7 +29,7 @@ final class FormationRule {
     private record Heard(long atMs, int supports) {}
 
     private final int self;
-    private final List<Integer> voters;
+    private List<Integer> voters;
     private final Map<Integer, Heard> heard = new HashMap<>();
     private int supported = -1;
     private long supportedAtMs;
@@ -40,6 +40,21 @@ final class FormationRule {
     FormationRule(int self, List<Integer> voters) {
         this.self = self;
         this.voters = List.copyOf(voters);
+    }
+
+    /** What was heard under other voters no longer counts. This node's own support stays, because another node may rely on it. */
+    void use(List<Integer> newer) {
+        voters = newer;
+        heard.clear();
+    }
+
+    boolean hearsAll(long nowMs) {
+        for (int voter : voters) {
+            if (voter != self && !isHeard(voter, nowMs)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Another node waits too. */
@@ -87,16 +102,22 @@ final class FormationRule {
 
     /** Whether this node is to begin the cluster. */
     boolean mayForm(long nowMs) {
-        if (!isAwake(nowMs) || !voters.contains(self) || supports(nowMs) != self) {
-            return false;
-        }
-        long supporters = 1
-                + voters.stream()
-                        .filter(voter -> voter != self
-                                && isHeard(voter, nowMs)
-                                && heard.get(voter).supports() == self)
-                        .count();
-        return supporters >= majority();
+        return isAwake(nowMs)
+                && voters.contains(self)
+                && supports(nowMs) == self
+                && 1 + supporters(nowMs) >= majority();
+    }
+
+    boolean mayFormWithoutOwnSupport(long nowMs) {
+        return isAwake(nowMs) && voters.contains(self) && supporters(nowMs) >= majority();
+    }
+
+    private long supporters(long nowMs) {
+        return voters.stream()
+                .filter(voter -> voter != self
+                        && isHeard(voter, nowMs)
+                        && heard.get(voter).supports() == self)
+                .count();
     }
 
     private boolean isAwake(long nowMs) {

@@ -10,7 +10,7 @@ public record SettledNodes(int from, Set<Process> settled) implements SluiceSeri
     public static final String MANIFEST = "N1";
 
     public static byte[] encode(SettledNodes nodes) {
-        return GoneVotes.encode(new GoneVotes(nodes.from(), nodes.settled()));
+        return GoneVotes.encode(GoneVotes.first(nodes.from(), nodes.settled()));
     }
 
     /** @throws IllegalArgumentException if the bytes are no such message */

@@ -53,6 +53,12 @@ final class VoterDowning extends AbstractActorWithTimers {
 
     private record RemovalOverdue(Address address) {}
 
+    /** From the {@link ClusterDoor}, by the event stream: a node with the same voters waits to join. */
+    record Waiting(int broker) {}
+
+    /** From the {@link ClusterDoor}, by the event stream: this process is up in some cluster. */
+    record MemberFound(Process process) {}
+
     private final DowningRule rule;
     private final Cluster cluster = Cluster.get(getContext().getSystem());
     private final int self;
@@ -66,7 +72,6 @@ final class VoterDowning extends AbstractActorWithTimers {
     private Set<Process> gone = Set.of();
     private final WakingTime waking = new WakingTime(realMs());
     private int ticksToRepeat;
-    private int ticksToTellSettled;
     private boolean over;
 
     private VoterDowning(DowningRule rule, Duration startPause) {
@@ -84,6 +89,8 @@ final class VoterDowning extends AbstractActorWithTimers {
     public void preStart() {
         cluster.subscribe(getSelf(), ClusterEvent.initialStateAsEvents(), MemberEvent.class);
         getContext().getSystem().getEventStream().subscribe(getSelf(), ThisActorSystemQuarantinedEvent.class);
+        getContext().getSystem().getEventStream().subscribe(getSelf(), Waiting.class);
+        getContext().getSystem().getEventStream().subscribe(getSelf(), MemberFound.class);
         // not at a fixed rate: after a pause of this node those would come all at once
         getTimers().startTimerWithFixedDelay(Tick.INSTANCE, Tick.INSTANCE, TICK);
     }
@@ -101,6 +108,8 @@ final class VoterDowning extends AbstractActorWithTimers {
                 .match(ThisActorSystemQuarantinedEvent.class, event -> onQuarantine(event.remoteAddress()))
                 .match(RemovalOverdue.class, overdue -> onRemovalOverdue(overdue.address()))
                 .match(GoneVotes.class, this::onVotes)
+                .match(Waiting.class, waiting -> down(rule.deadWith(waiting.broker(), members.keySet(), gone)))
+                .match(MemberFound.class, found -> onMemberFound(found.process()))
                 .match(SettledNodes.class, nodes -> newcomers.told(nodes.settled()))
                 .matchEquals(Tick.INSTANCE, tick -> onTick())
                 .build();
@@ -133,6 +142,7 @@ final class VoterDowning extends AbstractActorWithTimers {
         } else if (members.put(process, member.address()) == null) {
             sentinels.computeIfAbsent(member.address(), address -> getContext().actorOf(PortSentinel.props(address)));
             newcomers.joined(process, wakingMs());
+            rule.joined(process.broker());
             tellSettled(member.address());
         }
         look();
@@ -195,22 +205,48 @@ final class VoterDowning extends AbstractActorWithTimers {
     }
 
     private void onVotes(GoneVotes votes) {
-        rule.voted(votes.from(), votes.gone());
+        members.forEach((process, address) -> {
+            if (process.broker() == votes.from() && rule.voted(votes)) {
+                tellVotes(process, address);
+            }
+        });
         act();
+    }
+
+    /** The others may have founded a cluster while they could not reach this node. Two clusters never merge. */
+    private void onMemberFound(Process process) {
+        if (!over
+                && !members.containsKey(process)
+                && !isDowned(process)
+                && !rule.seesMajority(members.keySet(), gone)) {
+            over = true;
+            LOG.error(
+                    "stopping: this node has no majority of the voters, and broker {} is in a cluster without it; start it again to join that cluster",
+                    process.broker());
+            cluster.down(cluster.selfAddress());
+        }
+    }
+
+    private boolean isDowned(Process process) {
+        return getTimers().isTimerActive(process);
     }
 
     private void onTick() {
         look();
-        if (--ticksToRepeat <= 0 && !gone.isEmpty()) {
-            tellVotes();
+        if (--ticksToRepeat > 0) {
+            return;
         }
-        if (--ticksToTellSettled <= 0) {
-            ticksToTellSettled = REPEAT_TICKS;
-            members.forEach((process, address) -> {
-                if (newcomers.isNew(process, wakingMs())) {
-                    tellSettled(address);
-                }
-            });
+        ticksToRepeat = REPEAT_TICKS;
+        members.forEach((process, address) -> {
+            if (rule.repeatsTo(process.broker(), gone)) {
+                tellVotes(process, address);
+            }
+            if (newcomers.isNew(process, wakingMs())) {
+                tellSettled(address);
+            }
+        });
+        if (!rule.seesMajority(members.keySet(), gone)) {
+            getContext().getSystem().getEventStream().publish(ClusterDoor.NoMajority.INSTANCE);
         }
     }
 
@@ -239,19 +275,29 @@ final class VoterDowning extends AbstractActorWithTimers {
                 now.add(process);
             }
         });
+        boolean tells = rule.refresh();
         if (!now.equals(gone)) {
             gone = now;
             LOG.info("brokers that this node can't reach: {}", brokers(gone));
-            tellVotes();
+            tells |= rule.isVoter();
         }
+        if (tells) {
+            members.forEach(this::tellVotes);
+        }
+        rule.quarantined(!quarantinedBy.isEmpty());
         act();
     }
 
-    private void tellVotes() {
-        ticksToRepeat = REPEAT_TICKS;
-        if (rule.isVoter()) {
-            GoneVotes votes = new GoneVotes(self, gone);
-            members.values().forEach(address -> tell(address, votes));
+    private void tellVotes(Process member, Address address) {
+        tell(address, rule.votesFor(member.broker(), gone));
+    }
+
+    private void down(Set<Process> processes) {
+        for (Process dead : processes) {
+            if (!over && declared.add(dead)) {
+                LOG.warn("removing broker {} from the cluster: a majority of the voters can't reach it", dead.broker());
+                cluster.down(members.get(dead));
+            }
         }
     }
 
@@ -260,12 +306,7 @@ final class VoterDowning extends AbstractActorWithTimers {
             return;
         }
         Set<Process> all = Set.copyOf(members.keySet());
-        for (Process dead : rule.dead(all, gone)) {
-            if (declared.add(dead)) {
-                LOG.warn("removing broker {} from the cluster: a majority of the voters can't reach it", dead.broker());
-                cluster.down(members.get(dead));
-            }
-        }
+        down(rule.dead(all, gone));
         Set<Process> refusing = new HashSet<>(gone);
         refusing.removeIf(process -> !refuses(process));
         long nowMs = wakingMs();

@@ -9,7 +9,7 @@ import scala.Option;
 import scala.concurrent.duration.Duration;
 import scala.concurrent.duration.FiniteDuration;
 
-/** Makes the actor that declares nodes dead; what it needs to know is below {@code sluice.downing}. */
+/** Makes the actor that declares nodes dead; what it needs to know is below {@code sluice.downing} and in the {@link VoterSetup}. */
 public final class VoterDowningProvider extends DowningProvider {
     private final ActorSystem system;
 
@@ -29,7 +29,7 @@ public final class VoterDowningProvider extends DowningProvider {
         Config config = system.settings().config().getConfig("sluice.downing");
         DowningRule rule = new DowningRule(
                 config.getInt("broker"),
-                config.getIntList("voters"),
+                new DiskVoterStore(system),
                 config.getDuration("minority-grace").toMillis());
         return Option.apply(VoterDowning.props(
                 rule, system.settings().config().getDuration("akka.cluster.failure-detector.start-pause")));

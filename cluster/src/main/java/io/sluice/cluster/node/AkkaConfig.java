@@ -58,7 +58,6 @@ public final class AkkaConfig {
         Duration interval = Duration.ofMillis(cluster.heartbeatIntervalMs());
         return ConfigFactory.parseMap(Map.of(
                         "sluice.downing.broker", settings.nodeId(),
-                        "sluice.downing.voters", cluster.voters(),
                         "sluice.downing.minority-grace", Duration.ofMillis(cluster.minorityGraceMs()),
                         "akka.cluster.failure-detector.heartbeat-interval", interval,
                         "akka.cluster.failure-detector.expected-response-after", interval,

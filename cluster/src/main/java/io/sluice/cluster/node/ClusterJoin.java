@@ -24,7 +24,8 @@ final class ClusterJoin {
     private ClusterJoin() {}
 
     /** Completes when the node is in, or with a {@link StartupException} if it is refused. */
-    static CompletionStage<Void> enter(ActorSystem<?> system, BrokerSettings settings, DataDirectory directory) {
+    static CompletionStage<Void> enter(
+            ActorSystem<?> system, BrokerSettings settings, DataDirectory directory, boolean hasMetadata) {
         Cluster cluster = Cluster.get(system);
         Address self = cluster.selfAddress();
         if (!settings.cluster().hasSeeds()) {
@@ -40,11 +41,7 @@ final class ClusterJoin {
         return ClusterDoor.enter(
                         system,
                         new ClusterDoor.Visitor(
-                                settings.nodeId(),
-                                seeds,
-                                settings.cluster().voters(),
-                                directory::clusterId,
-                                ClusterDoor.LISTEN))
+                                settings.nodeId(), seeds, directory::clusterId, hasMetadata, ClusterDoor.LISTEN))
                 .exceptionally(refused -> {
                     throw new CompletionException(new StartupException(refused.getMessage()));
                 });

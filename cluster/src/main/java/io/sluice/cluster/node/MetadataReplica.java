@@ -38,9 +38,8 @@ final class MetadataReplica {
         return voters.current().orElseThrow();
     }
 
-    /** An image without voters still proves that the founders have agreed, because they have committed it. */
     void replayed(ClusterImage image) {
-        image.voters().or(voters::current).ifPresent(voters::learn);
+        image.voters().ifPresent(voters::learn);
     }
 
     /** Whether a message may be delivered. Those of other partitions always may. */

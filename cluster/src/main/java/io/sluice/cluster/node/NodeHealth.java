@@ -33,7 +33,9 @@ final class NodeHealth {
     Health now(boolean started) {
         Cluster cluster = Cluster.get(parts.system);
         if (cluster.selfMember().status() != MemberStatus.up()) {
-            return Health.notYet("not in the cluster: waiting to join it, or for a majority of the voters " + voters());
+            String needed = parts.directory.clusterId() == null && voters().size() > 1 ? "all" : "a majority";
+            return Health.notYet("not in the cluster: waiting to join it"
+                    + (voters().isEmpty() ? "" : ", or for " + needed + " of the voters " + voters()));
         }
         if (!seesMajority()) {
             return Health.notYet("cut off: can reach only " + votersSeen() + " of the voters " + voters());
@@ -90,7 +92,7 @@ final class NodeHealth {
     }
 
     private List<Integer> voters() {
-        return parts.options.settings().cluster().voters();
+        return parts.voters.ids();
     }
 
     /** Brokers that are in the cluster and can be reached, including this one if it has joined. */
@@ -112,7 +114,7 @@ final class NodeHealth {
         return seen.size();
     }
 
-    /** Without a majority no write with acks=all is acknowledged, and the node stops itself soon. */
+    /** Without a majority no write with acks=all is acknowledged. */
     boolean seesMajority() {
         return votersSeen() > voters().size() / 2;
     }

@@ -16,6 +16,7 @@ import io.sluice.cluster.config.InvalidConfigException;
 import io.sluice.cluster.controller.ControllerRequest;
 import io.sluice.cluster.directory.DataDirectory;
 import io.sluice.cluster.membership.ReplicaRouter;
+import io.sluice.cluster.membership.VoterSetup;
 import io.sluice.cluster.metadata.MetadataImage.Endpoint;
 import io.sluice.cluster.metadata.MetadataReplayer;
 import io.sluice.cluster.security.FirstUsers;
@@ -23,6 +24,7 @@ import io.sluice.cluster.security.port.ClusterPort;
 import io.sluice.cluster.security.port.NodePorts;
 import io.sluice.cluster.sharding.EntityIds;
 import io.sluice.cluster.sharding.PartitionFolders;
+import io.sluice.cluster.voters.StartingVoters;
 import io.sluice.log.ErrorCode;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -49,12 +51,14 @@ public final class NodeStart {
 
     private final NodeParts parts;
     private final RunningNode node;
+    private final StartingVoters voters;
     private final Restore restore;
     private final CompletableFuture<Void> failed = new CompletableFuture<>();
 
-    private NodeStart(RunningNode node) {
+    private NodeStart(RunningNode node, StartingVoters voters) {
         this.parts = node.parts;
         this.node = node;
+        this.voters = voters;
         this.restore = new Restore(
                 parts.context,
                 parts.tier::get,
@@ -89,11 +93,11 @@ public final class NodeStart {
             directory = DataDirectory.open(
                     options.dataDirectory(), options.settings().nodeId());
             directory.protect(options.settings().security().kafkaAuthenticates());
-            directory.voters().assume(options.settings().cluster().voters());
-            system = actorSystem(options, ports);
+            StartingVoters voters = StartingVoters.open(options.settings(), directory);
+            system = actorSystem(options, ports, new VoterSetup(voters.known()));
             NodeParts parts = new NodeParts(options, directory, system, ports);
-            RunningNode node =
-                    new RunningNode(parts, (opened, replicas, clients) -> new NodeStart(opened).run(replicas, clients));
+            RunningNode node = new RunningNode(
+                    parts, (opened, replicas, clients) -> new NodeStart(opened, voters).run(replicas, clients));
             parts.services.open(options.services(), node, parts.context);
             return node;
         } catch (StartupException refused) {
@@ -125,7 +129,8 @@ public final class NodeStart {
         parts.security.start();
         parts.router.tell(new ReplicaRouter.Listen(replicas.host(), replicas.port()));
         CompletableFuture<Void> ready = restore.prepare(parts.directory.clusterId())
-                .thenCompose(nothing -> ClusterJoin.enter(parts.system, parts.options.settings(), parts.directory))
+                .thenCompose(nothing -> ClusterJoin.enter(
+                        parts.system, parts.options.settings(), parts.directory, voters.hasMetadata()))
                 .thenRun(parts::startMetadata)
                 .thenCompose(nothing -> metadata(clients))
                 .thenCompose(nothing -> restore.finish(node::isStopping))
@@ -151,7 +156,7 @@ public final class NodeStart {
         ControllerRequest.Bootstrap bootstrap = new ControllerRequest.Bootstrap(
                 settings.newClusterId().orElseGet(() -> PartitionFolders.text(UUID.randomUUID())),
                 settings.placementGroups(),
-                settings.cluster().voters());
+                parts.voters.ids());
         return node.registration
                 .askUntilAnswered(restore.firstRequest(bootstrap), METADATA_TIMEOUT_MS)
                 // Metadata that is too large to be relayed is restored by the controller's own node.
@@ -164,6 +169,7 @@ public final class NodeStart {
                 .thenAccept(NodeStart::check)
                 .thenRun(restore::checkCluster)
                 .thenRun(() -> parts.directory.joinCluster(parts.images.image().clusterId()))
+                .thenRun(voters::confirm)
                 .thenRun(() -> FirstUsers.warnIfMissing(
                         settings.security(), parts.security.image().users()))
                 .thenCompose(nothing -> node.advertise(clients));
@@ -223,18 +229,23 @@ public final class NodeStart {
                 : new StartupException("could not start the node: " + cause.getMessage(), cause);
     }
 
-    private static ActorSystem<Void> actorSystem(NodeOptions options, NodePorts ports) throws IOException {
+    private static ActorSystem<Void> actorSystem(NodeOptions options, NodePorts ports, VoterSetup voters)
+            throws IOException {
         ClusterPort port = ClusterPort.bind(options);
         try {
             ActorSystem<Void> system = ActorSystem.create(
                     Behaviors.empty(),
                     "sluice",
                     ports.akkaSetup(
-                            AkkaConfig.of(
-                                    options.settings(),
-                                    options.settings().cluster().listen().host(),
-                                    port.port()),
-                            port));
+                                    AkkaConfig.of(
+                                            options.settings(),
+                                            options.settings()
+                                                    .cluster()
+                                                    .listen()
+                                                    .host(),
+                                            port.port()),
+                                    port)
+                            .withSetup(voters));
             port.relayTo(system);
             return system;
         } catch (RuntimeException failure) {

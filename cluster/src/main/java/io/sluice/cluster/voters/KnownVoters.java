@@ -94,6 +94,13 @@ public final class KnownVoters {
         return true;
     }
 
+    /** Only before the node starts. */
+    synchronized void forget() throws IOException {
+        file.delete();
+        current = null;
+        stored = false;
+    }
+
     private void adopt(ReplicaSet set, boolean isStored) {
         boolean differs = !set.equals(current);
         current = set;

@@ -59,6 +59,10 @@ final class VotersFile {
         return set;
     }
 
+    void delete() throws IOException {
+        Files.deleteIfExists(path);
+    }
+
     void write(LogFiles files, ReplicaSet set) throws IOException {
         String content =
                 "# Sluice: the voters of this cluster. Do not edit.\n" + lines(set) + "crc=" + checksum(set) + "\n";

@@ -213,7 +213,6 @@ class BrokerSettingsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "a:2551 | '' | sluice.cluster.voters=: must name the voting nodes if there are seeds, like --voters 1,2,3",
                 "'' | 1,2,3 | sluice.cluster.voters=1,2,3: needs seeds, like --seeds HOST:PORT,HOST:PORT; without them node 1 is a cluster of its own",
                 "a:2551 | 1,2 | sluice.cluster.voters=1,2: must be an odd number of nodes; an even number tolerates no more failures than one node less",
                 "a:2551 | 1,one | sluice.cluster.voters=1,one: must be node numbers, like 1,2,3",

@@ -5,13 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.Address;
 import akka.actor.typed.ActorSystem;
-import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.Cluster;
 import akka.cluster.MemberStatus;
 import com.typesafe.config.ConfigFactory;
+import io.sluice.actors.replication.ReplicaSet;
 import io.sluice.cluster.membership.ClusterDoor.RefusedException;
 import io.sluice.cluster.node.AkkaConfigs;
+import io.sluice.cluster.voters.KnownVoters;
 import io.sluice.testing.Patience;
+import io.sluice.testing.node.Nodes;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,11 +29,16 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
 class ClusterDoorIT {
     private static final List<Integer> VOTERS = List.of(1, 2, 3);
+    private static final String ID = "cluster";
     private static final int SECONDS = 90;
+
+    @TempDir
+    private Path folder;
 
     private final List<ActorSystem<Void>> systems = new ArrayList<>();
 
@@ -49,14 +57,14 @@ class ClusterDoorIT {
         List<Address> seeds = List.of(nowhere(two), address(two), address(three));
 
         // When
-        CompletableFuture<Void> second = enter(two, 2, seeds, VOTERS, null);
-        CompletableFuture<Void> third = enter(three, 3, seeds, VOTERS, null);
+        CompletableFuture<Void> second = enter(two, 2, seeds, VOTERS, ID);
+        CompletableFuture<Void> third = enter(three, 3, seeds, VOTERS, ID);
 
         // Then
         second.get(SECONDS, TimeUnit.SECONDS);
         third.get(SECONDS, TimeUnit.SECONDS);
         ActorSystem<Void> one = system(1);
-        enter(one, 1, seeds, VOTERS, null).get(SECONDS, TimeUnit.SECONDS);
+        enter(one, 1, seeds, VOTERS, ID).get(SECONDS, TimeUnit.SECONDS);
         Awaitility.await()
                 .atMost(Duration.ofSeconds(SECONDS))
                 .untilAsserted(() -> systems.forEach(
@@ -88,13 +96,52 @@ class ClusterDoorIT {
     }
 
     @Test
-    void aNodeWithOtherVotersIsRefused() throws Exception {
-        ActorSystem<Void> one = founded(null);
+    void aNodeWithDataAndAnotherFlagIsRefusedWhileNobodyStoresTheVoters() throws Exception {
+        ActorSystem<Void> one = founded(ID);
         ActorSystem<Void> two = system(2);
 
         assertRefused(
-                enter(two, 2, List.of(address(one)), List.of(1, 2, 3), null),
+                enter(two, 2, List.of(address(one)), List.of(1, 2, 3), ID),
                 "this node was started with the voters [1, 2, 3], but the cluster has [1] (--voters)");
+    }
+
+    @Test
+    void oneOfTwoVotersWaitsUntilTheOtherReturnsElsewhereWithoutDataAndWithAnOldFlag() throws Exception {
+        // Given a node that has joined with seeds alone, and has heard from the other that it votes now
+        ActorSystem<Void> one = founded(ID);
+        ActorSystem<Void> two = system(2);
+        enter(two, 2, List.of(address(one)), List.of(), ID).get(SECONDS, TimeUnit.SECONDS);
+        ReplicaSet both = new ReplicaSet(1, List.of(1, 2));
+        voters(one).learn(both);
+        Awaitility.await().until(() -> voters(two).ids().equals(both.voters()));
+        ActorSystem<Void> again = system(1);
+        voters(again).assume(List.of(1));
+        one.terminate();
+        one.getWhenTerminated().toCompletableFuture().join();
+
+        // When
+        SeedSource seeds = SeedSource.of(List.of(address(two)));
+        Nodes.await(ClusterDoor.enter(again, new ClusterDoor.Visitor(1, seeds, () -> null, false, Patience.WITHIN)));
+
+        // Then
+        assertThat(voters(again).current()).contains(both);
+        Awaitility.await().until(() -> members(again) == 2 && members(two) == 2);
+    }
+
+    @Test
+    void aMemberWithoutAMajorityStopsWhenItFindsAnotherCluster() throws Exception {
+        // Given the last member of a cluster that the only voter has left, and founded again
+        ActorSystem<Void> one = founded(ID);
+        ActorSystem<Void> left = system(2);
+        Cluster.get(left).join(address(left));
+        Awaitility.await().until(() -> Cluster.get(left).selfMember().status().equals(MemberStatus.up()));
+
+        // When
+        Nodes.await(enter(left, 2, List.of(address(one)), List.of(1), ID));
+
+        // Then
+        Awaitility.await().until(() -> Cluster.get(left).isTerminated());
+        assertThat(Cluster.get(one).isTerminated()).isFalse();
     }
 
     @Test
@@ -122,9 +169,9 @@ class ClusterDoorIT {
         ActorSystem<Void> three = system(3);
         List<Address> seeds = List.of(address(one), address(two), address(three));
         CompletableFuture.allOf(
-                        enter(one, 1, seeds, VOTERS, null),
-                        enter(two, 2, seeds, VOTERS, null),
-                        enter(three, 3, seeds, VOTERS, null))
+                        enter(one, 1, seeds, VOTERS, ID),
+                        enter(two, 2, seeds, VOTERS, ID),
+                        enter(three, 3, seeds, VOTERS, ID))
                 .get(SECONDS, TimeUnit.SECONDS);
         Awaitility.await().atMost(Duration.ofSeconds(SECONDS)).until(() -> members(one) == 3);
 
@@ -132,7 +179,7 @@ class ClusterDoorIT {
         three.terminate();
         three.getWhenTerminated().toCompletableFuture().get(SECONDS, TimeUnit.SECONDS);
         ActorSystem<Void> again = system(3, seeds.get(2).getPort().orElseThrow());
-        enter(again, 3, seeds, VOTERS, null).get(SECONDS, TimeUnit.SECONDS);
+        enter(again, 3, seeds, VOTERS, ID).get(SECONDS, TimeUnit.SECONDS);
 
         // Then
         Awaitility.await().atMost(Duration.ofSeconds(SECONDS)).untilAsserted(() -> List.of(one, two, again)
@@ -147,9 +194,9 @@ class ClusterDoorIT {
         ActorSystem<Void> four = system(4);
         List<Address> seeds = List.of(address(one), address(two));
         CompletableFuture.allOf(
-                        enter(one, 1, seeds, VOTERS, null),
-                        enter(two, 2, seeds, VOTERS, null),
-                        enter(four, 4, seeds, VOTERS, null))
+                        enter(one, 1, seeds, VOTERS, ID),
+                        enter(two, 2, seeds, VOTERS, ID),
+                        enter(four, 4, seeds, VOTERS, ID))
                 .get(SECONDS, TimeUnit.SECONDS);
 
         // When
@@ -157,7 +204,7 @@ class ClusterDoorIT {
         ActorSystem<Void> again = system(4);
 
         // Then
-        enter(again, 4, seeds, VOTERS, null).get(SECONDS, TimeUnit.SECONDS);
+        enter(again, 4, seeds, VOTERS, ID).get(SECONDS, TimeUnit.SECONDS);
     }
 
     @Test
@@ -165,9 +212,10 @@ class ClusterDoorIT {
         ActorSystem<Void> one = founded(null);
         ActorSystem<Void> again = system(1);
         SeedSource seeds = SeedSource.of(List.of(address(one), address(again)));
+        voters(again).assume(List.of(1));
 
         assertRefused(
-                ClusterDoor.enter(again, new ClusterDoor.Visitor(1, seeds, List.of(1), () -> null, Patience.WITHIN))
+                ClusterDoor.enter(again, new ClusterDoor.Visitor(1, seeds, () -> null, false, Patience.WITHIN))
                         .toCompletableFuture(),
                 "broker 1 is already running at 127.0.0.1:"
                         + address(one).getPort().orElseThrow() + ": choose another node number with --node");
@@ -185,8 +233,8 @@ class ClusterDoorIT {
                 answers.poll(), () -> CompletableFuture.completedFuture(List.of(address(one), address(two))));
 
         // When
-        CompletableFuture<Void> first = enter(one, 1, source, VOTERS, null);
-        CompletableFuture<Void> second = enter(two, 2, List.of(), VOTERS, null);
+        CompletableFuture<Void> first = enter(one, 1, source, VOTERS, ID);
+        CompletableFuture<Void> second = enter(two, 2, List.of(), VOTERS, ID);
 
         // Then
         first.get(SECONDS, TimeUnit.SECONDS);
@@ -242,11 +290,12 @@ class ClusterDoorIT {
     }
 
     private ActorSystem<Void> system(int broker, int port) {
-        ActorSystem<Void> system = ActorSystem.create(
-                Behaviors.empty(),
-                "sluice",
+        Path data = folder.resolve("run-" + systems.size());
+        assertThat(data.toFile().mkdir()).isTrue();
+        ActorSystem<Void> system = TestCluster.create(
                 ConfigFactory.parseMap(Map.of("akka.coordinated-shutdown.run-by-actor-system-terminate", "off"))
-                        .withFallback(AkkaConfigs.several(broker, VOTERS, port)));
+                        .withFallback(AkkaConfigs.several(broker, port)),
+                KnownVoters.open(data));
         systems.add(system);
         return system;
     }
@@ -258,9 +307,17 @@ class ClusterDoorIT {
 
     private static CompletableFuture<Void> enter(
             ActorSystem<?> system, int broker, SeedSource seeds, List<Integer> voters, String clusterId) {
+        if (!voters.isEmpty()) {
+            voters(system).assume(voters);
+        }
         return ClusterDoor.enter(
-                        system, new ClusterDoor.Visitor(broker, seeds, voters, () -> clusterId, ClusterDoor.LISTEN))
+                        system,
+                        new ClusterDoor.Visitor(broker, seeds, () -> clusterId, clusterId != null, ClusterDoor.LISTEN))
                 .toCompletableFuture();
+    }
+
+    private static KnownVoters voters(ActorSystem<?> system) {
+        return system.settings().setup().get(VoterSetup.class).orElseThrow().voters();
     }
 
     private static Address address(ActorSystem<?> system) {

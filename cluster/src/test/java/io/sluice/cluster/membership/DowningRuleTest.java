@@ -3,8 +3,10 @@ package io.sluice.cluster.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.actors.replication.ReplicaSet;
 import io.sluice.cluster.membership.GoneVotes.Process;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +19,7 @@ class DowningRuleTest {
     private static final long GRACE_MS = 1_000;
 
     /** As broker 1 sees it; its own process is none of its members. */
-    private final DowningRule rule = new DowningRule(1, VOTERS, GRACE_MS);
+    private final DowningRule rule = new DowningRule(1, MemoryVoterStore.ofFlag(VOTERS), GRACE_MS);
 
     @Test
     void oneVoterAloneDeclaresNobodyDead() {
@@ -26,7 +28,7 @@ class DowningRuleTest {
 
     @Test
     void aMajorityOfVotersDoes() {
-        rule.voted(2, Set.of(THREE));
+        rule.voted(GoneVotes.first(2, Set.of(THREE)));
 
         assertThat(rule.dead(Set.of(TWO, THREE), Set.of(THREE))).containsExactly(THREE);
         assertThat(rule.dead(Set.of(TWO, THREE), Set.of()))
@@ -36,51 +38,78 @@ class DowningRuleTest {
 
     @Test
     void twoOthersMayDecideWithoutThisNode() {
-        rule.voted(2, Set.of(FOUR));
-        rule.voted(3, Set.of(FOUR));
+        rule.voted(GoneVotes.first(2, Set.of(FOUR)));
+        rule.voted(GoneVotes.first(3, Set.of(FOUR)));
 
         assertThat(rule.dead(Set.of(TWO, THREE, FOUR), Set.of())).containsExactly(FOUR);
     }
 
     @Test
     void aVoteThatIsTakenBackCountsNoMore() {
-        rule.voted(2, Set.of(THREE));
-        rule.voted(2, Set.of());
+        rule.voted(GoneVotes.first(2, Set.of(THREE)));
+        rule.voted(GoneVotes.first(2, Set.of()));
 
         assertThat(rule.dead(Set.of(TWO, THREE), Set.of(THREE))).isEmpty();
     }
 
     @Test
     void aVoterThatIsNotSeenHasNoVote() {
-        rule.voted(2, Set.of(THREE));
+        rule.voted(GoneVotes.first(2, Set.of(THREE)));
 
         assertThat(rule.dead(Set.of(TWO, THREE), Set.of(TWO, THREE))).isEmpty();
     }
 
     @Test
     void aBrokerWithoutAVoteHasNone() {
-        rule.voted(4, Set.of(THREE));
+        rule.voted(GoneVotes.first(4, Set.of(THREE)));
         assertThat(rule.dead(Set.of(TWO, THREE, FOUR), Set.of(THREE))).isEmpty();
 
-        DowningRule withoutVote = new DowningRule(4, VOTERS, GRACE_MS);
-        withoutVote.voted(2, Set.of(THREE));
+        DowningRule withoutVote = new DowningRule(4, MemoryVoterStore.ofFlag(VOTERS), GRACE_MS);
+        withoutVote.voted(GoneVotes.first(2, Set.of(THREE)));
         assertThat(withoutVote.dead(Set.of(ONE, TWO, THREE), Set.of(THREE))).isEmpty();
-        withoutVote.voted(1, Set.of(THREE));
+        withoutVote.voted(GoneVotes.first(1, Set.of(THREE)));
         assertThat(withoutVote.dead(Set.of(ONE, TWO, THREE), Set.of())).containsExactly(THREE);
     }
 
     @Test
     void aVoteAgainstAnEarlierRunOfABrokerIsNoneAgainstTheNextOne() {
         Process again = new Process(3, 999);
-        rule.voted(2, Set.of(THREE));
+        rule.voted(GoneVotes.first(2, Set.of(THREE)));
 
         assertThat(rule.dead(Set.of(TWO, again), Set.of(again))).isEmpty();
     }
 
     @Test
+    void aVoteOfANewerVersionCountsWhenItsSetIsStored() {
+        MemoryVoterStore store = MemoryVoterStore.ofFlag(VOTERS);
+        DowningRule behind = new DowningRule(1, store, GRACE_MS);
+        behind.voted(new GoneVotes(2, Set.of(THREE), Optional.of(new ReplicaSet(1, List.of(1, 2))), 0));
+        assertThat(behind.dead(Set.of(TWO, THREE), Set.of(THREE))).isEmpty();
+
+        store.finishWrite();
+        behind.refresh();
+
+        assertThat(behind.dead(Set.of(TWO, THREE), Set.of(THREE))).containsExactly(THREE);
+    }
+
+    @Test
+    void onlyAMissingVoterBreaksATie() {
+        DowningRule half = new DowningRule(1, MemoryVoterStore.ofFlag(List.of(1, 2, 3, 4)), GRACE_MS);
+        Set<Process> members = Set.of(TWO, THREE, FOUR);
+        Set<Process> gone = Set.of(THREE, FOUR);
+
+        half.voted(GoneVotes.first(2, gone));
+
+        assertThat(half.dead(members, gone)).isEmpty();
+        assertThat(List.of(1, 2, 5))
+                .allMatch(waiting -> half.deadWith(waiting, members, gone).isEmpty());
+        assertThat(half.deadWith(3, members, gone)).isEqualTo(gone);
+    }
+
+    @Test
     void nobodyDeclaresItselfDeadByAVote() {
-        rule.voted(2, Set.of(ONE));
-        rule.voted(3, Set.of(ONE));
+        rule.voted(GoneVotes.first(2, Set.of(ONE)));
+        rule.voted(GoneVotes.first(3, Set.of(ONE)));
 
         assertThat(rule.dead(Set.of(TWO, THREE), Set.of())).isEmpty();
     }

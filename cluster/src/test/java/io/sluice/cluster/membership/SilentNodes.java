@@ -66,7 +66,7 @@ final class SilentNodes {
 
         Node(int id) {
             this.id = id;
-            this.rule = new DowningRule(id, List.of(1, 2, 3), GRACE_MS);
+            this.rule = new DowningRule(id, MemoryVoterStore.ofFlag(List.of(1, 2, 3)), GRACE_MS);
             this.run = new Process(id, nextUid++);
             this.newcomers = new Newcomers(run, START_PAUSE_MS);
             newcomers.joined(run, waking.at(nowMs));
@@ -129,7 +129,7 @@ final class SilentNodes {
                     missed.add(peer);
                 }
             });
-            detectors.keySet().forEach(peer -> send(peer, () -> node(peer).rule.voted(id, gone)));
+            detectors.keySet().forEach(peer -> send(peer, () -> node(peer).rule.voted(GoneVotes.first(id, gone))));
             Set<Process> members = new HashSet<>();
             detectors.keySet().stream()
                     .filter(peer -> !dead.contains(peer))

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.membership;
 
+import akka.actor.BootstrapSetup;
+import akka.actor.setup.ActorSystemSetup;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.Cluster;
@@ -8,6 +10,8 @@ import akka.cluster.MemberStatus;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.sluice.cluster.node.AkkaConfigs;
+import io.sluice.cluster.voters.KnownVoters;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,13 +51,22 @@ public final class TestCluster implements AutoCloseable {
     /** One more broker; does not wait. */
     public ActorSystem<Void> add(int broker, List<Integer> voters, Config own) {
         Config config = own.withFallback(ConfigFactory.parseMap(PATIENT))
-                .withFallback(AkkaConfigs.several(broker, voters))
+                .withFallback(AkkaConfigs.several(broker, 0))
                 .resolve();
-        ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "sluice", config);
+        KnownVoters known = KnownVoters.open(Path.of("target", "never-written"));
+        known.assume(voters);
+        ActorSystem<Void> system = create(config, known);
         Cluster.get(system)
                 .join(Cluster.get(systems.isEmpty() ? system : systems.get(0)).selfAddress());
         systems.add(system);
         return system;
+    }
+
+    static ActorSystem<Void> create(Config config, KnownVoters voters) {
+        return ActorSystem.create(
+                Behaviors.empty(),
+                "sluice",
+                ActorSystemSetup.create(BootstrapSetup.create(config), new VoterSetup(voters)));
     }
 
     /** Of a broker. */

@@ -7,9 +7,11 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import akka.cluster.Cluster;
 import io.sluice.cluster.SluiceNode;
 import io.sluice.cluster.StartupException;
+import io.sluice.cluster.directory.DataDirectory;
 import io.sluice.testing.NodeSettings;
 import io.sluice.testing.ReservedPorts;
 import io.sluice.testing.node.Nodes;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -52,7 +54,11 @@ class DownedWhileStartingIT {
         }
     }
 
-    private RunningNode open(int id, List<Integer> ports) {
+    private RunningNode open(int id, List<Integer> ports) throws IOException {
+        // Nodes that have never been in a cluster would not even join each other.
+        try (DataDirectory directory = DataDirectory.open(folder.resolve("node-" + id), id)) {
+            directory.joinCluster("earlier");
+        }
         Map<String, String> settings = NodeSettings.ofMember(id, ports, Map.of("sluice.cluster.voters", "1,2,3"));
         return (RunningNode) NodeStart.open(Nodes.options(folder.resolve("node-" + id), settings));
     }

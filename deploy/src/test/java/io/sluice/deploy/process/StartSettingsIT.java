@@ -70,7 +70,6 @@ class StartSettingsIT {
                 "--config missing.properties | --config: can't read missing.properties: no such file",
                 "--http nowhere | --http nowhere: must be like host:port",
                 "--http 127.0.0.1:80800 | --http 127.0.0.1:80800: the port must be from 0 to 65535",
-                "--seeds 127.0.0.1:2551 | sluice.cluster.voters=: must name the voting nodes if there are seeds",
                 "--voters 1,2,3 | --voters 1,2,3: needs seeds, like --seeds HOST:PORT,HOST:PORT",
                 "--log-level loud | --log-level: \"loud\" is not error, warn, info, debug or trace",
             })

@@ -3,12 +3,15 @@ package io.sluice.deploy.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import akka.actor.ActorRef;
 import akka.actor.Address;
 import akka.cluster.Cluster;
 import akka.cluster.Member;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.cluster.SluiceNode;
 import io.sluice.cluster.config.BrokerSettings;
+import io.sluice.cluster.membership.DoorMessage;
+import io.sluice.cluster.membership.VoterView;
 import io.sluice.cluster.node.NodeStart;
 import io.sluice.kafka.server.KafkaListener;
 import io.sluice.testing.NodeSettings;
@@ -55,8 +58,13 @@ class DeclaredDeadIT {
                     CompletableFuture.supplyAsync(() -> Broker.start(settings(2, ports)), OwnThread::start);
             Cluster cluster = Cluster.get(one.actorSystem());
             Address addressOfTwo = new Address(cluster.selfAddress().protocol(), "sluice", "127.0.0.1", ports.get(1));
-            Awaitility.await("2 is in").atMost(WITHIN).until(() -> run(cluster, addressOfTwo)
-                    .isPresent());
+            // The first start needs all voters, so the third asks to join and then stays away.
+            VoterView flag = new VoterView(null, List.of(1, 2, 3), 0, VoterView.Source.FLAG, false, false);
+            DoorMessage knock = new DoorMessage.Knock(3, "127.0.0.1", ports.get(2), flag, false);
+            Awaitility.await("2 is in").atMost(WITHIN).until(() -> {
+                cluster.system().actorSelection("/system/cluster-door").tell(knock, ActorRef.noSender());
+                return run(cluster, addressOfTwo).isPresent();
+            });
             long before = run(cluster, addressOfTwo).orElseThrow();
 
             // When
