@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { findings, lastCheck } from '../../main/resources/io/sluice/http/web/console/findings.js';
+import { findings, lastCheck, redundancy } from '../../main/resources/io/sluice/http/web/console/findings.js';
 
 /** The findings for a healthy cluster of one node, but for these answers. @param {any} facts */
 const found = (facts) => findings({ cluster: { controller: 1 }, nodes: [{ node: 1, live: true }], ...facts })
@@ -122,4 +122,16 @@ test('the age of the last complete check', () => {
 
 test('a running node that reports nothing about its logs', () => {
   assert.deepEqual(found({ scrub: { nodes: [], missing: [1] } }), ['warn The logs of node 1 could not be checked']);
+});
+
+test('notes say what would not survive the loss of a node', () => {
+  const notes = (voters = [1], singleReplicaTopics = 0, live = [true, true, true, true]) =>
+    redundancy({ voters, singleReplicaTopics }, live.map((each, i) => ({ node: i + 1, live: each }))).join('|');
+
+  assert.equal(notes([1, 2, 3]), '');
+  assert.equal(notes(null), '');
+  assert.match(notes([1], 5, [true]), /^One node has no redundancy[^|]*$/);
+  assert.match(notes([4], 2), /voter 4 is lost.*voters 4,1,2\.\|2 topics have one replica.*--replicas 3/);
+  assert.match(notes([1, 2], 0, [true, true]), /voter 1 or 2 is lost. Run three nodes/);
+  assert.match(notes([1, 2, 3], 0, [true, false, true]), /voter 1 or 3 is lost. Start the others/);
 });

@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "cluster",
         description = "Show the state of the cluster, check its logs, move replicas, remove nodes, finish an upgrade.",
-        subcommands = {ScrubCommand.class, GiveUpCommand.class})
+        subcommands = {VotersCommand.class, ScrubCommand.class, GiveUpCommand.class})
 final class ClusterCommand {
     private static final String REBALANCE = "sluice.rebalance";
     private static final String DRAIN = "sluice.broker.drain";
@@ -43,7 +43,7 @@ final class ClusterCommand {
             Node controller = connection.await(cluster.controller());
             ClusterNodes nodes = ClusterNodes.of(connection, admin);
             int running = nodes.running().size();
-            Collection<TopicDescription> topics = topics(connection, admin);
+            Collection<TopicDescription> topics = topicsWithoutAddingReplicas(connection, admin);
             long partitions = topics.stream()
                     .mapToLong(topic -> topic.partitions().size())
                     .sum();
@@ -71,6 +71,8 @@ final class ClusterCommand {
                     sharing);
             json.putAll(status.fields());
             json.putAll(disks.fields());
+            Redundancy redundancy = Redundancy.of(connection, admin, nodes, topics);
+            json.putAll(redundancy.fields());
             List<String> warnings = NodeProtection.glance(connection, admin, nodes.running());
             json.put("securityWarnings", warnings);
             if (!output.printedJson(json)) {
@@ -83,6 +85,7 @@ final class ClusterCommand {
                         + (controller == null ? "" : ", controller is " + controller.id()));
                 output.say("topics      " + topics.size() + " with " + plural(partitions, "partition"));
                 disks.lines().forEach(line -> output.say("damage      " + line));
+                redundancy.lines().forEach(line -> output.say("redundancy  " + line));
                 warnings.forEach(warning -> output.say("security    " + warning));
                 if (sharing > 0) {
                     output.say(
@@ -306,6 +309,15 @@ final class ClusterCommand {
                                 .mapToLong(replica -> replica.size())
                                 .sum()));
         return bytes;
+    }
+
+    private static List<TopicDescription> topicsWithoutAddingReplicas(Connection connection, Admin admin)
+            throws Exception {
+        AddingReplicas adding = new AddingReplicas();
+        adding.read(connection, admin);
+        Collection<TopicDescription> topics = topics(connection, admin);
+        adding.read(connection, admin);
+        return topics.stream().map(adding::removeFrom).toList();
     }
 
     private static Collection<TopicDescription> topics(Connection connection, Admin admin) throws Exception {

@@ -33,6 +33,10 @@ public record ClusterNodes(List<Node> registered) {
         return registered.stream().filter(node -> !node.isFenced()).toList();
     }
 
+    boolean runs(int id) {
+        return registered.stream().anyMatch(node -> node.id() == id && !node.isFenced());
+    }
+
     /** The numbers of those that don't run, or can't be reached by the others. */
     List<Integer> missing() {
         return registered.stream().filter(Node::isFenced).map(Node::id).toList();

@@ -89,7 +89,7 @@ record ClusterStatus(List<Integer> missing, List<String> leaderless, List<String
                 missing);
     }
 
-    private static String some(List<String> names) {
+    static String some(List<String> names) {
         return names.size() <= NAMES_MAX
                 ? String.join(", ", names)
                 : String.join(", ", names.subList(0, NAMES_MAX)) + " and "

@@ -159,7 +159,18 @@ public final class ClusterRoutes implements Routes {
         cluster.put("features", image.features());
         cluster.put("rebalancing", image.isRebalancing());
         cluster.put("partitionsSharingRacks", Racks.sharing(image));
+        cluster.put("voters", node.voters().stream().sorted().toList());
+        cluster.put(
+                "singleReplicaTopics",
+                image.topics().values().stream()
+                        .filter(ClusterRoutes::hasSingleReplica)
+                        .count());
         return cluster;
+    }
+
+    private static boolean hasSingleReplica(TopicInfo topic) {
+        return topic.partitions().stream()
+                .anyMatch(partition -> partition.expected().size() == 1);
     }
 
     /** What a node has. */

@@ -4,6 +4,8 @@ package io.sluice.kafka.access;
 import static io.sluice.cluster.security.acl.Operation.ALTER;
 import static io.sluice.cluster.security.acl.Operation.DESCRIBE;
 
+import org.apache.kafka.common.message.AddRaftVoterRequestData;
+import org.apache.kafka.common.message.AddRaftVoterResponseData;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignableTopic;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData;
@@ -19,6 +21,8 @@ import org.apache.kafka.common.message.ElectLeadersResponseData.PartitionResult;
 import org.apache.kafka.common.message.ElectLeadersResponseData.ReplicaElectionResult;
 import org.apache.kafka.common.message.ListPartitionReassignmentsRequestData;
 import org.apache.kafka.common.message.ListPartitionReassignmentsResponseData;
+import org.apache.kafka.common.message.RemoveRaftVoterRequestData;
+import org.apache.kafka.common.message.RemoveRaftVoterResponseData;
 import org.apache.kafka.common.message.UnregisterBrokerRequestData;
 import org.apache.kafka.common.message.UnregisterBrokerResponseData;
 import org.apache.kafka.common.message.UpdateFeaturesRequestData;
@@ -86,6 +90,16 @@ final class ClusterGuards {
 
     static Verdict<DescribeQuorumResponseData> describeQuorum(Check check, DescribeQuorumRequestData request) {
         return Verdict.whole(check.cluster(DESCRIBE), (response, denial) -> response.setErrorCode(denial.code())
+                .setErrorMessage(denial.message()));
+    }
+
+    static Verdict<RemoveRaftVoterResponseData> removeRaftVoter(Check check, RemoveRaftVoterRequestData request) {
+        return Verdict.whole(check.cluster(ALTER), (response, denial) -> response.setErrorCode(denial.code())
+                .setErrorMessage(denial.message()));
+    }
+
+    static Verdict<AddRaftVoterResponseData> addRaftVoter(Check check, AddRaftVoterRequestData request) {
+        return Verdict.whole(check.cluster(ALTER), (response, denial) -> response.setErrorCode(denial.code())
                 .setErrorMessage(denial.message()));
     }
 

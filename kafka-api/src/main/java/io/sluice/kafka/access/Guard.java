@@ -65,6 +65,8 @@ interface Guard<Q extends ApiMessage, R extends ApiMessage> {
             case DESCRIBE_QUORUM -> guard(ClusterGuards::describeQuorum);
             case UPDATE_FEATURES -> guard(ClusterGuards::updateFeatures);
             case UNREGISTER_BROKER -> guard(ClusterGuards::unregisterBroker);
+            case ADD_RAFT_VOTER -> guard(ClusterGuards::addRaftVoter);
+            case REMOVE_RAFT_VOTER -> guard(ClusterGuards::removeRaftVoter);
             default -> throw new IllegalArgumentException(rule + " has no guard");
         };
     }

@@ -26,6 +26,8 @@ public final class AdminHandlers {
                 new AlterPartitionReassignmentsHandler(services),
                 new ListPartitionReassignmentsHandler(services),
                 new DescribeQuorumHandler(services),
+                new AddRaftVoterHandler(services),
+                new RemoveRaftVoterHandler(services),
                 new UnregisterBrokerHandler(services),
                 new UpdateFeaturesHandler(services),
                 new DescribeClusterHandler(services),

@@ -13,6 +13,7 @@ import io.sluice.kafka.api.ConfigResourceType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
+import org.apache.kafka.common.message.AddRaftVoterRequestData;
 import org.apache.kafka.common.message.AlterClientQuotasRequestData;
 import org.apache.kafka.common.message.AlterClientQuotasRequestData.EntityData;
 import org.apache.kafka.common.message.AlterClientQuotasRequestData.EntryData;
@@ -41,6 +42,7 @@ import org.apache.kafka.common.message.ElectLeadersRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.apache.kafka.common.message.ListConfigResourcesRequestData;
 import org.apache.kafka.common.message.ListPartitionReassignmentsRequestData;
+import org.apache.kafka.common.message.RemoveRaftVoterRequestData;
 import org.apache.kafka.common.message.UnregisterBrokerRequestData;
 import org.apache.kafka.common.message.UpdateFeaturesRequestData;
 import org.apache.kafka.common.message.UpdateFeaturesRequestData.FeatureUpdateKey;
@@ -96,6 +98,8 @@ final class ClusterCases {
                 Case.of(ApiRule.DESCRIBE_QUORUM, scene -> describeQuorum()),
                 Case.of(ApiRule.UPDATE_FEATURES, scene -> updateFeature()),
                 Case.of(ApiRule.UNREGISTER_BROKER, scene -> new UnregisterBrokerRequestData().setBrokerId(99)),
+                Case.of(ApiRule.ADD_RAFT_VOTER, scene -> new AddRaftVoterRequestData().setClusterId("another")),
+                Case.of(ApiRule.REMOVE_RAFT_VOTER, scene -> new RemoveRaftVoterRequestData().setClusterId("another")),
                 Case.of(ApiRule.LIST_CONFIG_RESOURCES, scene -> new ListConfigResourcesRequestData())));
         for (Configured resource : CONFIGURED) {
             all.add(resource.use(ApiRule.DESCRIBE_CONFIGS, DESCRIBE_CONFIGS, ClusterCases::describeConfigs));

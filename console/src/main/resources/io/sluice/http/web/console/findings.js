@@ -85,6 +85,28 @@ function damage({ scrub, nodes: all, late }) {
   ];
 }
 
+/**
+ * What would not survive the loss of a node. These notes are no findings, because such a cluster can be healthy.
+ * @param {{ voters?: number[], singleReplicaTopics?: number }} cluster
+ * @param {{ node: number, live: boolean }[]} all
+ * @returns {string[]}
+ */
+export function redundancy({ voters, singleReplicaTopics: single }, all) {
+  if (!voters || !all.length) return [];
+  if (all.length === 1) return ['One node has no redundancy. Add two with --seeds, then run sluice cluster voters.'];
+  const live = all.filter((node) => node.live).map(({ node }) => node);
+  const voting = voters.filter((node) => live.includes(node));
+  const proposed = [...new Set([...voting, ...live])].slice(0, 3);
+  const grow = proposed.length < 3 ? 'Run three nodes, and name them in sluice cluster voters.'
+    : `Run sluice cluster voters ${proposed.join(',')}.`;
+  const cure = voting.length < voters.length ? 'Start the others, or replace them with sluice cluster voters.' : grow;
+  return [
+    voting.length - 1 <= voters.length / 2 && `The cluster stops if voter ${voting.join(' or ')} is lost. ${cure}`,
+    single > 0 && `${plural(single, 'topic')} ${be(single, 'has', 'have')} one replica, and would not survive the loss `
+      + `of a node. Run sluice topics configure --all --replicas ${Math.min(3, all.length)}.`,
+  ].filter(Boolean);
+}
+
 /** The age of the oldest of the nodes' last complete checks, as the end of a sentence. @param {any} [scrub] */
 export function lastCheck(scrub) {
   /** @type {any[]} */

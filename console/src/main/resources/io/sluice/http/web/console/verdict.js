@@ -2,7 +2,7 @@
 /** The top of the first page: whether the cluster is healthy, and if not, why. */
 import { withQuery } from './api.js';
 import { h, mark, renew, say } from './dom.js';
-import { findings, lastCheck, NAMED_MAX } from './findings.js';
+import { findings, lastCheck, NAMED_MAX, redundancy } from './findings.js';
 import { plural } from './format.js';
 import { LATE_SECONDS } from './lag.js';
 import { isRestricted, may } from './rights.js';
@@ -15,7 +15,8 @@ export function verdict() {
   const title = h('h2', { role: 'status' }, 'Checking…');
   const checked = h('p');
   const list = h('ul');
-  const element = h('section', { class: 'health', 'aria-label': 'Health' }, h('header', null, title, checked), list);
+  const notes = h('div', { class: 'redundancy' });
+  const element = h('section', { class: 'health', 'aria-label': 'Health' }, h('header', null, title, checked), list, notes);
   return {
     element,
     /** @param {Record<string, import('./samples.js').Answer | false>} known what the page reads anyway */
@@ -41,6 +42,7 @@ export function verdict() {
         : `Nodes, partitions, disks, groups, transactions, connectors and queries${lastCheck(facts.scrub)}`);
       list.hidden = !found.length;
       renew(list, found, item);
+      renew(notes, redundancy(samples.cluster, samples.nodes), (note) => h('p', null, note));
     },
   };
 }

@@ -78,6 +78,36 @@ class ClusterToolsIT {
 
     @Test
     @Order(1)
+    void kafkaMetadataQuorumRemovesAndAddsAVoter() throws Exception {
+        // Given
+        String voter = controller() == 3 ? "2" : "3";
+        file("meta.properties", "version=1\ncluster.id=any\ndirectory.id=5Qq0ZVfGRSyJ7WJ9hN1Zdg\nnode.id=" + voter);
+        Path settings = file(
+                "controller.properties",
+                String.join(
+                        "\n",
+                        "node.id=" + voter,
+                        "process.roles=controller",
+                        "metadata.log.dir=" + folder,
+                        "controller.listener.names=CONTROLLER",
+                        "listeners=CONTROLLER://127.0.0.1:2551"));
+        kafka("MetadataQuorumCommand", "remove-controller", "-i", voter, "-d", "AAAAAAAAAAAAAAAAAAAAAA")
+                .run("");
+
+        // When
+        List<String> added = kafka("MetadataQuorumCommand", "--command-config", settings.toString(), "add-controller")
+                .run("");
+
+        // Then
+        assertThat(added).anyMatch(line -> line.startsWith("Added controller " + voter));
+        try (Admin admin = cluster.admin()) {
+            assertThat(admin.describeMetadataQuorum().quorumInfo().get().voters())
+                    .hasSize(3);
+        }
+    }
+
+    @Test
+    @Order(1)
     void kafkaReassignPartitionsMovesReplicasToOtherNodes() throws Exception {
         // Given
         create("moved", "1:2,2:3");

@@ -50,7 +50,7 @@ public final class TestNode {
     private final Path folder;
     private final Map<String, String> settings;
     private final String seeds;
-    private final String voters;
+    private String voters;
     private final ScheduledExecutorService pulses;
     private final List<SluiceProcess> processes = new ArrayList<>();
     private UUID boot = UUID.randomUUID();
@@ -117,6 +117,11 @@ public final class TestNode {
     /** Selects the {@code bin/sluice} of its next starts. */
     synchronized void install(Path program) {
         this.program = program;
+    }
+
+    /** Its next starts have seeds, but no {@code --voters}. */
+    synchronized void omitVoters() {
+        voters = "";
     }
 
     /** What it logs, over all its processes. */
@@ -187,7 +192,10 @@ public final class TestNode {
                 .javaOptions(quick + JAVA_OPTIONS + boot + " " + network.javaOptions(id))
                 .within(network.wrapper(id));
         if (!seeds.isEmpty()) {
-            builder.option("--seeds", seeds).option("--voters", voters);
+            builder.option("--seeds", seeds);
+            if (!voters.isEmpty()) {
+                builder.option("--voters", voters);
+            }
         }
         network.settings(id).forEach(builder::set);
         settings.forEach(builder::set);

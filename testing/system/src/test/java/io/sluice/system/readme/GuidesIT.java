@@ -58,6 +58,24 @@ class GuidesIT {
     }
 
     @Test
+    void oneNodeGrowsToThreeAndIsNoLongerNeeded() throws Exception {
+        // Given
+        String[] parts =
+                Files.readString(Checkout.file("docs/guides/growing.md")).split("with Ctrl-C", -1);
+        assertThat(parts).hasSize(3);
+        user.export("SLUICE_JAVA_OPTS", JvmOptions.SLUICE);
+        follow(Step.of(parts[0]));
+
+        // When
+        user.stop("./sluice start");
+        follow(Step.of(parts[1]));
+
+        // Then
+        user.stop("--akka 127.0.0.1:2551");
+        follow(Step.of(parts[2]));
+    }
+
+    @Test
     void sqlIsTestedWithoutABroker() throws Exception {
         follow(Step.of(Files.readString(Checkout.file("docs/reference/sql-tests.md"))));
     }

@@ -7,22 +7,17 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.system.broker.Backoff;
 import io.sluice.system.broker.JvmOptions;
+import io.sluice.system.broker.StoredData;
 import io.sluice.system.connect.ConnectNode;
-import io.sluice.testing.Checkout;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
 
 /** A node on a copy of the data that an earlier version has written. */
 record StoredNode(ConnectNode node) implements AutoCloseable {
-    private static final Path STORED = Checkout.file("server/src/test/resources/stored");
-
     static StoredNode start(String zip, Path data) throws IOException {
-        unpack(STORED.resolve(zip), data);
+        StoredData.unpack(zip, data);
         return new StoredNode(ConnectNode.start(data, Map.of("sluice.sql.java.options", JvmOptions.SQL)));
     }
 
@@ -49,17 +44,5 @@ record StoredNode(ConnectNode node) implements AutoCloseable {
     @Override
     public void close() {
         node.close();
-    }
-
-    private static void unpack(Path file, Path data) throws IOException {
-        try (ZipInputStream zip = new ZipInputStream(Files.newInputStream(file))) {
-            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
-                if (entry.isDirectory()) {
-                    Files.createDirectories(data.resolve(entry.getName()));
-                } else {
-                    Files.copy(zip, data.resolve(entry.getName()));
-                }
-            }
-        }
     }
 }
