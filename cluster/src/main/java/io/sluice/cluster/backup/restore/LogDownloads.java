@@ -53,6 +53,7 @@ final class LogDownloads implements StoreView.Observer {
     private final Tier tier;
     private final ClusterImage image;
     private final RestoreSource source;
+    private final BackupKey key;
     private final BooleanSupplier stopping;
     private final ObjectStore store;
     private final Queue<Replica> pending = new ConcurrentLinkedQueue<>();
@@ -64,11 +65,12 @@ final class LogDownloads implements StoreView.Observer {
     private volatile String obstacle = "";
 
     /** @param image has a {@link RestoreSource} */
-    LogDownloads(ServiceContext node, Tier tier, ClusterImage image, BooleanSupplier stopping) {
+    LogDownloads(ServiceContext node, Tier tier, ClusterImage image, BackupKey key, BooleanSupplier stopping) {
         this.node = node;
         this.tier = tier;
         this.image = image;
         this.source = RestoreSource.of(image).orElseThrow();
+        this.key = key;
         this.stopping = stopping;
         // A failed request must not start a large partition from its beginning.
         this.store = new StoreView(tier.store(), "", this);
@@ -100,8 +102,7 @@ final class LogDownloads implements StoreView.Observer {
     }
 
     private void open() throws IOException {
-        WholeBackup backup = WholeBackup.read(
-                store, image.clusterId(), source.serial(), node.options().settings());
+        WholeBackup backup = WholeBackup.read(store, image.clusterId(), source.serial(), key);
         Map<ReplicaKey, Set<Long>> commits = backup.preparedCommits(store);
         for (int i = 0; i < PARTITIONS_AT_ONCE; i++) {
             tier.threads().downloads().execute(() -> Stream.generate(pending::poll)

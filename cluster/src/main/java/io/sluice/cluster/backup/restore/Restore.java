@@ -17,6 +17,7 @@ import io.sluice.cluster.service.ServiceContext;
 import io.sluice.cluster.tier.StoreLocation;
 import io.sluice.log.ErrorCode;
 import io.sluice.log.OffsetJumps;
+import io.sluice.log.backup.BackupKey;
 import io.sluice.log.tier.ObjectStore;
 import io.sluice.log.tier.Tier;
 import java.io.IOException;
@@ -155,7 +156,10 @@ public final class Restore {
             new RestoreWarnings(plan, image, node).lines().forEach(LOG::warn);
         }
         if (gate.beginDownloads()) {
-            downloads = new LogDownloads(node, tier.get(), image, stopping);
+            BackupKey key = plan == null || plan.key() == null
+                    ? WholeBackup.keyOf(node.options().settings(), image.clusterId())
+                    : plan.key();
+            downloads = new LogDownloads(node, tier.get(), image, key, stopping);
             downloaded = downloads.start().thenRun(gate::open);
         }
         CompletableFuture<Void> finished = new CompletableFuture<>();

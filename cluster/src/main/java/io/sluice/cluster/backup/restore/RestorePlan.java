@@ -32,9 +32,14 @@ import java.util.regex.Pattern;
  * @param records for the controller, which places the partitions
  * @param whole empty for a tiered restore
  * @param tieredTopics those that a tiered restore would bring back
+ * @param key that has opened the whole backup, or null. Deriving it again would take seconds
  */
 record RestorePlan(
-        ClusterImage saved, List<MetadataRecord> records, Optional<BackupInfo> whole, List<String> tieredTopics) {
+        ClusterImage saved,
+        List<MetadataRecord> records,
+        Optional<BackupInfo> whole,
+        List<String> tieredTopics,
+        BackupKey key) {
     static final String KEEP_RECORDS = "sluice.restore.keep.records";
     static final String EXCLUDE_TOPICS = "sluice.restore.exclude.topics";
 
@@ -65,14 +70,17 @@ record RestorePlan(
         // With this record, the controller would take over users that no key has authenticated.
         records.removeIf(RestoreSource::isSetBy);
         records.add(RestoreHistory.firstProducerId(StoreView.of(store, clusterId), saved.nextProducerId()));
-        return new RestorePlan(saved, records, Optional.empty(), MetadataBackup.topics(saved));
+        return new RestorePlan(saved, records, Optional.empty(), MetadataBackup.topics(saved), null);
     }
 
     private static RestorePlan whole(ObjectStore store, String clusterId, BackupInfo info, ServiceContext node)
             throws IOException {
         ObjectStore folder = StoreView.of(store, clusterId);
         WholeBackup backup = WholeBackup.read(
-                folder, clusterId, info.serial(), node.options().settings());
+                folder,
+                clusterId,
+                info.serial(),
+                WholeBackup.keyOf(node.options().settings(), clusterId));
         if (backup.key() != null && !backup.info().encrypted()) {
             throw new IOException("backup " + info.name() + " was made without a key, so " + BackupKey.SETTING
                     + " can't vouch for it. If you expect that, restore without this setting");
@@ -99,7 +107,7 @@ record RestorePlan(
         records.add(new RestoreSource(
                         info.name(), info.serial(), node.options().clock().millis())
                 .record());
-        return new RestorePlan(saved, records, Optional.of(info), MetadataBackup.topics(latest));
+        return new RestorePlan(saved, records, Optional.of(info), MetadataBackup.topics(latest), backup.key());
     }
 
     private static ClusterImage latest(ObjectStore store, String clusterId) throws IOException {

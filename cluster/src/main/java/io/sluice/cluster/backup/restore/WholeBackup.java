@@ -34,12 +34,15 @@ import java.util.Set;
  * @param key null if this node has none
  */
 record WholeBackup(BackupInfo info, ClusterImage image, Map<ReplicaKey, PartitionBackup> partitions, BackupKey key) {
-    /** @param store the folder of the cluster */
-    static WholeBackup read(ObjectStore store, String clusterId, long serial, BrokerSettings settings)
-            throws IOException {
-        BackupKey key = settings.backupKey()
+    /** Null if this node has none. */
+    static BackupKey keyOf(BrokerSettings settings, String clusterId) {
+        return settings.backupKey()
                 .map(secret -> BackupKey.of(secret, clusterId))
                 .orElse(null);
+    }
+
+    /** @param store the folder of the cluster */
+    static WholeBackup read(ObjectStore store, String clusterId, long serial, BackupKey key) throws IOException {
         BackupManifest manifest = BackupManifest.read(store, serial, key);
         ClusterImage image =
                 SavedMetadata.decode(manifest.metadata(), manifest.info().encrypted());
