@@ -27,6 +27,7 @@ export BENCH_LIBS=$out
 . "$here/three-nodes.sh"
 find_distribution
 classes="$out/classes:$DISTRIBUTION/lib/*:$DISTRIBUTION/lib/sql/*"
+classes+=":$here/../extensions/sql/runtime/target/dependency/*" # plain Kafka Streams needs RocksDB's library inside its jar
 javac --release 17 -proc:none -cp "$classes" -sourcepath "$here/src/main/java" -d "$out/classes" "$here"/src/main/java/io/sluice/bench/sql/*.java
 
 PORT=$((20000 + $$ % 2000)) DATA=$out/data-$$

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.deploy.command;
 
+import io.sluice.log.batch.NativeLibraryException;
 import java.io.PrintWriter;
 import java.util.Locale;
 import java.util.concurrent.CompletionException;
@@ -19,7 +20,7 @@ public final class Failures {
     private Failures() {}
 
     /** For {@link CommandLine#setExecutionExceptionHandler}. */
-    static int onFailure(Exception thrown, CommandLine command) {
+    static int onFailure(Throwable thrown, CommandLine command) {
         Throwable cause = unwrap(thrown);
         command.getErr().println("sluice: " + line(cause));
         trace(cause, command.getErr());
@@ -67,6 +68,12 @@ public final class Failures {
         if (cause instanceof CommandFailure failure) {
             return oneLine(failure.getMessage());
         }
+        if (cause instanceof NativeLibraryException) {
+            return cause.getMessage();
+        }
+        if (isOfNativeCodec(root(cause))) {
+            return new NativeLibraryException("a codec", root(cause)).getMessage();
+        }
         String message = oneLine(cause.getMessage());
         if (cause instanceof org.apache.kafka.common.errors.TimeoutException) {
             return timeout(message);
@@ -86,6 +93,12 @@ public final class Failures {
         }
         String kind = cause.getClass().getSimpleName();
         return message.isEmpty() ? kind : kind + ": " + message;
+    }
+
+    /** Kafka's client loads the codecs itself. That of zstd has its own error for a folder that it can't write to. */
+    private static boolean isOfNativeCodec(Throwable root) {
+        return root instanceof UnsatisfiedLinkError
+                || (root instanceof LinkageError && oneLine(root.getMessage()).contains("libzstd"));
     }
 
     /** Keeps what a broker has said, and leaves out the admin client's account of its own calls. */

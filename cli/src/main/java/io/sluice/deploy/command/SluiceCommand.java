@@ -73,7 +73,13 @@ public final class SluiceCommand {
     /** Runs a command line and answers the exit code: 0 done, 1 failed, 2 wrongly called or configured. */
     public static int run(String... args) {
         String[] words = withoutHelpWord(args);
-        int exitCode = commandLine(words.length == 0 ? "" : words[0]).execute(words);
+        CommandLine line = commandLine(words.length == 0 ? "" : words[0]);
+        int exitCode;
+        try {
+            exitCode = line.execute(words);
+        } catch (LinkageError unloadable) {
+            return Failures.onFailure(unloadable, line);
+        }
         // System.out hides the reason. The reader of a pipe may leave early, but a file must take everything.
         if (exitCode == 0 && System.out.checkError() && Files.isRegularFile(Path.of("/dev/stdout"))) {
             System.err.println("sluice: can't write the output file, so it is incomplete; is the disk full?");

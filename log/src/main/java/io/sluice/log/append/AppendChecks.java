@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.log.append;
 
+import io.sluice.log.batch.NativeLibraryException;
 import io.sluice.log.AppendOrigin;
 import io.sluice.log.AppendResult.Rejected;
 import io.sluice.log.ErrorCode;
@@ -148,6 +149,8 @@ public final class AppendChecks {
             return checkRecords(batches, at, origin, config, nowMs);
         } catch (BatchTooLargeException e) {
             return new Rejected(ErrorCode.MESSAGE_TOO_LARGE, e.getMessage());
+        } catch (NativeLibraryException e) {
+            return new Rejected(ErrorCode.UNSUPPORTED_COMPRESSION_TYPE, "the broker " + e.getMessage());
         } catch (CorruptBatchException e) {
             return invalid(e.getMessage());
         }

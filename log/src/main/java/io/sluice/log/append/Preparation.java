@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.log.append;
 
+import io.sluice.log.batch.NativeLibraryException;
 import io.sluice.log.AppendOrigin;
 import io.sluice.log.AppendResult;
 import io.sluice.log.AppendResult.Rejected;
@@ -121,7 +122,9 @@ public final class Preparation {
         if (config.compression() != null && origin != AppendOrigin.REPLICATION) {
             try {
                 batches = recompressed(sent, config);
-            } catch (CorruptBatchException e) {
+            } catch (NativeLibraryException e) {
+            return new Rejected(ErrorCode.UNSUPPORTED_COMPRESSION_TYPE, "the broker " + e.getMessage());
+        } catch (CorruptBatchException e) {
                 return new Rejected(ErrorCode.CORRUPT_MESSAGE, e.getMessage());
             }
             fault = origin != AppendOrigin.COORDINATOR ? AppendChecks.checkSizes(batches, config) : null;

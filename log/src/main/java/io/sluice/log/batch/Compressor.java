@@ -22,6 +22,7 @@ final class Compressor {
 
     /** @param level of the codec, or {@link Compression#DEFAULT_LEVEL} */
     static OutputStream wrap(Compression codec, int level, OutputStream out) throws IOException {
+        NativeCodecs.require(codec);
         boolean standard = level == Compression.DEFAULT_LEVEL;
         return switch (codec) {
             case NONE -> out;

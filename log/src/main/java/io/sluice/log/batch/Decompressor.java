@@ -58,6 +58,7 @@ public final class Decompressor {
         if (codec == Compression.NONE) {
             return compressed.slice();
         }
+        NativeCodecs.require(codec);
         if (out.capacity() > KEPT_BYTES) {
             out = new GrowableBuffer(maxBytes);
         }

@@ -112,7 +112,8 @@ final class Prompt {
         String home = System.getenv().getOrDefault("HOME", System.getProperty("user.home"));
         Path file = Path.of(home, ".sluice_sql_history");
         try {
-            if (!Files.exists(file)) {
+            // Elsewhere JLine creates the file, which inherits the rights of the home folder.
+            if (!Files.exists(file) && file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
                 Files.createFile(
                         file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
             }

@@ -38,6 +38,9 @@ final class ChildProcess {
     /** The cause follows on the next line. */
     private static final String JVM_HEADING = "Error occurred during initialization of VM";
 
+    /** The folder with the native libraries of the codecs, or null if the launcher has none for this system. */
+    private static final String CODECS = System.getProperty("sluice.native");
+
     private static final int KILLED = 137;
     private static final int OUT_OF_MEMORY = 3;
     private static final int REASON_MAX_CHARS = 500;
@@ -79,6 +82,10 @@ final class ChildProcess {
         // Otherwise glibc keeps what RocksDB and the compilers have freed, in many arenas.
         builder.environment().putIfAbsent("MALLOC_ARENA_MAX", "2");
         builder.environment().putIfAbsent("MALLOC_MMAP_THRESHOLD_", "131072");
+        if (CODECS != null) {
+            // Unlike java.library.path, this keeps the system's folders, which a plugin may need.
+            builder.environment().merge("LD_LIBRARY_PATH", CODECS, (others, own) -> others.isEmpty() ? own : own + ":" + others);
+        }
         this.process = builder.start();
         Map<String, String> settings = new HashMap<>(launch.settings());
         settings.put(ChildProtocol.AUTHORIZATION, authorization);
@@ -103,6 +110,9 @@ final class ChildProcess {
         }
         if (Runtime.version().feature() >= 24) {
             words.add("--enable-native-access=ALL-UNNAMED");
+        }
+        if (CODECS != null) {
+            words.add("-Dorg.xerial.snappy.lib.path=" + CODECS);
         }
         words.addAll(launch.javaOptions());
         words.addAll(List.of("-jar", launch.jar().toString()));

@@ -108,7 +108,7 @@ final class NodeRoutes {
             admit(exchange, line -> send(exchange, line));
         } catch (ReaderGoneException gone) {
             throw gone;
-        } catch (JsonProcessingException | RuntimeException | StackOverflowError | LinkageError failure) {
+        } catch (JsonProcessingException | RuntimeException | Error failure) {
             send(exchange, Dialect.bytes(object().set("error", Failures.json(failure))));
         }
         exchange.close();

@@ -60,15 +60,9 @@ public final class StateFolder {
         return root.resolve("temporary");
     }
 
-    /** By itself RocksDB would unpack its library into a temporary folder, and leave a copy there at each crash. */
     public synchronized void loadRocksDb() {
         if (cache == null) {
-            try {
-                NativeLibraryLoader.getInstance().loadLibrary(temporary().toString());
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-            RocksDB.loadLibrary();
+            RocksDbLibrary.load(temporary());
             cache = new LRUCache(cacheBytes);
             buffers = new WriteBufferManager(cacheBytes * 3 / 4, cache);
         }
