@@ -46,7 +46,7 @@ public final class BoundedExecutor implements Executor {
         while (task != null) {
             try {
                 task.run();
-            } catch (RuntimeException failed) {
+            } catch (RuntimeException | Error failed) {
                 LOG.error("a background task failed", failed);
             }
             synchronized (waiting) {

@@ -12,9 +12,14 @@ public record ListenerFailure(String listener, String cause) implements Coordina
         var unused = CoordinatedShutdown.get(system).runAll(this);
     }
 
-    /** Says in one line which listener has stopped this system, if one has. */
+    /** Says in one line which listener or error has stopped this system, if one has. */
     public static Optional<String> describe(ActorSystem<?> system) {
-        return CoordinatedShutdown.get(system).getShutdownReason().orElse(null) instanceof ListenerFailure failure
+        CoordinatedShutdown.Reason reason =
+                CoordinatedShutdown.get(system).getShutdownReason().orElse(null);
+        if (CoordinatedShutdown.actorSystemTerminateReason().equals(reason)) {
+            return Optional.of("its actor system was terminated; look for a fatal error above");
+        }
+        return reason instanceof ListenerFailure failure
                 ? Optional.of(failure.listener + " has failed: " + failure.cause)
                 : Optional.empty();
     }

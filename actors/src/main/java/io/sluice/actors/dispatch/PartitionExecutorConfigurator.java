@@ -42,9 +42,20 @@ public final class PartitionExecutorConfigurator extends ExecutorServiceConfigur
         public void execute(Runnable mailbox) {
             boolean taken = Thread.currentThread() instanceof PartitionCaller caller
                     && caller.lends()
-                    && caller.runHere(mailbox);
+                    && caller.runHere(() -> runLent(mailbox));
             if (!taken) {
                 pool.execute(mailbox);
+            }
+        }
+
+        /** Akka stops the node after an error that it calls fatal, but only notices one on its own threads. */
+        private void runLent(Runnable mailbox) {
+            try {
+                mailbox.run();
+            } catch (Error fatal) {
+                pool.execute(() -> {
+                    throw fatal;
+                });
             }
         }
 

@@ -107,7 +107,7 @@ final class Appends {
         AppendResult result;
         try {
             result = prepare(append, enrolled);
-        } catch (IOException | RuntimeException failure) {
+        } catch (IOException | RuntimeException | Error failure) {
             handle.answer(append, storageError(failure));
             throw failure;
         }

@@ -137,7 +137,7 @@ final class Leading implements Term {
         try {
             resume();
             settle();
-        } catch (IOException | RuntimeException failure) {
+        } catch (IOException | RuntimeException | Error failure) {
             handle.refuse(pin);
             throw failure;
         }
@@ -152,7 +152,7 @@ final class Leading implements Term {
             PinnedLog pinned = store.pin(pin.folder(), pin.earlier());
             pause = pin.resume().isDone() ? null : new WritePause(handle, pin.resume());
             reply.complete(pinned);
-        } catch (IOException | RuntimeException failure) {
+        } catch (IOException | RuntimeException | Error failure) {
             reply.completeExceptionally(new IOException(
                     "could not pin the log of " + spec.partition() + ": " + Phase.describe(failure), failure));
         }
@@ -293,7 +293,7 @@ final class Leading implements Term {
             reply.onDeleted(ErrorCode.KAFKA_STORAGE_ERROR, -1);
         } catch (OffsetOutOfRangeException beyond) {
             reply.onDeleted(ErrorCode.OFFSET_OUT_OF_RANGE, -1);
-        } catch (IOException | RuntimeException failure) {
+        } catch (IOException | RuntimeException | Error failure) {
             reply.onDeleted(ErrorCode.KAFKA_STORAGE_ERROR, -1);
             throw failure;
         }

@@ -63,7 +63,7 @@ final class Recovering extends Phase {
                 try {
                     self.tell(new PartitionEvent.Opened(
                             SnapshottedStore.over(logs.open(spec.folder(), opening), spec.snapshots()), null));
-                } catch (IOException | RuntimeException failure) {
+                } catch (IOException | RuntimeException | Error failure) {
                     self.tell(new PartitionEvent.Opened(null, failure));
                 }
             });
@@ -97,7 +97,7 @@ final class Recovering extends Phase {
             Behavior<PartitionCommand> next = new Replicating(actor, node, spec.withConfig(config), store);
             later.forEach(actor.getSelf()::tell);
             return next;
-        } catch (IOException | RuntimeException failure) {
+        } catch (IOException | RuntimeException | Error failure) {
             return failed(store, null, "accessing its log", failure);
         }
     }

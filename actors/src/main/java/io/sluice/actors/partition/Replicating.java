@@ -64,7 +64,7 @@ final class Replicating extends Phase {
     public Behavior<PartitionCommand> onMessage(PartitionCommand message) {
         try {
             return dispatch(message);
-        } catch (IOException | RuntimeException failure) {
+        } catch (IOException | RuntimeException | Error failure) {
             endTerm(failure);
             repairs.end();
             return failed(store, handle, "accessing its log", failure);
@@ -370,7 +370,7 @@ final class Replicating extends Phase {
     private void closeAbruptly() {
         try {
             store.close();
-        } catch (IOException | RuntimeException failure) {
+        } catch (IOException | RuntimeException | Error failure) {
             actor.getLog().warn("could not close the log of {}: {}", spec.partition(), describe(failure));
         }
         node.observer().stopped(spec.partition());

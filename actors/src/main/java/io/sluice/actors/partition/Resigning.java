@@ -113,7 +113,7 @@ final class Resigning extends Phase {
                 open.close();
             }
             return null;
-        } catch (IOException | RuntimeException failure) {
+        } catch (IOException | RuntimeException | Error failure) {
             return failure;
         }
     }

@@ -75,8 +75,9 @@ final class ValidationGate {
         }
         LogConfig settings = config;
         append.origin = AppendOrigin.VALIDATED_CLIENT;
-        return validator
-                .validate(records -> store.validate(append.batches, settings, records))
+        // Inside a stage, so that the append is also answered if the validator throws.
+        return CompletableFuture.completedFuture(validator)
+                .thenCompose(own -> own.validate(records -> store.validate(append.batches, settings, records)))
                 .exceptionally(failure -> new Rejected(
                         ErrorCode.UNKNOWN_SERVER_ERROR, "could not validate the records: " + Phase.describe(failure)));
     }

@@ -24,10 +24,13 @@ class PartitionExecutorTest {
     /** The pool's threads. */
     private static final int POOL = 2;
 
+    private static final int FATAL = -1;
+
     private record Seen(int message, String thread) {}
 
     private final ActorTestKit kit = ActorTestKit.create(
             ConfigFactory.parseString("""
+            akka.jvm-exit-on-fatal-error = off
             partitions {
               type = Dispatcher
               executor = "io.sluice.actors.dispatch.PartitionExecutorConfigurator"
@@ -40,6 +43,9 @@ class PartitionExecutorTest {
     private final ActorRef<Integer> partition = kit.spawn(
             Behaviors.receive(Integer.class)
                     .onAnyMessage(message -> {
+                        if (message == FATAL) {
+                            throw new LinkageError("planned");
+                        }
                         if (running.getAndSet(true)) {
                             throw new IllegalStateException("two threads at a time");
                         }
@@ -100,6 +106,16 @@ class PartitionExecutorTest {
 
         // Then
         assertThat(List.of(next(), next())).containsExactly(new Seen(1, "caller"), new Seen(2, "caller"));
+    }
+
+    @Test
+    void aFatalErrorOnALentThreadStopsTheSystem() throws Exception {
+        awaitIdle();
+
+        caller.round(() -> PartitionCaller.send(true, () -> partition.tell(FATAL)))
+                .get(90, TimeUnit.SECONDS);
+
+        assertThat(kit.system().getWhenTerminated()).succeedsWithin(90, TimeUnit.SECONDS);
     }
 
     @Test

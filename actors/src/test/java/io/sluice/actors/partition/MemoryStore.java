@@ -31,6 +31,8 @@ final class MemoryStore implements PartitionStore {
     final List<Integer> writes = new ArrayList<>();
     final BlockingQueue<Boolean> plannedWithAllReplicas = new LinkedBlockingQueue<>();
     volatile boolean diskFull;
+
+    volatile boolean failsWithError;
     volatile boolean broken;
     /** The method of this name throws. */
     volatile String failing = "";
@@ -228,6 +230,9 @@ final class MemoryStore implements PartitionStore {
     private void mayFail(String method) throws IOException {
         if (failing.equals(method)) {
             String message = method + " failed";
+            if (failsWithError) {
+                throw new LinkageError(message);
+            }
             throw diskFull ? new DiskFullException(message, null) : new IOException(message);
         }
     }

@@ -18,6 +18,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A replica never goes on as if a failed operation of its disk had succeeded. */
 class StorageFailureTest {
@@ -79,9 +81,11 @@ class StorageFailureTest {
         assertThat(rig.follows).isEmpty();
     }
 
-    @Test
-    void anAppendThatFailsBeforeItsWriteIsRefused() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anAppendThatFailsBeforeItsWriteIsRefused(boolean withError) throws Exception {
         PartitionHandle leader = rig.lead(0);
+        rig.store(0).failsWithError = withError;
         rig.store(0).failing = "prepare";
 
         AppendResult result = PartitionRig.append(leader, 5).get(90, TimeUnit.SECONDS);

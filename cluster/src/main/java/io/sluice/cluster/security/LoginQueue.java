@@ -59,7 +59,7 @@ final class LoginQueue {
     private static <T> T run(Supplier<T> check, Function<String, T> unavailable) {
         try {
             return check.get();
-        } catch (RuntimeException bug) {
+        } catch (RuntimeException | Error bug) {
             LOG.error("could not check a login", bug);
             return unavailable.apply("The credentials could not be checked.");
         }

@@ -63,7 +63,9 @@ class NativeLibrariesIT {
                     SELECT * FROM numbers WHERE codec = 'lz4';""");
 
             assertThat(rows).contains("4711");
-            assertThat(run(node, 0, "consume", "numbers").lines()).filteredOn(line -> line.contains("4711")).hasSize(3);
+            assertThat(run(node, 0, "consume", "numbers").lines())
+                    .filteredOn(line -> line.contains("4711"))
+                    .hasSize(3);
             assertThat(shippedLibraries(node.process().toHandle())).contains("zstd", "snappy", "lz4", "epoll");
             assertThat(shippedLibraries(node.process().children().findFirst().orElseThrow()))
                     .contains("zstd", "snappy", "lz4", "rocksdb");
@@ -72,7 +74,8 @@ class NativeLibrariesIT {
 
     @Test
     void withoutThemOneLineNamesTheFolderAndOtherCodecsWork() throws Exception {
-        try (Distribution.Running node = start("noexec", " -Djava.library.path=none -Dorg.xerial.snappy.lib.path=none")) {
+        try (Distribution.Running node =
+                start("noexec", " -Djava.library.path=none -Dorg.xerial.snappy.lib.path=none")) {
             run(node, 0, "topics", "create", "numbers", "-p", "1");
 
             for (String codec : List.of("zstd", "zstd", "snappy")) {
@@ -93,10 +96,14 @@ class NativeLibrariesIT {
     private Distribution.Running start(String mountOptions, String moreJavaOptions) throws Exception {
         String options = "-XX:TieredStopAtLevel=1 -Djava.io.tmpdir=" + temporary + moreJavaOptions;
         environment = Map.of(
-                "FOLDER", folder.toString(),
-                "LAUNCHER", Distribution.launcher().toString(),
-                "MOUNT_OPTIONS", mountOptions,
-                "SLUICE_JAVA_OPTS", options);
+                "FOLDER",
+                folder.toString(),
+                "LAUNCHER",
+                Distribution.launcher().toString(),
+                "MOUNT_OPTIONS",
+                mountOptions,
+                "SLUICE_JAVA_OPTS",
+                options);
         return Distribution.start(
                 launcher,
                 folder.resolve("data"),
@@ -113,14 +120,17 @@ class NativeLibrariesIT {
         builder.environment().put("SLUICE_BOOTSTRAP", node.bootstrap());
         Process process = builder.start();
         String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-        assertThat(process.waitFor()).as("%s; the node: %s", output, node.stderr()).isEqualTo(exitCode);
+        assertThat(process.waitFor())
+                .as("%s; the node: %s", output, node.stderr())
+                .isEqualTo(exitCode);
         return output;
     }
 
     private static void produce(Distribution.Running node, String codec) throws Exception {
         Map<String, Object> settings = Map.of("bootstrap.servers", node.bootstrap(), "compression.type", codec);
         try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
-            producer.send(new ProducerRecord<>("numbers", codec, "{\"n\":4711}")).get();
+            producer.send(new ProducerRecord<>("numbers", codec, "{\"n\":4711}"))
+                    .get();
         }
     }
 

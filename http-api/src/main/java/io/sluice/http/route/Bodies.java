@@ -139,7 +139,7 @@ public final class Bodies {
         MemoryBudget.Hold hold = memory.hold(bytes, exchange.peer());
         try {
             return use.apply(body).whenComplete((done, failure) -> hold.close());
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             hold.close();
             throw e;
         }

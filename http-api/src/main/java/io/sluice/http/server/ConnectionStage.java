@@ -73,6 +73,7 @@ final class ConnectionStage extends GraphStage<FlowShape<HttpRequest, HttpRespon
         private final Guest guest = new Guest();
         private final Line line;
         private AsyncCallback<HttpResponse> answered;
+        private AsyncCallback<Throwable> failed;
         private InetAddress address;
         private String refusal;
         private boolean busy;
@@ -112,6 +113,7 @@ final class ConnectionStage extends GraphStage<FlowShape<HttpRequest, HttpRespon
         public void preStart() {
             Procedure<HttpResponse> send = this::send;
             answered = createAsyncCallback(send);
+            failed = createAsyncCallback(this::failStage);
             refusal = admission.enter();
             AsyncCallback<Done> finish = createAsyncCallback(done -> finish());
             line.onFinish(() -> finish.invoke(Done.getInstance()));
@@ -148,7 +150,10 @@ final class ConnectionStage extends GraphStage<FlowShape<HttpRequest, HttpRespon
                 if (request.entity().isStrict()) {
                     guest.awaitsAnswer();
                 }
-                handler.apply(guest, certified).thenAccept(answered::invoke);
+                handler.apply(guest, certified).thenAccept(answered::invoke).exceptionally(failure -> {
+                    failed.invoke(failure);
+                    return null;
+                });
             }
         }
 

@@ -23,6 +23,7 @@ import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemException;
 import io.sluice.http.route.ProblemKind;
 import io.sluice.http.stream.EventSources;
+import io.sluice.log.batch.NativeLibraryException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -90,7 +91,7 @@ final class Router {
         CompletionStage<HttpResponse> response;
         try {
             response = work.get();
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             response = CompletableFuture.failedFuture(e);
         }
         return response.handle((done, failure) -> failure == null
@@ -222,6 +223,9 @@ final class Router {
         if (cause instanceof RejectedExecutionException) {
             return Problem.of(
                     ProblemKind.BUSY, "Too many requests are waiting for the disk of this node: retry later.");
+        }
+        if (cause instanceof NativeLibraryException missing) {
+            return Problem.of(ProblemKind.INTERNAL, "This node " + missing.getMessage() + ".");
         }
         metrics.failures.increment();
         LOG.error("{} {} failed", request.method().value(), PathPrefix.path(request), cause);

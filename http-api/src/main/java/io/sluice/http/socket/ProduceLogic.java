@@ -162,7 +162,7 @@ final class ProduceLogic extends GuardedLogic {
                 held.close();
                 answered.invoke(new Answered(number, failure == null ? outcome : failed(failure)));
             });
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             if (hold != null) {
                 hold.close();
             }

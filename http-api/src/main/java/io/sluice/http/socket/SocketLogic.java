@@ -367,7 +367,7 @@ final class SocketLogic extends GuardedLogic {
                     .run(subFusingMaterializer());
             subscription.control.onReassigned(subscription::reassigned);
             subscription.control.started().thenAccept(positions -> began.invoke(new Began(subscription, 0, positions)));
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             subscription.failed(e);
         }
     }

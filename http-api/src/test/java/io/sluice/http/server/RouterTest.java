@@ -57,6 +57,9 @@ class RouterTest {
                             "/health/live",
                             Right.OPEN,
                             exchange -> CompletableFuture.completedFuture(Answers.text(200, "alive"))),
+                    Endpoint.of(HttpMethods.GET, "/error", Right.OPEN, exchange -> {
+                        throw new LinkageError("a bug");
+                    }),
                     Endpoint.of(HttpMethods.GET, "/busy", Right.LOGIN, exchange -> {
                         throw new RejectedExecutionException();
                     })),
@@ -162,9 +165,10 @@ class RouterTest {
         assertThat(metrics.failures.count()).isZero();
     }
 
-    @Test
-    void aBugCostsOneRequestAndTellsNothingOfTheInside() throws Exception {
-        JsonNode problem = json(handle(HttpRequest.GET("/broken")), 500);
+    @ParameterizedTest
+    @ValueSource(strings = {"/broken", "/error"})
+    void aBugCostsOneRequestAndTellsNothingOfTheInside(String path) throws Exception {
+        JsonNode problem = json(handle(HttpRequest.GET(path)), 500);
 
         assertThat(problem.path("detail").asText())
                 .isEqualTo("The request failed because of a bug; see the node's log.");

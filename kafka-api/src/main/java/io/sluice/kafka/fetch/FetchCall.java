@@ -90,7 +90,7 @@ final class FetchCall {
 
     private void hop(Runnable task) {
         try {
-            context.eventLoop().execute(task);
+            context.eventLoop().execute(reply.guarded(task, this::onGone));
         } catch (RejectedExecutionException e) {
             // The listener is closing, and the connection with it.
             wakeSent.set(true);
@@ -258,7 +258,8 @@ final class FetchCall {
             handler.waitBegins();
             reply.whenGone(this::onGone);
             int waitMs = doubts == null ? maxWaitMs : Math.max(maxWaitMs, LedPartitions.STILL_LEADS_MAX_MS);
-            deadline = context.eventLoop().schedule(this::onDeadline, waitMs, TimeUnit.MILLISECONDS);
+            deadline = context.eventLoop()
+                    .schedule(reply.guarded(this::onDeadline, this::onGone), waitMs, TimeUnit.MILLISECONDS);
         }
     }
 

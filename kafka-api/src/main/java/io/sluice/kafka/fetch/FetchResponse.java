@@ -48,7 +48,7 @@ final class FetchResponse implements Response {
         try {
             encoder.write(writer.buffer(), writer::slice);
             writer.finish();
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             writer.abandon();
             releaseFrom(writer.taken());
             throw e;

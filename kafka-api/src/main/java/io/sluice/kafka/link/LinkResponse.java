@@ -46,7 +46,7 @@ final class LinkResponse implements Response {
         try {
             write(writer, Math.toIntExact(withoutRecords + records));
             writer.finish();
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             writer.abandon();
             releaseFrom(writer.taken());
             throw e;

@@ -99,7 +99,7 @@ public final class ServedLink {
         List<? extends LinkAnswer> parts;
         try {
             parts = closed ? List.of() : answers.collect(request.maxBytes());
-        } catch (RuntimeException failure) {
+        } catch (RuntimeException | Error failure) {
             // The event loop would only log this, and the other broker would wait for its timeout.
             request.reply().close("failed: " + failure);
             return;

@@ -65,7 +65,7 @@ final class ProduceCall implements Response {
         } else if (failure == ErrorCode.NONE) {
             reply.send(this);
         } else if (!silent) {
-            handler.whenLeadersKnown(this).thenRun(() -> reply.send(this));
+            handler.whenLeadersKnown(this).whenComplete((known, unknown) -> reply.send(this));
         } else {
             reply.close("a produce request with acks=0 failed with " + failure
                     + "; only a closed connection tells the client");

@@ -95,7 +95,7 @@ public final class ProduceHandler implements FrameHandler {
                 }
                 try {
                     produce(request, transaction, info, partition, expected, context);
-                } catch (RuntimeException e) {
+                } catch (RuntimeException | Error e) {
                     LOG.error("produce failed: topic={} partition={}", topic.name(), partition.index(), e);
                     expected.refuse(ErrorCode.UNKNOWN_SERVER_ERROR, null);
                 }

@@ -146,7 +146,10 @@ public final class SaslSession implements ConnectionStates.State {
     }
 
     public void bareToken(ByteBuf frame, Reply reply) {
-        next(ByteBufUtil.getBytes(frame)).thenAccept(reply::send);
+        next(ByteBufUtil.getBytes(frame)).thenAccept(reply::send).exceptionally(failure -> {
+            reply.close("failed: " + failure);
+            return null;
+        });
     }
 
     CompletionStage<SaslAnswer> handshake(String requested, boolean bare) {
@@ -177,7 +180,12 @@ public final class SaslSession implements ConnectionStates.State {
     private CompletionStage<SaslAnswer> next(byte[] token) {
         CompletableFuture<SaslAnswer> answer = new CompletableFuture<>();
         owner.pause();
-        exchange.next(token).thenAcceptAsync(step -> apply(samePrincipal(step), answer), loop);
+        exchange.next(token)
+                .thenAcceptAsync(step -> apply(samePrincipal(step), answer), loop)
+                .exceptionally(failure -> {
+                    answer.completeExceptionally(failure);
+                    return null;
+                });
         return answer;
     }
 

@@ -164,7 +164,7 @@ final class Connection extends ChannelInboundHandlerAdapter
             malformed(e.getMessage());
         } catch (OutOfDirectMemoryError e) {
             close("no direct memory for a request: " + e.getMessage());
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             close("failed: " + e);
         } finally {
             busy = false;
@@ -256,7 +256,7 @@ final class Connection extends ChannelInboundHandlerAdapter
         reserved(bytes);
         try {
             assembler.admitted();
-        } catch (OutOfDirectMemoryError e) {
+        } catch (OutOfMemoryError e) {
             close("no direct memory for a request: " + e.getMessage());
         }
         goOn(MEMORY);
@@ -346,10 +346,11 @@ final class Connection extends ChannelInboundHandlerAdapter
         while (first != null && first.done && !closed) {
             inFlight.remove();
             releaseMemory(first);
-            Response response = first.takeResponse();
             if (first.closeReason() != null) {
+                first.discardResponse();
                 close(first.closeReason());
             } else {
+                Response response = first.takeResponse();
                 first.countTimes(loop.times, nowNanos);
                 if (response != null) {
                     write(response);
@@ -370,7 +371,7 @@ final class Connection extends ChannelInboundHandlerAdapter
         throttle.beginWork();
         try {
             response.writeTo(this);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             listener.metrics().handlerFailures.increment();
             close("could not write a response: " + e);
         } finally {

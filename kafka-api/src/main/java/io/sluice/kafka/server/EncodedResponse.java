@@ -27,7 +27,7 @@ final class EncodedResponse implements Response, ResponseOutput {
         EncodedResponse encoded = new EncodedResponse(allocator);
         try {
             response.writeTo(encoded);
-        } catch (RuntimeException | OutOfMemoryError e) {
+        } catch (RuntimeException | Error e) {
             encoded.failure = e;
         }
         return encoded;

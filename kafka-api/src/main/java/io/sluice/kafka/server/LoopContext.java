@@ -104,7 +104,7 @@ final class LoopContext {
             runLent();
             ResponseSlot slot = answers.poll();
             while (slot != null) {
-                slot.connection().answered(slot);
+                deliver(slot);
                 slot = answers.poll();
             }
         } finally {
@@ -113,6 +113,15 @@ final class LoopContext {
                 connection.flushNow();
             }
             unflushed.clear();
+        }
+    }
+
+    /** A failure must not keep the answers of other connections in the queue. */
+    private static void deliver(ResponseSlot slot) {
+        try {
+            slot.connection().answered(slot);
+        } catch (RuntimeException | Error failure) {
+            slot.connection().close("failed: " + failure);
         }
     }
 

@@ -55,7 +55,7 @@ record MessageResponse(
                 buffer.writeByte(0);
             }
             message.write(new WireWriter(buffer), cache, version);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             buffer.release();
             throw e;
         }

@@ -197,7 +197,8 @@ final class RequestDispatcher {
         }
         stage.whenComplete((response, failure) -> {
             if (failure == null && response != null) {
-                reply.send(response(type, context, response));
+                reply.guarded(() -> reply.send(response(type, context, response)))
+                        .run();
             } else if (failure instanceof CancellationException) {
                 reply.nothing();
             } else {

@@ -107,7 +107,7 @@ record SessionHandler(ApiMessageType api, HandlerServices services, ShareSession
             fetch(exchange, request, reply);
             return;
         }
-        exchange.acknowledged().thenRun(() -> reply.send(SessionResponse.of(exchange)));
+        exchange.acknowledged().thenRun(reply.guarded(() -> reply.send(SessionResponse.of(exchange))));
     }
 
     private void fetch(ShareExchange exchange, SessionRequest request, Reply reply) {

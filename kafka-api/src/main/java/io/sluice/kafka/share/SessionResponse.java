@@ -73,7 +73,7 @@ record SessionResponse(
             }
             writer.buffer().writeBytes(fields);
             writer.finish();
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             writer.abandon();
             inserts.subList(writer.taken(), inserts.size())
                     .forEach(insert -> insert.slice().release());

@@ -80,13 +80,13 @@ final class ShareFetchCall {
         if (limits.maxRecords() <= 0 || throttle(0)) {
             open.clear();
         }
-        exchange.acknowledged().thenRunAsync(this::askAll, context.eventLoop());
+        exchange.acknowledged().thenRunAsync(reply.guarded(this::askAll), context.eventLoop());
     }
 
     /** Ends the wait for records, from any thread. */
     void cancel() {
         try {
-            context.eventLoop().execute(this::stopWaiting);
+            context.eventLoop().execute(reply.guarded(this::stopWaiting));
         } catch (RejectedExecutionException closing) {
             // The listener has stopped. The locks of the session expire.
         }
@@ -157,10 +157,10 @@ final class ShareFetchCall {
     private Consumer<Fetched> takeAnd(ShareKey key, ShareHandle handle, Runnable next) {
         return fetched -> {
             try {
-                context.eventLoop().execute(() -> {
+                context.eventLoop().execute(reply.guarded(() -> {
                     take(key, handle, fetched);
                     next.run();
-                });
+                }));
             } catch (RejectedExecutionException closing) {
                 fetched.releaseSlices();
             }
@@ -189,7 +189,8 @@ final class ShareFetchCall {
         AtomicBoolean wait = new AtomicBoolean();
         claimed = wait;
         if (deadline == null) {
-            deadline = context.eventLoop().schedule(this::stopWaiting, limits.maxWaitMs(), TimeUnit.MILLISECONDS);
+            deadline = context.eventLoop()
+                    .schedule(reply.guarded(this::stopWaiting), limits.maxWaitMs(), TimeUnit.MILLISECONDS);
         }
         Map<ShareKey, Long> available = availableBytes();
         long missing = missingBytes(available);

@@ -8,7 +8,6 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
 import io.netty.util.ReferenceCountUtil;
-import io.netty.util.internal.OutOfDirectMemoryError;
 import io.sluice.kafka.api.SliceRegion;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
@@ -62,7 +61,7 @@ final class SecureOutput extends ChannelDuplexHandler {
         try {
             sending = !sendAll(ctx);
             updateWritability(ctx.channel());
-        } catch (IOException | RuntimeException | OutOfDirectMemoryError e) {
+        } catch (IOException | RuntimeException | Error e) {
             // A part of the stream is missing, so nothing more may be sent.
             ctx.fireExceptionCaught(e);
         }
@@ -101,7 +100,7 @@ final class SecureOutput extends ChannelDuplexHandler {
                 complete.promise().trySuccess();
             }
             return piece;
-        } catch (IOException | RuntimeException e) {
+        } catch (IOException | RuntimeException | Error e) {
             piece.release();
             throw e;
         }

@@ -2,6 +2,7 @@
 package io.sluice.kafka.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -15,6 +16,7 @@ import io.sluice.kafka.testing.FakePartition;
 import io.sluice.kafka.testing.RawClient;
 import io.sluice.kafka.wire.WireReader;
 import io.sluice.log.ErrorCode;
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Collections;
@@ -67,12 +69,17 @@ class WorkersTest {
     /** Workers that read the metadata wait for it. */
     private volatile CompletableFuture<Void> gate = CompletableFuture.completedFuture(null);
 
+    private volatile boolean broken;
+
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     private final FakeNode node = new FakeNode() {
         @Override
         public FakeImage metadata() {
             String pool = Thread.currentThread().getName().replaceAll("-\\d+", "");
             pools.add(pool);
+            if (broken) {
+                throw new LinkageError("planned");
+            }
             if (pool.equals(WORKER)) {
                 gate.join();
             }
@@ -201,6 +208,20 @@ class WorkersTest {
         assertThat(response.responses().get(0).partitions().get(0).records().sizeInBytes())
                 .isGreaterThan(100_000);
         assertThat(pools).containsExactly(WORKER);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, MANY})
+    void anErrorInAWaitingFetchClosesItsConnection(int partitions) throws IOException {
+        int id = client.send(fetch(partitions).setMaxWaitMs(600_000), VERSION);
+        await().until(() -> metric("fetch.waiting") == 1);
+        broken = true;
+
+        orders.appendNow(Batches.ofSize(10));
+
+        assertThatThrownBy(() -> client.receive(new FetchResponseData(), VERSION, id))
+                .isInstanceOf(EOFException.class);
+        await().until(() -> metric("fetch.waiting") == 0);
     }
 
     @Test

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.log.append;
 
-import io.sluice.log.batch.NativeLibraryException;
 import io.sluice.log.AppendOrigin;
 import io.sluice.log.AppendResult.Rejected;
 import io.sluice.log.ErrorCode;
@@ -12,6 +11,7 @@ import io.sluice.log.batch.Compression;
 import io.sluice.log.batch.CorruptBatchException;
 import io.sluice.log.batch.Decompressor;
 import io.sluice.log.batch.Decompressors;
+import io.sluice.log.batch.NativeLibraryException;
 import io.sluice.log.batch.RecordScan;
 import io.sluice.log.batch.RecordValidator;
 import java.nio.ByteBuffer;

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.log.append;
 
-import io.sluice.log.batch.NativeLibraryException;
 import io.sluice.log.AppendOrigin;
 import io.sluice.log.AppendResult;
 import io.sluice.log.AppendResult.Rejected;
@@ -13,6 +12,7 @@ import io.sluice.log.batch.Decompressor;
 import io.sluice.log.batch.Decompressors;
 import io.sluice.log.batch.EndMarker;
 import io.sluice.log.batch.JumpBatch;
+import io.sluice.log.batch.NativeLibraryException;
 import io.sluice.log.producer.MarkerCheck;
 import io.sluice.log.producer.ProducerStates;
 import io.sluice.log.producer.Verdict;
@@ -123,8 +123,8 @@ public final class Preparation {
             try {
                 batches = recompressed(sent, config);
             } catch (NativeLibraryException e) {
-            return new Rejected(ErrorCode.UNSUPPORTED_COMPRESSION_TYPE, "the broker " + e.getMessage());
-        } catch (CorruptBatchException e) {
+                return new Rejected(ErrorCode.UNSUPPORTED_COMPRESSION_TYPE, "the broker " + e.getMessage());
+            } catch (CorruptBatchException e) {
                 return new Rejected(ErrorCode.CORRUPT_MESSAGE, e.getMessage());
             }
             fault = origin != AppendOrigin.COORDINATOR ? AppendChecks.checkSizes(batches, config) : null;

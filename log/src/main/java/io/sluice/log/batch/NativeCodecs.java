@@ -27,7 +27,8 @@ final class NativeCodecs {
             loader.run();
             return null;
         } catch (LinkageError | SnappyError failure) {
-            LoggerFactory.getLogger(NativeCodecs.class).error("{}", new NativeLibraryException(codec, failure).getMessage());
+            LoggerFactory.getLogger(NativeCodecs.class)
+                    .error("{}", new NativeLibraryException(codec, failure).getMessage());
             return failure;
         }
     }

@@ -113,7 +113,8 @@ final class Prompt {
         Path file = Path.of(home, ".sluice_sql_history");
         try {
             // Elsewhere JLine creates the file, which inherits the rights of the home folder.
-            if (!Files.exists(file) && file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            if (!Files.exists(file)
+                    && file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
                 Files.createFile(
                         file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
             }

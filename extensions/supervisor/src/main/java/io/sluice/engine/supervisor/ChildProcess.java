@@ -84,7 +84,8 @@ final class ChildProcess {
         builder.environment().putIfAbsent("MALLOC_MMAP_THRESHOLD_", "131072");
         if (CODECS != null) {
             // Unlike java.library.path, this keeps the system's folders, which a plugin may need.
-            builder.environment().merge("LD_LIBRARY_PATH", CODECS, (others, own) -> others.isEmpty() ? own : own + ":" + others);
+            builder.environment()
+                    .merge("LD_LIBRARY_PATH", CODECS, (others, own) -> others.isEmpty() ? own : own + ":" + others);
         }
         this.process = builder.start();
         Map<String, String> settings = new HashMap<>(launch.settings());

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.connect.worker;
 
-import java.util.List;
 import io.sluice.engine.child.Child;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.slf4j.LoggerFactory;
@@ -36,7 +36,8 @@ public final class WorkerMain {
         if (System.getProperty(SNAPPY_FOLDER) == null) {
             return;
         }
-        for (String codec : List.of("org.xerial.snappy.Snappy", "com.github.luben.zstd.Zstd", "net.jpountz.lz4.LZ4JNI")) {
+        for (String codec :
+                List.of("org.xerial.snappy.Snappy", "com.github.luben.zstd.Zstd", "net.jpountz.lz4.LZ4JNI")) {
             try {
                 Class.forName(codec);
             } catch (ClassNotFoundException | Error failure) {

@@ -20,7 +20,11 @@ final class RocksDbLibrary {
 
     /** @param temporary for other systems; RocksDB itself would leave a copy in the system's folder at each crash */
     static void load(Path temporary) {
-        String jar = RocksDB.class.getProtectionDomain().getCodeSource().getLocation().toString();
+        String jar = RocksDB.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toString();
         Path shipped = Path.of(URI.create(jar)).resolveSibling("native");
         boolean isShipped = Files.exists(shipped.resolve(Environment.getJniLibraryFileName("rocksdbjni")));
         try {
