@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+package build;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.JarURLConnection;
