@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.TimeZone;
 
 /**
  * Unpacks the native libraries for Linux, so that they load where no writable folder allows execution. The arguments are
@@ -33,6 +34,8 @@ final class UnpackNativeLibraries {
             new Architecture("aarch64", "aarch64", "aarch_64", "arm64", "linux-aarch64"));
 
     public static void main(String[] args) throws IOException, URISyntaxException {
+        // The times in a rewritten jar would depend on the zone, and so would the archive.
+        TimeZone.setDefault(TimeZone.getTimeZone("UTC"));
         Path lib = Path.of(args[0]);
         // The manifests name the right jars, even if an earlier build has left other versions.
         URL[] programs = {
