@@ -104,7 +104,7 @@ class RouteRightsIT {
             GET /v1/topics/@ | 200 | DESCRIBE TOPIC
             GET /v1/topics/@?configs=all | 200 | DESCRIBE TOPIC, DESCRIBE_CONFIGS TOPIC
             PATCH /v1/topics/@ {} | 400 | ALTER_CONFIGS TOPIC
-            PATCH /v1/topics/@ {'replicas': 1} | 204 | ALTER CLUSTER
+            PATCH /v1/topics/@ {'partitions': 2, 'replicas': 1} | 200 | ALTER TOPIC, ALTER CLUSTER
             PATCH /v1/topics/@ {'partitions': 2} | 200 | ALTER TOPIC
             PATCH /v1/topics/@ {'partitions': 2, 'configs': {'retention.ms': -1}} | 200 | ALTER TOPIC, ALTER_CONFIGS TOPIC
             DELETE /v1/topics/@ | 204 | DELETE TOPIC
