@@ -28,6 +28,9 @@ public interface PartitionObserver {
      */
     void confirmsSet(TopicPartition partition, int epoch, int version);
 
+    /** Is about to lead from offset 0, because none of its voters remembers anything. They may have lost their disks. */
+    default void startsEmpty(TopicPartition partition) {}
+
     /** Leads, and knows something new of its replicas: another version of the set is in force, or others acknowledge. See {@link PartitionHandle#inSync}. */
     void inSync(PartitionHandle handle);
 

@@ -457,6 +457,8 @@ final class Replication {
                             spec.partition(),
                             unclean.source(),
                             unclean.logEnd());
+        } else if (effect instanceof ReplicaEffect.Bootstrap && store.view().logEndOffset() == 0) {
+            node.observer().startsEmpty(spec.partition());
         } else if (effect instanceof ReplicaEffect.Admitted admitted) {
             actor.getLog()
                     .info(

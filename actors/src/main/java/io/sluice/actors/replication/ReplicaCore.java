@@ -312,11 +312,13 @@ public final class ReplicaCore {
         }
     }
 
-    /** The metadata has a newer replica set. */
+    /** The metadata has a newer replica set, or assigns another number of replicas. */
     public List<ReplicaEffect> changeSet(ReplicaSet next) {
         if (next.version() > replica.set().version()) {
             replica.know(next);
             replica.role().setChanged();
+        } else if (next.version() == replica.set().version()) {
+            replica.know(new ReplicaSet(next.version(), replica.set().voters(), next.assigned()));
         }
         return replica.takeEffects();
     }

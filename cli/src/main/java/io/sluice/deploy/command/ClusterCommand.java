@@ -28,10 +28,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "cluster",
         description = "Show the state of the cluster, check its logs, move replicas, remove nodes, finish an upgrade.",
-        subcommands = {VotersCommand.class, ScrubCommand.class, GiveUpCommand.class})
+        subcommands = {VotersCommand.class, ScrubCommand.class, GiveUpCommand.class, UnregisterCommand.class})
 final class ClusterCommand {
     private static final String REBALANCE = "sluice.rebalance";
-    private static final String DRAIN = "sluice.broker.drain";
+    static final String DRAIN = "sluice.broker.drain";
 
     @Command(
             description =
@@ -173,7 +173,7 @@ final class ClusterCommand {
                 // Kafka's client sends a broker's settings to that broker, and would wait for it
                 throw CommandFailure.failed(
                         "node " + node
-                                + " is missing: start it first (if its disk is lost, with an empty data folder), then drain it");
+                                + " is missing: start it first; if it is lost for good, run sluice cluster unregister " + node + " --lost");
             }
             set(connection, admin, Integer.toString(node), DRAIN, !undo);
             if (undo) {
@@ -181,22 +181,6 @@ final class ClusterCommand {
             }
             output.say(undo ? "node " + node + " can have replicas again" : "node " + node + " is being emptied");
             progress(connection, admin, output);
-        }
-    }
-
-    @Command(
-            description =
-                    "Remove a node from the cluster for good. It must be stopped and empty: drain it first, then stop it.")
-    void unregister(@Mixin Connection connection, @Mixin Output output, @Parameters(paramLabel = "NODE") int node)
-            throws Exception {
-        try (Admin admin = connection.admin()) {
-            if (!ClusterNodes.of(connection, admin).get(node).isFenced()) {
-                throw CommandFailure.failed("node " + node + " is running: stop it first");
-            }
-            connection.await(admin.unregisterBroker(node).all());
-            if (!output.printedJson(ordered("node", node, "unregistered", true))) {
-                output.say("node " + node + " does not belong to the cluster any more");
-            }
         }
     }
 
@@ -227,7 +211,7 @@ final class ClusterCommand {
                 admin.incrementalAlterConfigs(Map.of(resource, List.of(op))).all());
     }
 
-    private static boolean isSet(Connection connection, Admin admin, String node, String key) throws Exception {
+    static boolean isSet(Connection connection, Admin admin, String node, String key) throws Exception {
         ConfigResource resource = new ConfigResource(ConfigResource.Type.BROKER, node);
         ConfigEntry entry = connection
                 .await(admin.describeConfigs(List.of(resource)).all())
@@ -320,7 +304,7 @@ final class ClusterCommand {
         return topics.stream().map(adding::removeFrom).toList();
     }
 
-    private static Collection<TopicDescription> topics(Connection connection, Admin admin) throws Exception {
+    static Collection<TopicDescription> topics(Connection connection, Admin admin) throws Exception {
         var names = connection.await(
                 admin.listTopics(new ListTopicsOptions().listInternal(true)).names());
         return connection.await(admin.describeTopics(names).allTopicNames()).values();

@@ -39,7 +39,7 @@ record ClusterStatus(List<Integer> missing, List<String> leaderless, List<String
     }
 
     /** Sorted by topic and number. */
-    private static List<String> names(Collection<TopicDescription> topics, Predicate<TopicPartitionInfo> which) {
+    static List<String> names(Collection<TopicDescription> topics, Predicate<TopicPartitionInfo> which) {
         return topics.stream()
                 .sorted(Comparator.comparing(TopicDescription::name))
                 .flatMap(topic -> topic.partitions().stream()

@@ -18,6 +18,9 @@ import java.util.function.Supplier;
 
 /** Decides what becomes of a request, from an image: pure, without state of its own but for what it counts. Only new secrets are random. */
 public final class ControllerCore {
+    /** About 260 blocks. It must stay far below what a restore skips, because restores are counted by the next producer id. */
+    private static final long SKIPPED_PRODUCER_IDS = 1L << 18;
+
     private final ConfigRules rules;
     private final TopicCreation creation;
     private final PartitionLimits limits;
@@ -178,6 +181,10 @@ public final class ControllerCore {
                 request.directoryId(),
                 request.levels(),
                 hasListeners ? request.endpoints() : List.of()));
+        if (image.hasOtherDirectory(request.id(), request.directoryId())) {
+            // The last allocations may be lost with that disk. Batches with a reused id would pass for duplicates.
+            records.add(new MetadataRecord.ProducerIdsAllocated(image.nextProducerId() + SKIPPED_PRODUCER_IDS));
+        }
         Set<Integer> brokers = Placement.brokers(image);
         boolean joins = brokers.add(request.id());
         Racks racks = Racks.of(image).with(request.id(), request.rack());

@@ -106,7 +106,7 @@ final class Reassignments {
             throw new Refusal(ErrorCode.NO_REASSIGNMENT_IN_PROGRESS, "The partition is not being reassigned.");
         }
         List<Integer> from = running == null ? partition.expected() : running.from();
-        List<Integer> to = change.replicas() == null ? from : List.copyOf(change.replicas());
+        List<Integer> to = change.replicas() == null ? stillRegistered(from) : List.copyOf(change.replicas());
         if (change.replicas() != null) {
             Placement.check(image, change.partition(), to);
             if (to.size() != from.size() && !factorMayChange) {
@@ -116,6 +116,16 @@ final class Reassignments {
             }
         }
         begin(topic, partition, new Reassignment(from, to));
+    }
+
+    /** A cancellation can't go back to a broker that has been removed since. */
+    private List<Integer> stillRegistered(List<Integer> from) throws Refusal {
+        List<Integer> left = from.stream().filter(Placement.brokers(image)::contains).toList();
+        if (left.isEmpty()) {
+            throw new Refusal(
+                    ErrorCode.INVALID_REPLICA_ASSIGNMENT, "The brokers of the former replicas have been removed.");
+        }
+        return left;
     }
 
     /** Wants other replicas for a partition that is not being reassigned. */

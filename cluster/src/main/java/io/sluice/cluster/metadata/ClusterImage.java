@@ -192,6 +192,12 @@ public final class ClusterImage implements MetadataImage {
         return ages.directories().values().stream().allMatch(directory -> topic < directory.since());
     }
 
+    /** Whether a broker is registered with another data directory than this one. */
+    public boolean hasOtherDirectory(int broker, UUID directoryId) {
+        Directory directory = ages.directories().get(broker);
+        return directory != null && !directory.id().equals(directoryId);
+    }
+
     /**
      * The shortest way to this image: replayed from {@link #EMPTY} on, they make an equal one. Topics and data directories are in the order in which they
      * came to be, so that {@link #isYounger} stays what it is.

@@ -52,6 +52,7 @@ public final class NodeStart {
     private final NodeParts parts;
     private final RunningNode node;
     private final StartingVoters voters;
+    private final EarlierRegistration earlier;
     private final Restore restore;
     private final CompletableFuture<Void> failed = new CompletableFuture<>();
 
@@ -59,6 +60,7 @@ public final class NodeStart {
         this.parts = node.parts;
         this.node = node;
         this.voters = voters;
+        this.earlier = new EarlierRegistration(parts);
         this.restore = new Restore(
                 parts.context,
                 parts.tier::get,
@@ -125,6 +127,7 @@ public final class NodeStart {
                 fail("the cluster's metadata is offline: " + reason);
             }
         });
+        earlier.reportLostPartitions();
         node.whenDowned().thenRun(() -> failed.completeExceptionally(StartupException.passing(DECLARED_DEAD)));
         parts.security.start();
         parts.router.tell(new ReplicaRouter.Listen(replicas.host(), replicas.port()));
@@ -172,6 +175,7 @@ public final class NodeStart {
                 .thenRun(voters::confirm)
                 .thenRun(() -> FirstUsers.warnIfMissing(
                         settings.security(), parts.security.image().users()))
+                .thenRunAsync(earlier::deleteOutdatedReplicas, parts.background)
                 .thenCompose(nothing -> node.advertise(clients));
     }
 

@@ -32,6 +32,7 @@ public final class LocalPartitions implements PartitionObserver {
     private final List<BiConsumer<TopicPartition, String>> failureListeners = new CopyOnWriteArrayList<>();
     private final List<Consumer<PartitionHandle>> followListeners = new CopyOnWriteArrayList<>();
     private final List<Consumer<TopicPartition>> seekListeners = new CopyOnWriteArrayList<>();
+    private final List<Consumer<TopicPartition>> emptyListeners = new CopyOnWriteArrayList<>();
     private final List<ConfirmListener> confirmListeners = new CopyOnWriteArrayList<>();
     private final List<Consumer<PartitionHandle>> inSyncListeners = new CopyOnWriteArrayList<>();
     private final List<BiConsumer<TopicPartition, RepairEvent>> repairListeners = new CopyOnWriteArrayList<>();
@@ -76,6 +77,11 @@ public final class LocalPartitions implements PartitionObserver {
     /** Told of every replica here that knows no leader, on its partition's thread. */
     public void onSeek(Consumer<TopicPartition> listener) {
         seekListeners.add(listener);
+    }
+
+    /** See {@link PartitionObserver#startsEmpty}. */
+    public void onStartEmpty(Consumer<TopicPartition> listener) {
+        emptyListeners.add(listener);
     }
 
     /** Told of every candidate here that must know whether its replica set is the newest, on its partition's thread. */
@@ -200,6 +206,11 @@ public final class LocalPartitions implements PartitionObserver {
     @Override
     public void seeksLeader(TopicPartition partition) {
         seekListeners.forEach(listener -> listener.accept(partition));
+    }
+
+    @Override
+    public void startsEmpty(TopicPartition partition) {
+        emptyListeners.forEach(listener -> listener.accept(partition));
     }
 
     @Override

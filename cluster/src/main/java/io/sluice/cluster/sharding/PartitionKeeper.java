@@ -147,13 +147,19 @@ public final class PartitionKeeper implements MetadataPublisher.ChangeListener {
             if (isHere != (known != null && known.isOn(brokerId))) {
                 place(image, topic, partition);
             }
-            if (known != null && isHere && partition.version() != known.version()) {
+            if (known != null && isHere && hasOtherSet(known, partition)) {
                 partitions.tell(topic.id(), partition.partition(), new PartitionCommand.ChangeSet(partition.set()));
             }
             if (known != null && known.group() != partition.group()) {
                 regroup(topic.id(), partition);
             }
         }
+    }
+
+    /** A missing replica has no vote to lose, so it is given up without a new version. */
+    private static boolean hasOtherSet(PartitionInfo before, PartitionInfo after) {
+        return after.version() != before.version()
+                || (!after.equals(before) && after.set().assigned() != before.set().assigned());
     }
 
     private void place(ClusterImage image, TopicInfo topic, PartitionInfo partition) {

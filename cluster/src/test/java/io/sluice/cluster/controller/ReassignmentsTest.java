@@ -365,6 +365,36 @@ class ReassignmentsTest {
         assertThat(reassign("orders", 1, 2, 6).error()).isEqualTo(ErrorCode.INVALID_REPLICA_ASSIGNMENT);
     }
 
+    @Test
+    void aCancellationDoesNotBringBackARemovedBroker() {
+        // Given
+        create("orders", List.of(1, 2, 3));
+        run(new ControllerRequest.ReduceSets(List.of(new ControllerRequest.StandingReport(
+                image.topic("orders").orElseThrow().id(), 0, 0, true, List.of(1, 2), List.of(3)))));
+        reassign("orders", 1, 2, 4);
+        run(new ControllerRequest.UnregisterBroker(3));
+
+        // When
+        reassign("orders");
+
+        // Then
+        assertThat(orders().everywhere()).containsExactly(1, 2);
+    }
+
+    @Test
+    void onlyABrokerWithANewDiskMakesTheClusterSkipProducerIds() {
+        // Given
+        register(3);
+        long afterRestart = image.nextProducerId();
+
+        // When
+        run(new ControllerRequest.RegisterBroker(3, "h3", 9092, null, new UUID(1, 3), MetadataLevels.KNOWN));
+
+        // Then
+        assertThat(afterRestart).isZero();
+        assertThat(image.nextProducerId()).isGreaterThan(260_000);
+    }
+
     /** Whatever is asked for and reported, in whatever order: sets differ by one replica, and who reports everything gets what it wants. */
     @Property(tries = 300)
     void everyVersionDiffersFromTheOneBeforeByOneReplica(@ForAll long seed) {

@@ -1,0 +1,87 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.cluster.node;
+
+import io.sluice.cluster.StartupException;
+import io.sluice.cluster.metadata.ClusterImage;
+import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
+import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
+import io.sluice.cluster.sharding.PartitionFolders;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What a starting node must do if its number had another data folder before, or was removed from the cluster. */
+final class EarlierRegistration {
+    private static final Logger LOG = LoggerFactory.getLogger(EarlierRegistration.class);
+
+    private final NodeParts parts;
+    private final int self;
+
+    /** An image in which this number still has the lost folder. Only its topics can have lost records. */
+    private volatile ClusterImage replaced = ClusterImage.EMPTY;
+
+    EarlierRegistration(NodeParts parts) {
+        this.parts = parts;
+        this.self = parts.options.settings().nodeId();
+    }
+
+    /** Call before the metadata is read. */
+    void reportLostPartitions() {
+        parts.images.onChange((before, after) -> {
+            if (after.hasOtherDirectory(self, parts.directory.directoryId())) {
+                replaced = after;
+            }
+        });
+        parts.partitions.onStartEmpty(partition -> {
+            if (replaced.topic(partition.topicId()).isPresent()) {
+                LOG.error(
+                        "{}: all its in-sync replicas were on lost disks: it starts again, empty, at offset 0; reset its readers",
+                        partition);
+            }
+        });
+    }
+
+    /**
+     * Compaction does not wait for a removed node, so its logs may have keys whose tombstones are gone. They must not be
+     * continued. Call with the newest metadata, before the node registers and can get replicas again. This blocks.
+     */
+    void deleteOutdatedReplicas() {
+        ClusterImage image = parts.images.image();
+        if (image.brokers().containsKey(self)) {
+            return;
+        }
+        int outdated = 0;
+        for (TopicInfo topic : image.topics().values()) {
+            for (PartitionInfo partition : topic.partitions()) {
+                Path folder = parts.folders.folder(topic.name(), topic.id(), partition.partition());
+                if (!partition.isOn(self) && Files.isDirectory(folder)) {
+                    outdated++;
+                    if (parts.partitions.replica(topic.id(), partition.partition()) == null) {
+                        delete(folder);
+                    }
+                }
+            }
+        }
+        if (outdated > 0) {
+            // Replicas that an older image has started delete their own files.
+            parts.keeper.removeReplicas(image);
+            LOG.warn(
+                    "node {} was removed from the cluster: it deletes its {} outdated replica(s) and joins as a new node",
+                    self,
+                    outdated);
+        }
+    }
+
+    private static void delete(Path folder) {
+        try {
+            PartitionFolders.remove(folder);
+        } catch (IOException failure) {
+            throw new StartupException(
+                    "can't delete the outdated replica " + folder + " (" + failure.getMessage()
+                            + "): start this node with an empty data folder",
+                    failure);
+        }
+    }
+}
