@@ -62,9 +62,14 @@ final class WaitingRole extends ReplicaRole {
     @Override
     void onTakeOver(int from, ReplicaMessage.TakeOver takeOver) {
         replica.hear(takeOver.epoch());
-        if (replica.set().has(replica.self) && !replica.isSuspect()) {
+        if (replica.set().has(replica.self) && (!replica.isSuspect() || isLastResort(from))) {
             replica.emit(new ReplicaEffect.TakesOver(takeOver.epoch()));
         }
+    }
+
+    /** All voters may be suspect while the sender can't campaign. Their election needs them all, so one candidate is enough. */
+    private boolean isLastResort(int sender) {
+        return !replica.set().has(sender) && replica.set().voters().stream().allMatch(voter -> voter >= replica.self);
     }
 
     /** A replica that has started anew since its promise may have lost what the candidate counts on. */
