@@ -171,9 +171,9 @@ final class ClusterCommand {
         try (Admin admin = connection.admin()) {
             if (ClusterNodes.of(connection, admin).get(node).isFenced()) {
                 // Kafka's client sends a broker's settings to that broker, and would wait for it
-                throw CommandFailure.failed(
-                        "node " + node
-                                + " is missing: start it first; if it is lost for good, run sluice cluster unregister " + node + " --lost");
+                throw CommandFailure.failed("node " + node
+                        + " is missing: start it first; if it is lost for good, run sluice cluster unregister " + node
+                        + " --lost");
             }
             set(connection, admin, Integer.toString(node), DRAIN, !undo);
             if (undo) {

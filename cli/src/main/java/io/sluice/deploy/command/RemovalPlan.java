@@ -20,7 +20,8 @@ final class RemovalPlan {
     private final Map<Integer, Integer> load = new HashMap<>();
 
     private RemovalPlan(List<Node> running, Set<Integer> draining) {
-        this.usable = running.stream().filter(node -> !draining.contains(node.id())).toList();
+        this.usable =
+                running.stream().filter(node -> !draining.contains(node.id())).toList();
         this.draining = draining;
     }
 

@@ -28,9 +28,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code sluice cluster unregister}. A lost node is emptied by ordinary reassignments, which cannot lose records. */
-@Command(
-        name = "unregister",
-        description = "Remove a node from the cluster for good. Drain it first, then stop it.")
+@Command(name = "unregister", description = "Remove a node from the cluster for good. Drain it first, then stop it.")
 final class UnregisterCommand implements Callable<Integer> {
     private static final String CHANGE_VOTERS = "name the voters without it, with sluice cluster voters";
     private static final long POLL_MS = 200;
@@ -94,7 +92,8 @@ final class UnregisterCommand implements Callable<Integer> {
         while (true) {
             Collection<TopicDescription> topics = ClusterCommand.topics(connection, admin);
             refuse(
-                    ClusterStatus.names(topics, one -> isStranded(one) && one.replicas().size() == 1),
+                    ClusterStatus.names(
+                            topics, one -> isStranded(one) && one.replicas().size() == 1),
                     "only copy",
                     "has the only copy of %s: start it again, or give up the records with sluice topics delete");
             List<String> leaderless = ClusterStatus.names(topics, this::isStranded);
@@ -141,7 +140,8 @@ final class UnregisterCommand implements Callable<Integer> {
             output.say("copying " + plural(moving, "partition")
                     + " to other nodes: sluice cluster rebalance --status shows the progress");
         }
-        List<String> names = reduced.stream().map(TopicPartition::topic).distinct().toList();
+        List<String> names =
+                reduced.stream().map(TopicPartition::topic).distinct().toList();
         if (!names.isEmpty()) {
             output.say("one replica less, because no other node can take it: " + ClusterStatus.some(names));
         }
@@ -153,13 +153,16 @@ final class UnregisterCommand implements Callable<Integer> {
         Map<TopicPartition, List<Integer>> assigned =
                 new TreeMap<>(Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition));
         for (TopicDescription topic : topics) {
-            topic.partitions().forEach(one -> assigned.put(new TopicPartition(topic.name(), one.partition()), ids(one)));
+            topic.partitions()
+                    .forEach(one -> assigned.put(new TopicPartition(topic.name(), one.partition()), ids(one)));
         }
-        connection.await(admin.listPartitionReassignments().reassignments()).forEach((partition, move) -> assigned.put(
-                partition,
-                move.replicas().stream()
-                        .filter(replica -> !move.removingReplicas().contains(replica))
-                        .toList()));
+        connection
+                .await(admin.listPartitionReassignments().reassignments())
+                .forEach((partition, move) -> assigned.put(
+                        partition,
+                        move.replicas().stream()
+                                .filter(replica -> !move.removingReplicas().contains(replica))
+                                .toList()));
         return assigned;
     }
 

@@ -68,7 +68,8 @@ class LostNodesGuideIT {
         create("single", 3);
         succeed("topics configure orders min.insync.replicas=3");
         stop(3);
-        await().until(() -> nodes().stream().noneMatch(node -> node.liveBrokers().contains(3)));
+        await().until(() ->
+                nodes().stream().noneMatch(node -> node.liveBrokers().contains(3)));
         awaitVoters("orders", 1, 2);
 
         // When, then
@@ -80,7 +81,8 @@ class LostNodesGuideIT {
 
         succeed("topics delete single");
         acknowledged.remove("single");
-        await().until(() -> nodes().stream().allMatch(node -> node.metadata().topic("single").isEmpty()));
+        await().until(() -> nodes().stream()
+                .allMatch(node -> node.metadata().topic("single").isEmpty()));
         assertThat(succeed(documented(UNREGISTER)))
                 .containsPattern("one replica less.*orders")
                 .contains("copying 1 partition", "node 3 does not belong to the cluster any more");
@@ -104,7 +106,7 @@ class LostNodesGuideIT {
         awaitVoters("orders", 2, 3);
         Cli.succeeded(run("only on the lost nodes\n", "produce orders"));
         create("later", 4, 2, 3);
-        loseTwoAndThree();
+        loseTwoAndThree(3, 4, 2);
 
         // When
         assertThat(lastMetadataOffset(4)).isGreaterThan(lastMetadataOffset(1));
@@ -114,7 +116,8 @@ class LostNodesGuideIT {
         // Then
         acknowledged.get("single").clear();
         assertServesWhatWasAcknowledged();
-        assertThat(log.containing("records from offset 2 on may be lost")).anyMatch(line -> line.startsWith("orders-0"));
+        assertThat(log.containing("records from offset 2 on may be lost"))
+                .anyMatch(line -> line.startsWith("orders-0"));
         assertThat(log.containing("it starts again, empty, at offset 0")).anyMatch(line -> line.startsWith("single-0"));
     }
 
@@ -125,7 +128,7 @@ class LostNodesGuideIT {
         start(null, 2, 3);
         succeed("cluster voters 1,2,3");
         create("orders", 1, 2, 3);
-        loseTwoAndThree();
+        loseTwoAndThree(3, 2, 1);
 
         // When
         start(null, 1, 2, 3);
@@ -141,8 +144,8 @@ class LostNodesGuideIT {
         acknowledged.forEach((topic, records) -> {
             produce(topic);
             // A rebalance may move the leader in the middle of a read.
-            await().untilAsserted(() -> assertThat(succeed("consume " + topic).lines())
-                    .containsExactlyElementsOf(records));
+            await().untilAsserted(() ->
+                    assertThat(succeed("consume " + topic).lines()).containsExactlyElementsOf(records));
         });
     }
 
@@ -162,14 +165,15 @@ class LostNodesGuideIT {
         return builder.start();
     }
 
-    private void stop(Integer... ids) {
-        ThreeBrokers.stop(Stream.of(ids).map(brokers::remove).toList());
+    private void stop(int id) {
+        brokers.remove(id).close();
     }
 
-    /** The survivors stop last, or they might lose their votes. */
-    private void loseTwoAndThree() throws IOException {
-        stop(2, 3);
-        stop(brokers.keySet().toArray(Integer[]::new));
+    /** @param order in which the nodes stop. The majority must end before a survivor does, or that might lose its votes */
+    private void loseTwoAndThree(int... order) throws IOException {
+        for (int id : order) {
+            stop(id);
+        }
         FolderRemoval.remove(folder.resolve("node-2"));
         FolderRemoval.remove(folder.resolve("node-3"));
     }
@@ -178,7 +182,9 @@ class LostNodesGuideIT {
     private void create(String topic, Integer... replicas) throws Exception {
         await().until(() -> nodes().stream().noneMatch(node -> node.metadata().isRebalancing()));
         try (Admin admin = Admin.create(Map.<String, Object>of("bootstrap.servers", bootstrap()))) {
-            admin.createTopics(List.of(new NewTopic(topic, Map.of(0, List.of(replicas))))).all().get();
+            admin.createTopics(List.of(new NewTopic(topic, Map.of(0, List.of(replicas)))))
+                    .all()
+                    .get();
         }
         Readiness.awaitTopic(nodes(), topic);
         acknowledged.put(topic, new ArrayList<>());
@@ -200,7 +206,8 @@ class LostNodesGuideIT {
 
     private long lastMetadataOffset(int node) throws IOException {
         try (Stream<Path> logs = Files.list(folder.resolve("node-" + node + "/topics/__cluster_metadata"))) {
-            Cli.Said dump = Cli.offline("", "log", "dump", logs.findFirst().orElseThrow().toString());
+            Cli.Said dump = Cli.offline(
+                    "", "log", "dump", logs.findFirst().orElseThrow().toString());
             return BATCH.matcher(Cli.succeeded(dump).out())
                     .results()
                     .mapToLong(batch -> Long.parseLong(batch.group(1)))
@@ -212,7 +219,9 @@ class LostNodesGuideIT {
     private void copyAsDocumented() throws Exception {
         for (String line : guide()) {
             if (line.startsWith("mkdir ") || line.startsWith("cp ")) {
-                Process command = new ProcessBuilder(line.split(" ", -1)).directory(folder.toFile()).start();
+                Process command = new ProcessBuilder(line.split(" ", -1))
+                        .directory(folder.toFile())
+                        .start();
                 assertThat(command.waitFor()).as(line).isZero();
             }
         }
@@ -224,7 +233,9 @@ class LostNodesGuideIT {
     }
 
     private static List<String> guide() throws IOException {
-        return Files.readAllLines(Checkout.file("docs/guides/lost-nodes.md")).stream().map(String::strip).toList();
+        return Files.readAllLines(Checkout.file("docs/guides/lost-nodes.md")).stream()
+                .map(String::strip)
+                .toList();
     }
 
     private String succeed(String command) {

@@ -29,7 +29,8 @@ final class BrokerRemoval {
                 .count();
         if (replicas > 0) {
             return refused("Broker " + id + " has replicas of " + replicas
-                    + " partition(s). Move them to other brokers first (sluice cluster drain " + id + "). If it is lost for good, run sluice cluster unregister " + id + " --lost.");
+                    + " partition(s). Move them to other brokers first (sluice cluster drain " + id
+                    + "). If it is lost for good, run sluice cluster unregister " + id + " --lost.");
         } else if (brokers.isEmpty()) {
             return refused("Broker " + id + " is the only broker of the cluster.");
         }

@@ -120,7 +120,8 @@ final class Reassignments {
 
     /** A cancellation can't go back to a broker that has been removed since. */
     private List<Integer> stillRegistered(List<Integer> from) throws Refusal {
-        List<Integer> left = from.stream().filter(Placement.brokers(image)::contains).toList();
+        List<Integer> left =
+                from.stream().filter(Placement.brokers(image)::contains).toList();
         if (left.isEmpty()) {
             throw new Refusal(
                     ErrorCode.INVALID_REPLICA_ASSIGNMENT, "The brokers of the former replicas have been removed.");

@@ -159,7 +159,8 @@ public final class PartitionKeeper implements MetadataPublisher.ChangeListener {
     /** A missing replica has no vote to lose, so it is given up without a new version. */
     private static boolean hasOtherSet(PartitionInfo before, PartitionInfo after) {
         return after.version() != before.version()
-                || (!after.equals(before) && after.set().assigned() != before.set().assigned());
+                || (!after.equals(before)
+                        && after.set().assigned() != before.set().assigned());
     }
 
     private void place(ClusterImage image, TopicInfo topic, PartitionInfo partition) {
