@@ -4,6 +4,7 @@ package io.sluice.deploy.command;
 import static io.sluice.deploy.command.TopicsCommand.ordered;
 import static io.sluice.deploy.command.TopicsCommand.plural;
 
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -14,6 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -31,7 +33,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "unregister", description = "Remove a node from the cluster for good. Drain it first, then stop it.")
 final class UnregisterCommand implements Callable<Integer> {
     private static final String CHANGE_VOTERS = "name the voters without it, with sluice cluster voters";
-    private static final long POLL_MS = 200;
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
     @Mixin
     private Connection connection;
@@ -106,7 +108,7 @@ final class UnregisterCommand implements Callable<Integer> {
                         "may have the newest records of %s: start or replace the missing nodes, or give up the records"
                                 + " with sluice topics delete");
             }
-            Thread.sleep(POLL_MS);
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
     }
 
@@ -187,7 +189,7 @@ final class UnregisterCommand implements Callable<Integer> {
                 if (!lost || isOver(start)) {
                     throw refused;
                 }
-                Thread.sleep(POLL_MS);
+                LockSupport.parkNanos(POLL_INTERVAL.toNanos());
             }
         }
     }
