@@ -324,6 +324,10 @@ final class LeaderRole extends ReplicaRole {
             announce();
             confirmations.ask(set);
             // Alone, nobody is left who would answer.
+            if (set.size() == 1 && set.has(replica.self)) {
+                admissions.confirm(set);
+                answerParked(false);
+            }
             tellIfEpochStands();
             advance();
             putInForce();

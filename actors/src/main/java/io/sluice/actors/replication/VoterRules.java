@@ -3,6 +3,7 @@ package io.sluice.actors.replication;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The additional rules of the metadata partition, whose replica set is stored in its own log. docs/internals/replication.md, "Changing the
@@ -42,6 +43,13 @@ public class VoterRules {
             return confirm.setVersion() == stored;
         }
         return !(message instanceof ReplicaMessage.Leading leading) || leading.setVersion() <= stored;
+    }
+
+    /** The answer to a message that the replica may not get. Without it, a candidate of replaced voters would ask for ever. */
+    public Optional<ReplicaMessage> refusal(ReplicaMessage message, int stored) {
+        boolean outdated = (message instanceof ReplicaMessage.Prepare prepare && prepare.setVersion() < stored)
+                || (message instanceof ReplicaMessage.Confirm confirm && confirm.setVersion() < stored);
+        return outdated ? Optional.of(new ReplicaMessage.Refuse(-1, stored)) : Optional.empty();
     }
 
     /** Whether a replica that remembers nothing is new. Only a node that founds a cluster alone can know that. */

@@ -9,6 +9,7 @@ import io.sluice.actors.replication.VoterRules;
 import io.sluice.cluster.metadata.ClusterImage;
 import io.sluice.cluster.metadata.MetadataLogConfig;
 import io.sluice.cluster.metadata.MetadataSnapshots;
+import io.sluice.cluster.replication.ReplicaTransport;
 import io.sluice.cluster.sharding.EntityIds;
 import io.sluice.cluster.sharding.LocalPartitions;
 import io.sluice.cluster.sharding.LocalReplicas;
@@ -42,11 +43,14 @@ final class MetadataReplica {
         image.voters().ifPresent(voters::learn);
     }
 
-    /** Whether a message may be delivered. Those of other partitions always may. */
-    boolean admits(ReplicaKey key, ReplicaMessage message) {
-        return !key.topicId().equals(EntityIds.METADATA_TOPIC_ID)
-                || RULES.mayReceive(
-                        message, voters.current().map(ReplicaSet::version).orElse(-1));
+    /** Delivers a message of another replica, unless it is for the metadata and about other voters than this node knows. */
+    void deliver(ReplicaTransport transport, int from, ReplicaKey key, ReplicaMessage message) {
+        int stored = voters.current().map(ReplicaSet::version).orElse(-1);
+        if (!key.topicId().equals(EntityIds.METADATA_TOPIC_ID) || RULES.mayReceive(message, stored)) {
+            transport.deliver(from, key, message);
+        } else {
+            RULES.refusal(message, stored).ifPresent(refusal -> transport.send(from, key, refusal));
+        }
     }
 
     /** There is no controller to ask whether a set is the newest, so what the other nodes have reported must do. */

@@ -230,9 +230,7 @@ final class NodeParts {
     }
 
     private void deliver(int from, ReplicaKey key, ReplicaMessage message) {
-        if (metadataReplica.admits(key, message)) {
-            replicas.deliver(from, key, message);
-        }
+        metadataReplica.deliver(replicas, from, key, message);
     }
 
     private void connectSnapshots() {

@@ -152,8 +152,12 @@ final class VoterSimulation extends Simulation {
 
     @Override
     void deliver(Network.Envelope<List<SimulatedRecord>> envelope) {
-        if (rules.mayReceive(envelope.message(), stored(node(envelope.to())))) {
+        SimulatedNode to = node(envelope.to());
+        if (rules.mayReceive(envelope.message(), stored(to))) {
             super.deliver(envelope);
+        } else if (to.runs() && !network.isCut(envelope.from(), to.id)) {
+            rules.refusal(envelope.message(), stored(to))
+                    .ifPresent(refusal -> send(to, new ReplicaEffect.Send(envelope.from(), refusal)));
         }
     }
 
@@ -169,8 +173,9 @@ final class VoterSimulation extends Simulation {
     @Override
     void start(SimulatedNode node) {
         if (node.knownSet == null) {
-            ReplicaSet heard = heardBy(node);
-            if (heard.voters().equals(List.of(node.id)) && planted != VoterMistake.STARTS_A_BLANK_ONLY_VOTER) {
+            boolean founds = planted == VoterMistake.STARTS_A_BLANK_ONLY_VOTER;
+            ReplicaSet heard = founds ? flag : heardBy(node);
+            if (heard.voters().equals(List.of(node.id)) && !founds) {
                 return;
             }
             node.knownSet = heard;
@@ -178,6 +183,9 @@ final class VoterSimulation extends Simulation {
             node.knownSet = flag;
         }
         super.start(node);
+        if (node.knownSet.voters().equals(List.of(node.id))) {
+            campaign(node);
+        }
     }
 
     @Override

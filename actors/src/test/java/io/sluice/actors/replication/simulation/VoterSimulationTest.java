@@ -3,6 +3,7 @@ package io.sluice.actors.replication.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.actors.replication.Mistake;
 import io.sluice.actors.simulation.SeededRuns;
 import io.sluice.actors.simulation.Violation;
 import java.util.Optional;
@@ -32,6 +33,25 @@ class VoterSimulationTest {
 
         System.out.printf("voters: %,d runs, %s%n", SEEDS, census.counts());
         assertThat(census.setChanges).isGreaterThan(SEEDS);
+    }
+
+    @Test
+    void aReplicaThatAwaitsItsAdmissionGetsItWhenTheLeaderIsLeftAlone() {
+        // Given an observer whose admission the other voter never confirms
+        Simulation simulation = new Simulation(2, 1, Mistake.NONE);
+        simulation.campaign(simulation.node(0));
+        simulation.settleAmong(0, 1);
+        simulation.follow(simulation.node(2), simulation.node(0));
+        simulation.settleAmong(0, 2);
+        assertThat(simulation.node(2).core.isSuspect()).isTrue();
+
+        // When
+        simulation.propose(0);
+        simulation.learnSet(simulation.node(0));
+        simulation.settleAmong(0, 2);
+
+        // Then
+        assertThat(simulation.node(2).core.isSuspect()).as(simulation::story).isFalse();
     }
 
     @ParameterizedTest
