@@ -43,7 +43,8 @@ final class VotersFile {
             throw new StartupException(path + " can't be read: " + unreadable, unreadable);
         } catch (IllegalArgumentException garbage) {
             throw new StartupException(
-                    path + " is damaged: copy it from a running node, or delete it if this is the only node", garbage);
+                    path + " is damaged: copy it from a running node, or delete it if there never was another",
+                    garbage);
         }
     }
 

@@ -3,6 +3,8 @@ package io.sluice.deploy.stored;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.actors.replication.ReplicaSet;
+import io.sluice.cluster.metadata.ClusterImage;
 import io.sluice.cluster.security.DerivedLogins;
 import io.sluice.cluster.security.EngineResources;
 import io.sluice.cluster.security.Principal;
@@ -74,6 +76,17 @@ class StoredDataIT {
             assertThat(storedOffset).isEqualTo(3);
             assertThat(transactions.readUntil("new")).containsExactly("first", "second", "new");
             assertThat(transactions.committedOffset()).isEqualTo(5);
+        }
+    }
+
+    @Test
+    void theNodeThatReplacedTheFoundingVoterRunsAlone(@TempDir Path data) throws Exception {
+        StoredVersion.unpack("version-1-level-11", data);
+
+        try (SluiceBroker broker = start(data)) {
+            ClusterImage image = (ClusterImage) broker.broker().node().metadata();
+            assertThat(image.voters()).contains(new ReplicaSet(2, List.of(1)));
+            assertThat(image.topics()).containsKey("orders");
         }
     }
 
