@@ -272,7 +272,7 @@ spec:
             - name: settings
               mountPath: /etc/sluice
               readOnly: true
-            # native libraries are unpacked there
+            # The JVM needs a writable temporary folder.
             - name: tmp
               mountPath: /tmp
       volumes:

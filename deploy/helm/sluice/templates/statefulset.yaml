@@ -202,7 +202,7 @@ spec:
             - name: settings
               mountPath: /etc/sluice
               readOnly: true
-            # native libraries are unpacked there
+            # The JVM needs a writable temporary folder.
             - name: tmp
               mountPath: /tmp
             {{- if $secured }}
