@@ -51,8 +51,9 @@ public record ClusterPlan(List<HostName> hosts) {
         if (size() > 1) {
             lines.add("node.id=" + node);
             lines.add("sluice.cluster.listen=" + address(node, CLUSTER_PORT));
-            lines.add("sluice.cluster.seeds=" + ofVoters(voter -> address(voter, CLUSTER_PORT)));
-            lines.add("sluice.cluster.voters=" + ofVoters(String::valueOf));
+            // Every node is a seed, because each may become a voter later.
+            lines.add("sluice.cluster.seeds=" + ofFirst(size(), seed -> address(seed, CLUSTER_PORT)));
+            lines.add("sluice.cluster.voters=" + ofFirst(size() >= VOTERS ? VOTERS : 1, String::valueOf));
         }
         if (size() >= VOTERS) {
             lines.add("default.replication.factor=3");
@@ -61,10 +62,8 @@ public record ClusterPlan(List<HostName> hosts) {
         return lines;
     }
 
-    private String ofVoters(IntFunction<String> text) {
-        return IntStream.rangeClosed(1, size() >= VOTERS ? VOTERS : 1)
-                .mapToObj(text)
-                .collect(Collectors.joining(","));
+    private static String ofFirst(int nodes, IntFunction<String> text) {
+        return IntStream.rangeClosed(1, nodes).mapToObj(text).collect(Collectors.joining(","));
     }
 
     private String address(int node, int firstPort) {

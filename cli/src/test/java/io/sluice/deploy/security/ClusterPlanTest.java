@@ -36,5 +36,6 @@ class ClusterPlanTest {
         assertThat(settings.advertised("SASL_SSL").orElseThrow()).hasToString("SASL_SSL://" + lastAddress);
         assertThat(settings.nodeId()).isEqualTo(plan.size());
         assertThat(settings.cluster().voters()).hasSize(voters);
+        assertThat(settings.cluster().seeds()).hasSize(plan.size() == 1 ? 0 : plan.size());
     }
 }
