@@ -278,7 +278,7 @@ public final class ClusterDoor extends AbstractOnMessageBehavior<ClusterDoor.Com
                 join(member);
             }
         } else if (isIn() && !opened.view().isOlderBuild() && rule.hearAsMember(opened.view(), nowMs())) {
-            publish(new VoterDowning.MemberFound(new GoneVotes.Process(opened.from(), opened.uid())));
+            publish(new VoterDowning.MemberFound(member, opened.uid()));
         }
     }
 
@@ -306,6 +306,11 @@ public final class ClusterDoor extends AbstractOnMessageBehavior<ClusterDoor.Com
                     .ifPresentOrElse(
                             twin -> entered.completeExceptionally(new RefusedException(taken(visitor.broker(), twin))),
                             () -> entered.complete(null));
+            return;
+        } else if (cluster.selfMember().status() == MemberStatus.joining() && rule.givesUp(nowMs())) {
+            timers.cancel(Own.TICK);
+            LOG.warn("starting again: a member has let this node join, but the others have not confirmed it");
+            cluster.down(here);
             return;
         }
         knock();

@@ -120,7 +120,7 @@ public sealed interface DoorMessage extends ClusterDoor.Command, SluiceSerializa
     private static VoterView readView(ByteReader in) {
         String clusterId = in.string();
         List<Integer> ids = in.i32List();
-        return in.hasRemaining()
+        VoterView view = in.hasRemaining()
                 ? new VoterView(
                         clusterId,
                         ids,
@@ -129,5 +129,9 @@ public sealed interface DoorMessage extends ClusterDoor.Command, SluiceSerializa
                         in.i8() != 0,
                         in.i8() != 0)
                 : VoterView.ofOlderBuild(clusterId, ids);
+        if (ids.isEmpty() ? view.isStored() : Set.copyOf(ids).size() < ids.size()) {
+            throw new IllegalArgumentException("not a valid set of voters: " + ids);
+        }
+        return view;
     }
 }

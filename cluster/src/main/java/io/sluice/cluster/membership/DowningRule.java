@@ -20,6 +20,7 @@ import java.util.Set;
  *       nobody. It is lost when it is a member and is not seen.
  *   <li>A vote counts only at the same version of the voters. Members send each other their set until all have the newest.
  *   <li>Exactly half of the voters wait, because the other half can't go on either. A voter that returns breaks the tie.
+ *   <li>Less than half can't remove an unreachable member, which keeps returning voters out. They stop when one asks to join.
  * </ul>
  *
  * <p>Pure: time is given. This class is not thread-safe.
@@ -33,6 +34,7 @@ final class DowningRule {
     private Optional<ReplicaSet> changed = Optional.empty();
     private int version;
     private boolean quarantined;
+    private boolean keepsVoterOut;
     private long lostSinceMs = -1;
 
     /** @param graceMs without a majority for so long, this node stops itself */
@@ -111,6 +113,7 @@ final class DowningRule {
 
     /** The same when a node with the same voters waits to join. It sees no member, and can't get in while some are unreachable. */
     Set<Process> deadWith(int waiting, Set<Process> members, Set<Process> gone) {
+        keepsVoterOut |= voters.contains(waiting) && !gone.isEmpty();
         boolean breaksTie = waiting != self
                 && voters.contains(waiting)
                 && seesHalf(members, gone)
@@ -162,10 +165,13 @@ final class DowningRule {
 
     /** Whether this node has been without a majority for too long. */
     boolean isCutOff(Set<Process> members, Set<Process> gone, long nowMs) {
-        boolean lost = gone.stream().anyMatch(process -> members.contains(process) && voters.contains(process.broker()))
+        boolean missesVoter =
+                gone.stream().anyMatch(process -> members.contains(process) && voters.contains(process.broker()));
+        boolean lost = (missesVoter || quarantined || (keepsVoterOut && !gone.isEmpty()))
                 && !seesMajority(members, gone)
                 && !seesHalf(members, gone);
         if (!lost) {
+            keepsVoterOut = false;
             lostSinceMs = -1;
             return false;
         }

@@ -29,6 +29,9 @@ final class JoinRule {
     /** For so long after a cluster was heard of nobody begins another. */
     private static final long A_CLUSTER_MS = 10_000;
 
+    /** Akka never repeats a join that a member has accepted, although that member may die before it tells the others. */
+    private static final long ADMISSION_MS = 60_000;
+
     private final int self;
     private final VoterStore store;
     private final Supplier<String> ownClusterId;
@@ -39,6 +42,7 @@ final class JoinRule {
     private String learnedClusterId;
     private ReplicaSet storing;
     private boolean allWereHeard;
+    private long acceptedAtMs = Long.MAX_VALUE;
     private long joinedAtMs = -A_CLUSTER_MS;
     private long clusterHeardAtMs = -A_CLUSTER_MS;
 
@@ -121,6 +125,12 @@ final class JoinRule {
         }
         joinedAtMs = nowMs;
         return true;
+    }
+
+    /** A member has accepted this node, but it is not up yet. Returns whether it must start again. */
+    boolean givesUp(long nowMs) {
+        acceptedAtMs = Math.min(acceptedAtMs, nowMs);
+        return nowMs - acceptedAtMs >= ADMISSION_MS;
     }
 
     /** Whether nothing but a flag says that this node may found a cluster alone. */

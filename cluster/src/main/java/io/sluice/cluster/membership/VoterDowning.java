@@ -57,7 +57,7 @@ final class VoterDowning extends AbstractActorWithTimers {
     record Waiting(int broker) {}
 
     /** From the {@link ClusterDoor}, by the event stream: this process is up in some cluster. */
-    record MemberFound(Process process) {}
+    record MemberFound(Address address, long uid) {}
 
     private final DowningRule rule;
     private final Cluster cluster = Cluster.get(getContext().getSystem());
@@ -69,6 +69,10 @@ final class VoterDowning extends AbstractActorWithTimers {
     private final Set<Address> refused = new HashSet<>();
     private final Set<Process> quarantinedBy = new HashSet<>();
     private final Set<Process> declared = new HashSet<>();
+
+    /** By broker: the uid of its last run that was a member. */
+    private final Map<Integer, Long> lastRuns = new HashMap<>();
+
     private Set<Process> gone = Set.of();
     private final WakingTime waking = new WakingTime(realMs());
     private int ticksToRepeat;
@@ -109,7 +113,7 @@ final class VoterDowning extends AbstractActorWithTimers {
                 .match(RemovalOverdue.class, overdue -> onRemovalOverdue(overdue.address()))
                 .match(GoneVotes.class, this::onVotes)
                 .match(Waiting.class, waiting -> down(rule.deadWith(waiting.broker(), members.keySet(), gone)))
-                .match(MemberFound.class, found -> onMemberFound(found.process()))
+                .match(MemberFound.class, found -> onMemberFound(found.address(), found.uid()))
                 .match(SettledNodes.class, nodes -> newcomers.told(nodes.settled()))
                 .matchEquals(Tick.INSTANCE, tick -> onTick())
                 .build();
@@ -125,6 +129,7 @@ final class VoterDowning extends AbstractActorWithTimers {
             return;
         }
         Process process = new Process(broker.getAsInt(), member.uniqueAddress().longUid());
+        lastRuns.put(process.broker(), process.uid());
         if (event instanceof MemberDowned) {
             members.remove(process);
             newcomers.left(process);
@@ -197,6 +202,9 @@ final class VoterDowning extends AbstractActorWithTimers {
         members.keySet().stream()
                 .filter(process -> process.uid() == sender.uid())
                 .forEach(quarantinedBy::add);
+        if (cluster.selfMember().status() == MemberStatus.up()) {
+            onMemberFound(sender.address(), sender.uid());
+        }
         look();
     }
 
@@ -214,21 +222,16 @@ final class VoterDowning extends AbstractActorWithTimers {
     }
 
     /** The others may have founded a cluster while they could not reach this node. Two clusters never merge. */
-    private void onMemberFound(Process process) {
-        if (!over
-                && !members.containsKey(process)
-                && !isDowned(process)
-                && !rule.seesMajority(members.keySet(), gone)) {
+    private void onMemberFound(Address address, long uid) {
+        boolean known =
+                lastRuns.containsValue(uid) || members.keySet().stream().anyMatch(member -> member.uid() == uid);
+        if (!over && !known && !rule.seesMajority(members.keySet(), gone)) {
             over = true;
             LOG.error(
-                    "stopping: this node has no majority of the voters, and broker {} is in a cluster without it; start it again to join that cluster",
-                    process.broker());
+                    "stopping: this node has no majority of the voters, and the node at {} is in a cluster without it; start it again to join that cluster",
+                    Seeds.hostPort(address));
             cluster.down(cluster.selfAddress());
         }
-    }
-
-    private boolean isDowned(Process process) {
-        return getTimers().isTimerActive(process);
     }
 
     private void onTick() {

@@ -2,7 +2,6 @@
 package io.sluice.cluster.membership;
 
 import io.sluice.actors.replication.ReplicaSet;
-import java.util.HashSet;
 import java.util.List;
 
 /**
@@ -21,12 +20,6 @@ public record VoterView(
         OLDER_BUILD,
         FLAG,
         STORED
-    }
-
-    public VoterView {
-        if (ids.isEmpty() ? source == Source.STORED : new HashSet<>(ids).size() < ids.size()) {
-            throw new IllegalArgumentException("not a valid set of voters: " + ids);
-        }
     }
 
     /** Such a build founds a cluster with any majority, so nobody needs to wait for all voters. */

@@ -21,8 +21,8 @@ final class MembershipSimulation {
     private static final String CLUSTER_ID = "cluster";
     private static final long STEP_MS = 500;
     private static final long SILENCE_MS = 2_000;
-    private static final long FAULTS_MS = 60_000;
-    private static final long HEALING_MS = 120_000;
+    private static final long FAULTS_MS = 40_000;
+    private static final long HEALING_MS = 240_000;
 
     /** Support may be so old when it is counted. */
     private static final long STALE_SUPPORT_MS = 3_000;

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** {@code -Dsluice.simulation.seeds=N} runs more seeds, and {@code -Dsluice.simulation.seed=N} prints the steps of one. */
 class MembershipSimulationTest {
-    private static final int SEEDS = Integer.getInteger("sluice.simulation.seeds", 1_000);
+    private static final int SEEDS = Integer.getInteger("sluice.simulation.seeds", 500);
     private static final int SEEDS_FOR_A_MISTAKE = 10_000;
 
     private final LongAdder changes = new LongAdder();

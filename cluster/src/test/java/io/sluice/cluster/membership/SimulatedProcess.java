@@ -44,6 +44,9 @@ final class SimulatedProcess {
     private final Set<Process> gone = new HashSet<>();
     private boolean seesMajority;
 
+    /** Whether all members have once known of it. */
+    private boolean up;
+
     /** Whether the downing rule may decide differently than at the last tick. Skipping it makes the simulation fast. */
     private boolean hasNews;
 
@@ -65,7 +68,7 @@ final class SimulatedProcess {
     }
 
     boolean seesMajority() {
-        return isMember() && seesMajority;
+        return isMember() && up && seesMajority;
     }
 
     boolean has(SimulatedProcess other) {
@@ -83,8 +86,11 @@ final class SimulatedProcess {
     void tick() {
         if (isMember()) {
             gossip();
+            up = up || members.stream().allMatch(member -> world.process(member).has(this));
             if (downed.get(uid)) {
                 world.stop(this, "was declared dead");
+            } else if (!up && join.givesUp(world.nowMs()) && !world.makes(MembershipMistake.A_JOIN_IS_NEVER_GIVEN_UP)) {
+                world.stop(this, "gives up its join");
             } else {
                 look();
             }
@@ -109,7 +115,9 @@ final class SimulatedProcess {
     private void knock(boolean member) {
         VoterView view = join.view(world.nowMs());
         for (SimulatedProcess seed : world.nodes()) {
-            if (seed.uid != uid) {
+            if (member && world.reaches(this, seed) && seed.dropsMessagesOf(this)) {
+                onMemberFound(seed);
+            } else if (seed.uid != uid && world.reaches(this, seed)) {
                 world.send(this, seed, () -> seed.onKnock(this, view, member));
             }
         }
@@ -117,7 +125,7 @@ final class SimulatedProcess {
 
     private void onKnock(SimulatedProcess from, VoterView theirs, boolean member) {
         long nowMs = world.nowMs();
-        if (!isMember()) {
+        if (!up) {
             if (!member) {
                 tellToWait(from, join.onKnock(from.broker, whileWaiting(theirs), nowMs));
             }
@@ -168,9 +176,13 @@ final class SimulatedProcess {
             if (join.onOpened(from.broker, theirs, world.nowMs())) {
                 world.send(this, from, () -> from.onJoin(this));
             }
-        } else if (join.hearAsMember(theirs, world.nowMs())
-                && from.cluster != cluster
-                && !downing.seesMajority(members, gone)) {
+        } else if (join.hearAsMember(theirs, world.nowMs())) {
+            onMemberFound(from);
+        }
+    }
+
+    private void onMemberFound(SimulatedProcess other) {
+        if (up && !joined.get(other.uid) && !downing.seesMajority(members, gone)) {
             world.stop(this, "has found another cluster");
         }
     }
@@ -199,6 +211,7 @@ final class SimulatedProcess {
 
     private void enter(int founder) {
         cluster = founder;
+        up = founder == uid;
         joined.set(uid);
         downing.refresh();
         updateMembers();
@@ -296,6 +309,6 @@ final class SimulatedProcess {
     @Override
     public String toString() {
         return "node " + broker + " (run " + uid + ", cluster " + cluster + (clusterId == null ? ", no data, " : ", ")
-                + set() + ")";
+                + set() + ", up " + up + ", joined " + joined + ", downed " + downed + ", removed " + removed + ")";
     }
 }
