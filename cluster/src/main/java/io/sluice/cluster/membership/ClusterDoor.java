@@ -277,7 +277,8 @@ public final class ClusterDoor extends AbstractOnMessageBehavior<ClusterDoor.Com
             if (rule.onOpened(opened.from(), opened.view(), nowMs())) {
                 join(member);
             }
-        } else if (isIn() && !opened.view().isOlderBuild() && rule.hearAsMember(opened.view(), nowMs())) {
+        } else if (isIn() && !opened.view().isOlderBuild()) {
+            rule.hearAsMember(opened.view(), nowMs());
             publish(new VoterDowning.MemberFound(member, opened.uid()));
         }
     }

@@ -114,11 +114,19 @@ final class DowningRule {
     /** The same when a node with the same voters waits to join. It sees no member, and can't get in while some are unreachable. */
     Set<Process> deadWith(int waiting, Set<Process> members, Set<Process> gone) {
         keepsVoterOut |= voters.contains(waiting) && !gone.isEmpty();
-        boolean breaksTie = waiting != self
-                && voters.contains(waiting)
-                && seesHalf(members, gone)
-                && members.stream().noneMatch(member -> member.broker() == waiting && !gone.contains(member));
-        return breaksTie ? missedBy(majority() - 1, members, gone) : Set.of();
+        boolean breaksTie =
+                waiting != self && voters.contains(waiting) && seesHalf(members, gone) && !sees(waiting, members, gone);
+        if (!breaksTie) {
+            return Set.of();
+        }
+        Set<Process> dead = missedBy(majority() - 1, members, gone);
+        // One vote may decide here, and the message that took it back may have been lost.
+        dead.retainAll(gone);
+        return dead;
+    }
+
+    private static boolean sees(int broker, Set<Process> members, Set<Process> gone) {
+        return members.stream().anyMatch(member -> member.broker() == broker && !gone.contains(member));
     }
 
     private boolean seesHalf(Set<Process> members, Set<Process> gone) {
@@ -137,6 +145,12 @@ final class DowningRule {
                     && voters.contains(member.broker())
                     && !gone.contains(member)) {
                 theirs.gone().forEach(process -> count.merge(process, 1, Integer::sum));
+            }
+        }
+        // A voter does not watch its former run, but has replaced it.
+        for (Process former : gone) {
+            if (voters.contains(former.broker()) && sees(former.broker(), members, gone)) {
+                count.merge(former, 1, Integer::sum);
             }
         }
         Set<Process> dead = new HashSet<>();

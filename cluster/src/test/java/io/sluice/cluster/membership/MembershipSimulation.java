@@ -207,7 +207,7 @@ final class MembershipSimulation {
             return;
         }
         Predicate<SimulatedProcess> follows =
-                node -> reaches(leader, node) && leader.has(node) && set.equals(node.set());
+                node -> reaches(leader, node) && leader.has(node) && node.has(leader) && set.equals(node.set());
         Predicate<SimulatedProcess> acknowledges = follows.and(node -> node.clusterId != null);
         if (count(set, acknowledges) < set.majority() && count(set, follows) < set.size()) {
             return;

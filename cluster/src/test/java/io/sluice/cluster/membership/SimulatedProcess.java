@@ -176,7 +176,8 @@ final class SimulatedProcess {
             if (join.onOpened(from.broker, theirs, world.nowMs())) {
                 world.send(this, from, () -> from.onJoin(this));
             }
-        } else if (join.hearAsMember(theirs, world.nowMs())) {
+        } else {
+            join.hearAsMember(theirs, world.nowMs());
             onMemberFound(from);
         }
     }
