@@ -136,8 +136,8 @@ class ClusterDoorIT {
         Cluster.get(left).join(address(left));
         Awaitility.await().until(() -> Cluster.get(left).selfMember().status().equals(MemberStatus.up()));
 
-        // When
-        Nodes.await(enter(left, 2, List.of(address(one)), List.of(1), ID));
+        // When it asks its seeds, which may stop it before it reports that it has entered
+        var unused = enter(left, 2, List.of(address(one)), List.of(1), ID);
 
         // Then
         Awaitility.await().until(() -> Cluster.get(left).isTerminated());
