@@ -15,19 +15,23 @@ RUN mvn -q -B -ntp -Pquick -pl deploy -am package \
     && rm -f /opt/sluice/lib/*.jsa
 
 FROM ${BASE}
+# Group 0 may write the data, because OpenShift runs an image as an arbitrary user of that group.
 RUN apt-get update \
     && apt-get install -y --no-install-recommends openjdk-17-jre-headless \
     && rm -rf /var/lib/apt/lists/* \
     && groupadd --gid 10001 sluice \
     && useradd --uid 10001 --gid sluice --no-create-home --home-dir /var/lib/sluice --shell /usr/sbin/nologin sluice \
-    && install -d -o sluice -g sluice /var/lib/sluice \
+    && install -d -o sluice -g 0 -m 0775 /var/lib/sluice \
         /var/lib/kafka /var/lib/kafka/data /bitnami /bitnami/kafka /bitnami/kafka/data /kafka
 COPY --from=build /opt/sluice /opt/sluice
 # The archive of classes is for this very Java: it makes starting two or three times as fast.
-RUN /opt/sluice/bin/sluice prepare
+RUN /opt/sluice/bin/sluice prepare \
+    && ln -s /opt/sluice/bin/sluice /opt/sluice/bin/sluice-health /usr/local/bin/
 USER 10001:10001
+# SLUICE_CONTAINER makes a node listen on every interface, also if arguments replace CMD.
 # A configuration may move the data, so the health check finds it through a link.
-ENV SLUICE_KAFKA_VARIABLES=true \
+ENV SLUICE_CONTAINER=true \
+    SLUICE_KAFKA_VARIABLES=true \
     SLUICE_DATA_LINK=/tmp/sluice-data
 WORKDIR /var/lib/sluice
 VOLUME /var/lib/sluice
@@ -37,4 +41,5 @@ EXPOSE 9092 8080 2551
 HEALTHCHECK --interval=5s --timeout=5s --start-period=60s --retries=3 \
     CMD ["/opt/sluice/bin/sluice-health", "--data", "/tmp/sluice-data"]
 ENTRYPOINT ["/opt/sluice/bin/sluice"]
-CMD ["start", "--default", "listeners=PLAINTEXT://0.0.0.0:9092", "--default", "sluice.http.listen=0.0.0.0:8080", "--default", "log.dir=/var/lib/sluice/data", "--log-level", "info"]
+# With other arguments the data is in ./data, which is the same folder unless the container has another WORKDIR.
+CMD ["start", "--default", "log.dir=/var/lib/sluice/data"]

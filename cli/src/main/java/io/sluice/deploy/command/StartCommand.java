@@ -56,6 +56,8 @@ final class StartCommand implements Callable<Integer> {
 
     private static final Pattern MISTAKEN_PATH = Pattern.compile("^~|\\s#");
 
+    private final boolean inContainer = Boolean.parseBoolean(System.getenv(Container.VARIABLE));
+
     @Option(names = "--data", paramLabel = "DIR", description = "Data folder (default: ./data).")
     private Path data;
 
@@ -139,9 +141,8 @@ final class StartCommand implements Callable<Integer> {
     @Option(
             names = "--log-level",
             paramLabel = "LEVEL",
-            defaultValue = "warn",
-            description = "error, warn (default), info, debug or trace. The log goes to stderr.")
-    private String logLevel;
+            description = "error, warn (default), info (default in the image), debug or trace. The log goes to stderr.")
+    private String logLevel = inContainer ? "info" : "warn";
 
     @Option(
             names = "--log-file",
@@ -286,7 +287,8 @@ final class StartCommand implements Callable<Integer> {
     private BrokerSettings settings(Findings findings) {
         Configuration configuration = Configuration.read(config, kafkaVariables, findings);
         config = configuration.file();
-        Map<String, String> allDefaults = new HashMap<>(defaults);
+        Map<String, String> allDefaults = new HashMap<>(inContainer ? Container.DEFAULTS : Map.of());
+        allDefaults.putAll(defaults);
         allDefaults.putAll(configuration.defaults());
         List<SettingsSource> sources = new ArrayList<>(configuration.sources());
         SettingsSource typed = new SettingsSource("-D", properties);
@@ -306,6 +308,9 @@ final class StartCommand implements Callable<Integer> {
                 .sources());
         BrokerSettings settings = BrokerSettings.read(allDefaults, sources, findings);
         NodePorts.check(settings, InstantSource.system(), findings);
+        if (inContainer && findings.refusals().isEmpty()) {
+            Container.checkAdvertised(settings, findings);
+        }
         if (check && !Files.exists(settings.dataDirectory().resolve("node.properties"))) {
             findings.check(() -> FirstUsers.read(settings.security()));
         } else if (check) {

@@ -25,6 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 class KafkaConfigurationIT {
     private static final Path DOCKERFILE = Path.of("docker", "Dockerfile");
     private static final String PLAIN = "org.apache.kafka.common.security.plain.PlainLoginModule required ";
+    private static final String VALID =
+            "The settings are valid: node=1 listeners=[PLAINTEXT://0.0.0.0:9092] voters=[1] data=";
 
     @TempDir
     private Path folder;
@@ -127,15 +129,50 @@ class KafkaConfigurationIT {
         }
     }
 
-    @Test
-    void withoutVariablesTheImageHasItsDefaults() throws Exception {
-        Process check = image(Map.of(), "--check").redirectErrorStream(true).start();
+    /** Checks the settings of a container whose arguments replace the image's command. */
+    private List<String> checked(String arguments) throws Exception {
+        List<String> words = new ArrayList<>(List.of(Distribution.launcher().toString()));
+        words.addAll(List.of((arguments + " --check").split("\\s+")));
+        return output(image(Map.of()).command(words).directory(folder.toFile()));
+    }
 
-        assertThat(check.inputReader().lines())
-                .containsExactly("The settings are valid: node=1 listeners=[PLAINTEXT://0.0.0.0:9092] voters=[1] data="
-                        + folder.resolve("data"));
-        assertThat(check.waitFor()).isZero();
+    private static List<String> output(ProcessBuilder command) throws Exception {
+        Process process = command.redirectErrorStream(true).start();
+        List<String> lines = process.inputReader().lines().toList();
+        assertThat(process.waitFor()).as("%s", lines).isZero();
+        return lines;
+    }
+
+    @Test
+    void withoutVariablesTheImageHasItsDefaultsAndAsksForAnAdvertisedAddress() throws Exception {
+        List<String> lines = output(image(Map.of(), "--check"));
+
+        assertThat(lines).hasSize(2).endsWith(VALID + folder.resolve("data"));
+        assertThat(lines.get(0))
+                .startsWith("sluice: warning: advertised.listeners: names no host")
+                .endsWith("KAFKA_ADVERTISED_LISTENERS=PLAINTEXT://127.0.0.1:9092");
         assertThat(folder).isEmptyDirectory();
+    }
+
+    @Test
+    void argumentsKeepTheDefaultsOfTheImageAndTheDataInItsWorkingFolder() throws Exception {
+        assertThat(checked("start -D advertised.listeners=PLAINTEXT://127.0.0.1:9092"))
+                .containsExactly(VALID + folder.toRealPath().resolve("data"));
+    }
+
+    @Test
+    void eachNodeOfTheComposeFileAdvertisesItsPublishedPort() throws Exception {
+        var nodes = Pattern.compile("(?s)ports: \\[\"([\\d.]+:\\d+):(\\d+)\".*?(start .*?)\n\n")
+                .matcher(Files.readString(DOCKERFILE.resolveSibling("compose.yaml")))
+                .results()
+                .toList();
+
+        assertThat(nodes).hasSize(3).allSatisfy(node -> assertThat(node.group(3))
+                .contains("HOST://" + node.group(1), "HOST://0.0.0.0:" + node.group(2)));
+        assertThat(checked(nodes.get(0).group(3).replace("/var/lib/sluice/", "")))
+                .singleElement()
+                .asString()
+                .startsWith("The settings are valid");
     }
 
     @Test

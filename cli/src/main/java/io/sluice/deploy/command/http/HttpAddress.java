@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.deploy.command.http;
 
+import io.sluice.cluster.config.Listener;
 import io.sluice.deploy.command.ClusterNodes;
 import io.sluice.deploy.command.CommandFailure;
 import io.sluice.deploy.command.Connection;
@@ -49,9 +50,8 @@ public final class HttpAddress {
                 try {
                     URI address = address(settings(connection, admin, node), feature, setting);
                     requireSameMachine(address, node.host());
-                    Endpoint endpoint = Endpoint.of(address, login, connection.timeout());
-                    new NodeClient(endpoint, Duration.ZERO).requireCluster(cluster);
-                    return endpoint;
+                    boolean anonymous = connection.configured().isEmpty();
+                    return firstInCluster(candidates(address, node.host(), anonymous), cluster, login, connection);
                 } catch (CommandFailure unusable) {
                     reasons.add("node " + node.id() + ": " + unusable.getMessage());
                 }
@@ -63,6 +63,31 @@ public final class HttpAddress {
                             + OTHER_ADDRESS,
                     e);
         }
+    }
+
+    /**
+     * A node in a container may have a name that only other containers know, and publish its ports on this machine. That is a guess, so
+     * no login is sent there.
+     */
+    static List<URI> candidates(URI told, String kafkaHost, boolean anonymous) {
+        return anonymous && Listener.isLoopback(kafkaHost) && !Endpoint.isLoopback(told)
+                ? List.of(told, URI.create(told.getScheme() + "://127.0.0.1:" + told.getPort()))
+                : List.of(told);
+    }
+
+    private static Endpoint firstInCluster(List<URI> addresses, String cluster, HttpLogin login, Connection connection)
+            throws Exception {
+        List<CommandFailure> failures = new ArrayList<>();
+        for (URI address : addresses) {
+            try {
+                Endpoint endpoint = Endpoint.of(address, login, connection.timeout());
+                new NodeClient(endpoint, Duration.ZERO).requireCluster(cluster);
+                return endpoint;
+            } catch (CommandFailure unusable) {
+                failures.add(unusable);
+            }
+        }
+        throw failures.get(0);
     }
 
     private URI typedAddress() {

@@ -106,6 +106,16 @@ class NodeClientTest {
     }
 
     @Test
+    void aPublishedPortIsTriedOnlyForALocalNodeAndWithoutALogin() {
+        URI told = URI.create("http://sluice-2:8081");
+
+        assertThat(HttpAddress.candidates(told, "127.0.0.1", true))
+                .containsExactly(told, URI.create("http://127.0.0.1:8081"));
+        assertThat(HttpAddress.candidates(told, "127.0.0.1", false)).containsExactly(told);
+        assertThat(HttpAddress.candidates(told, "sluice-2", true)).containsExactly(told);
+    }
+
+    @Test
     void theLoopbackAddressOfAnotherMachineIsNotUsed() {
         assertThatThrownBy(() -> HttpAddress.requireSameMachine(URI.create("http://127.0.0.1:8080"), "203.0.113.7"))
                 .hasMessageContaining("only on its own machine");
