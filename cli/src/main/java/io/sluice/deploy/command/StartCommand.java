@@ -10,6 +10,7 @@ import io.sluice.cluster.security.port.NodePorts;
 import io.sluice.cluster.voters.StartingVoters;
 import io.sluice.connect.service.PluginFolder;
 import io.sluice.deploy.broker.Broker;
+import io.sluice.deploy.logging.JournalLayout;
 import io.sluice.deploy.logging.Logging;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -189,7 +190,8 @@ final class StartCommand implements Callable<Integer> {
         Broker broker = start(settings);
         CountDownLatch stopped = new CountDownLatch(1);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(broker, stopped), "stop"));
-        command.commandLine().getOut().println(readyLine(broker, settings));
+        command.commandLine().getOut().println(JournalLayout.forStdout(readyLine(broker, settings)));
+        ServiceManager.notifyStarted();
         broker.whenStopped().thenRun(stopped::countDown);
         stopped.await();
         if (!asked) {
@@ -262,7 +264,10 @@ final class StartCommand implements Callable<Integer> {
 
     private static Broker start(BrokerSettings settings) {
         try {
-            return Broker.start(settings);
+            // Whoever starts the nodes of a cluster one after the other must not wait for the first to find its peers.
+            return settings.cluster().hasSeeds()
+                    ? Broker.start(settings, ServiceManager::notifyStarted)
+                    : Broker.start(settings);
         } catch (StartupException e) {
             throw CommandFailure.usage(e.getMessage());
         }

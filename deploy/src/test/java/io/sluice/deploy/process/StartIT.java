@@ -14,6 +14,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Properties;
 import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
@@ -95,6 +96,52 @@ class StartIT {
     void thereNeedBeNoHttp() throws Exception {
         try (Running broker = Distribution.start(folder.resolve("data"), "--http", "none")) {
             assertThat(broker.readyLine()).doesNotContain("http=");
+        }
+    }
+
+    @Test
+    void systemdLearnsOfASingleNodeWhenItServesAndTheJournalGetsPriorities() throws Exception {
+        List<String> journal = journalUntilNotified("-D", "log.dirs=first,second");
+
+        assertThat(journal)
+                .anyMatch(line -> line.matches("<4>.* WARN .*only the first directory.*"))
+                .anyMatch(line -> line.matches("<6>.* INFO .*starts as node 1.*"))
+                .anyMatch(line -> line.matches("<6>Sluice \\S+ ready: .*"));
+    }
+
+    @Test
+    void systemdLearnsOfANodeThatStillWaitsForItsPeers() throws Exception {
+        String own = "127.0.0.1:" + ReservedPorts.next();
+
+        List<String> journal = journalUntilNotified(
+                "--akka", own, "--seeds", own + ",127.0.0.1:" + ReservedPorts.next(), "--voters", "1,2,3");
+
+        assertThat(journal).isNotEmpty().noneMatch(line -> line.contains("ready: kafka="));
+    }
+
+    /** Starts a node with systemd's variables, a file as its journal, and a stand-in for systemd-notify. */
+    private List<String> journalUntilNotified(String... options) throws Exception {
+        Requirement.LINUX.check();
+        ProcessBuilder builder =
+                new ProcessBuilder("sh", "-ec", """
+                printf '#!/bin/sh\\necho "notified $*"\\n' > systemd-notify
+                chmod +x systemd-notify
+                exec env PATH="$PWD:$PATH" NOTIFY_SOCKET="$PWD/notify" JOURNAL_STREAM="$(stat -c %d:%i journal)" \
+                    "$0" start --kafka 0 --http 0 --log-level info "$@"
+                """, Distribution.launcher().toString());
+        builder.command().addAll(List.of(options));
+        Path journal = folder.resolve("journal");
+        Process node = builder.directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(journal.toFile()))
+                .start();
+        try {
+            Awaitility.await().untilAsserted(() -> assertThat(journal).content().contains("notified --ready"));
+            return Files.readAllLines(journal).stream()
+                    .takeWhile(line -> !line.contains("notified --ready"))
+                    .toList();
+        } finally {
+            node.destroyForcibly().waitFor();
         }
     }
 

@@ -5,6 +5,7 @@ import akka.actor.typed.ActorSystem;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.sluice.cluster.Health;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.SluiceNode;
 import io.sluice.cluster.StartupException;
@@ -41,14 +42,21 @@ public final class Broker implements AutoCloseable {
     private ProcessMetrics process;
     private final HealthFile health;
     private final Optional<RewrittenFile> counts;
+    private volatile boolean started;
     private boolean closed;
 
     private Broker(SluiceNode node, BrokerSettings settings, PrometheusMeterRegistry metrics) {
         this.node = node;
         this.metrics = metrics;
-        this.health =
-                HealthFile.start(settings.dataDirectory(), node.diskReserve(), node::health, InstantSource.system());
+        this.health = HealthFile.start(
+                settings.dataDirectory(), node.diskReserve(), this::currentHealth, InstantSource.system());
         this.counts = counts(settings, metrics);
+    }
+
+    /** The node enters its cluster while the protocols start, and may be done first. */
+    private Health currentHealth() {
+        Health now = node.health();
+        return now.ready() && !started ? new Health(false, "opening its ports") : now;
     }
 
     private static Optional<RewrittenFile> counts(BrokerSettings settings, PrometheusMeterRegistry metrics) {
@@ -68,13 +76,18 @@ public final class Broker implements AutoCloseable {
      * @throws StartupException in one line: what is in the way and what to do
      */
     public static Broker start(BrokerSettings settings) {
-        return start(settings, Wiring.STANDARD);
+        return start(settings, () -> {});
     }
 
-    static Broker start(BrokerSettings settings, Wiring wiring) {
+    /** @param listening runs when all ports are open, before the wait for the cluster; again if the node begins anew */
+    public static Broker start(BrokerSettings settings, Runnable listening) {
+        return start(settings, Wiring.STANDARD, listening);
+    }
+
+    static Broker start(BrokerSettings settings, Wiring wiring, Runnable listening) {
         while (true) {
             try {
-                return startOnce(settings, wiring);
+                return startOnce(settings, wiring, listening);
             } catch (StartupException failed) {
                 if (!failed.isPassing()) {
                     throw failed;
@@ -84,7 +97,7 @@ public final class Broker implements AutoCloseable {
         }
     }
 
-    private static Broker startOnce(BrokerSettings settings, Wiring wiring) {
+    private static Broker startOnce(BrokerSettings settings, Wiring wiring, Runnable listening) {
         PrometheusMeterRegistry metrics = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         Broker broker =
                 new Broker(NodeStart.open(wiring.node(settings, metrics, InstantSource.system())), settings, metrics);
@@ -98,7 +111,9 @@ public final class Broker implements AutoCloseable {
             CompletionStage<Void> entered = broker.enter(settings);
             protocols.forEach(protocol -> broker.serve(protocol, entered));
             broker.process = new ProcessMetrics(metrics, settings.dataDirectory());
+            listening.run();
             await(entered);
+            broker.started = true;
             broker.health.refresh();
             return broker;
         } catch (RuntimeException failed) {

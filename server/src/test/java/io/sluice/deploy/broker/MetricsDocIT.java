@@ -66,7 +66,8 @@ class MetricsDocIT {
                         "listeners", "PLAINTEXT://127.0.0.1:0",
                         "sluice.http.listen", "127.0.0.1:0",
                         "sluice.group.lag.interval.ms", "50"))),
-                Wiring.STANDARD)) {
+                Wiring.STANDARD,
+                () -> {})) {
             MeterRegistry registry = broker.metrics();
 
             // When

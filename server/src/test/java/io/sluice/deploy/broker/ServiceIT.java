@@ -42,7 +42,8 @@ class ServiceIT {
                         "listeners", "PLAINTEXT://127.0.0.1:0",
                         "sluice.http.listen", "127.0.0.1:0",
                         "example.topic.num.partitions", "3"))),
-                new Wiring(parts));
+                new Wiring(parts),
+                () -> {});
     }
 
     @AfterAll

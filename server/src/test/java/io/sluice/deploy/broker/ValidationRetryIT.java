@@ -79,7 +79,8 @@ class ValidationRetryIT {
                         "log.dirs", data.toString(),
                         "listeners", "PLAINTEXT://127.0.0.1:0",
                         "sluice.http.listen", "none"))),
-                new Wiring(parts));
+                new Wiring(parts),
+                () -> {});
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrap()))) {
             admin.createTopics(List.of(new NewTopic("t", 2, (short) 1))).all().get();
         }
