@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 # Untried: actionlint checks this file, but it has never run on GitHub.
-# The slow disk of the stages slow, clusters and faults needs cgroup v1. They fail on a runner without it.
+# The slow disk of the stages slow, clusters and faults needs cgroup v1, and so does the stage deployment. They fail on a runner without it.
 name: CI
 
 on:
@@ -31,7 +31,7 @@ jobs:
       fail-fast: false
       matrix:
         stage: [properties, simulations, sql, console, protocols, kills, readers, starved,
-                replicas, clusters, connectors, ecosystem, processors, faults, clone]
+                replicas, clusters, connectors, copies, ecosystem, processors, faults, clone, deployment]
     uses: ./.github/workflows/stage.yml
     with:
       script: .ci/soak
