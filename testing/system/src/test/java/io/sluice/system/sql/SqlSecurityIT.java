@@ -302,7 +302,7 @@ class SqlSecurityIT {
     }
 
     @Test
-    void aQueryStopsWhenItsOwnerIsDeleted() throws Exception {
+    void aQueryStopsWhenItsOwnerIsDeletedAndGoesOnWithAnother() throws Exception {
         create("eve");
         grant(acl("eve", ALL, ResourceType.TOPIC, "eve", PatternType.PREFIXED));
         run("eve", stream("eve_in") + count("eve_out", "eve_in") + "INSERT INTO eve_in VALUES ('pen', 1);");
@@ -310,7 +310,37 @@ class SqlSecurityIT {
 
         alter(new UserScramCredentialDeletion("eve", ScramMechanism.SCRAM_SHA_256));
 
-        assertThat(awaitStopped("EVE_OUT").get("reason").asText()).contains("deleted");
+        assertThat(awaitStopped("EVE_OUT").get("reason").asText()).contains("deleted", "REASSIGN OWNED BY 'User:eve'");
+        run("wild", "INSERT INTO eve_in VALUES ('pen', 2); REASSIGN OWNED BY eve TO wild;");
+        awaitCount("root", "eve_out", 2);
+    }
+
+    @Test
+    void aChangeOfTheOwnerGivesNobodyMoreRights() {
+        assertForbidden("ann", "ALTER TABLE ann_out OWNER TO wild;", "ALTER");
+        assertForbidden("cy", "REASSIGN OWNED BY ann TO cy;", "ALTER");
+        assertForbidden("wild", "REASSIGN OWNED BY ann TO root;", "Only a super user");
+        assertForbidden(
+                "root",
+                "ALTER TABLE ann_out OWNER TO cy;",
+                "User:cy needs READ on the topic ann_in, WRITE on the topic ann_out");
+        assertThat(List.of("nobody", "'Engine:sql'", "''")).allSatisfy(user -> assertThat(
+                        sql("root", "REASSIGN OWNED BY ann TO " + user).body())
+                .contains("There is no user"));
+
+        assertThat(query("ANN_OUT").get("owner").asText()).isEqualTo("User:ann");
+    }
+
+    @Test
+    void aRunningQueryKeepsItsStateWithANewOwner() {
+        String insert = "INSERT INTO di_in VALUES ('pen', 1);";
+        run("root", stream("di_in") + count("di_out", "di_in") + insert);
+        awaitCount("di", "di_out", 1);
+
+        run("wild", insert + "ALTER TABLE di_out OWNER TO di;" + insert);
+
+        awaitCount("di", "di_out", 3);
+        run("di", "DROP TABLE di_out;");
     }
 
     @Test

@@ -12,11 +12,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /** Joins the {@linkplain NodeReport reports} of all nodes into one entry for each connector. It asks nobody. */
 final class ConnectorList {
     private static final String FAILED = "FAILED";
     private static final String UNASSIGNED = "UNASSIGNED";
+    private static final Pattern REFUSED = Pattern.compile(
+            "^(Topic|Group|Cluster)AuthorizationException|User:ANONYMOUS|the user of this connector has been deleted");
 
     private record Task(Integer node, String connector, int id) {}
 
@@ -66,7 +69,7 @@ final class ConnectorList {
                 .putNull("lag")
                 .put("ageMs", ages.get(connector.name()))
                 .put("restarts", restarts.getOrDefault(connector.name(), 0L))
-                .put("error", error(status.path("connector")));
+                .put("error", error(connector, status.path("connector")));
         ArrayNode tasks = entry.putArray("tasks");
         for (JsonNode task : status.path("tasks")) {
             int id = task.path("id").asInt();
@@ -76,13 +79,13 @@ final class ConnectorList {
                     .put("state", known(task.path("state").asText()))
                     .put("node", node(task))
                     .put("records", records)
-                    .put("error", error(task));
+                    .put("error", error(connector, task));
             if (records != null) {
                 entry.put("records", entry.path("records").asLong() + records);
             }
             if (task.path("state").asText().equals(FAILED)
                     && !entry.path("state").asText().equals(FAILED)) {
-                entry.put("state", FAILED).put("error", error(task));
+                entry.put("state", FAILED).put("error", error(connector, task));
             }
         }
         return entry;
@@ -118,7 +121,14 @@ final class ConnectorList {
                 : nodeOfWorker.apply(state.path("worker_id").asText()).orElse(null);
     }
 
-    private String error(JsonNode state) {
-        return showsErrors ? state.path("trace").textValue() : null;
+    private String error(StoredConnector connector, JsonNode state) {
+        String error = showsErrors ? state.path("trace").textValue() : null;
+        String user = connector.config().get("sluice.user");
+        if (error == null || user == null || !REFUSED.matcher(error).find()) {
+            return error;
+        }
+        return error.replaceFirst("\\.$", "") + ". In this cluster it acts for " + user
+                + ": give that user the rights, set sluice.user, or run the SQL statement REASSIGN OWNED BY '"
+                + user.replace("'", "''") + "' TO another user";
     }
 }

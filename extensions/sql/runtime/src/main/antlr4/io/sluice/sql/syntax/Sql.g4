@@ -13,12 +13,15 @@ statement
     | 'CREATE' ('OR' replace='REPLACE')? source='SOURCE'? kind=('STREAM' | 'TABLE') ifNotExists? name
       ('(' column (',' column)* ')')? properties? ('AS' query)?                                      # create
     | 'ALTER' kind=('STREAM' | 'TABLE') name 'ADD' 'COLUMN'? field (',' 'ADD' 'COLUMN'? field)*      # alter
+    | 'ALTER' kind=('STREAM' | 'TABLE' | 'QUERY') name 'OWNER' 'TO' user                             # alterOwner
+    | 'REASSIGN' 'OWNED' 'BY' user 'TO' user                                                         # reassign
     | 'DROP' kind=('STREAM' | 'TABLE') ifExists? name (delete='DELETE' 'TOPIC')?                     # drop
     | 'CREATE' 'TYPE' ifNotExists? name 'AS' type                                                    # createType
     | 'DROP' 'TYPE' ifExists? name                                                                   # dropType
     | 'INSERT' 'INTO' name properties? query                                                         # insertSelect
     | 'INSERT' 'INTO' target=name ('(' columns+=name (',' columns+=name)* ')')? 'VALUES' row (',' row)* # insertValues
-    | ('SHOW' | 'LIST') all='ALL'? side=('SOURCE' | 'SINK' | 'CONNECTOR')? WORD extended='EXTENDED'? # show
+    | ('SHOW' | 'LIST') all='ALL'? side=('SOURCE' | 'SINK' | 'CONNECTOR')? subject=(WORD | 'QUERY')
+      extended='EXTENDED'?                                                                           # show
     | 'DESCRIBE' kind=('FUNCTION' | 'CONNECTOR') name                                                # describeOther
     | 'DESCRIBE' name extended='EXTENDED'?                                                           # describe
     | 'EXPLAIN' (statement | name)                                                                   # explain
@@ -43,6 +46,7 @@ row: '(' expressions? ')';
 properties: 'WITH' '(' property (',' property)* ')';
 property: (name | STRING) '=' minus='-'? literal;
 topic: STRING | name (('.' | '-') (name | INTEGER))*;
+user: STRING | name;
 duration: INTEGER WORD | 'INTERVAL' STRING WORD;
 
 type
@@ -126,7 +130,7 @@ alias
     | 'INSERT' | 'INTERVAL' | 'KEY' | 'LIST' | 'MAP' | 'PAUSE' | 'PERIOD' | 'PRECEDING' | 'PRIMARY' | 'PRINT'
     | 'RANGE' | 'REPLACE' | 'RESUME' | 'RETENTION' | 'ROW' | 'ROWS' | 'SAMPLE' | 'SCHEMA' | 'SESSION' | 'SET' | 'SHOW'
     | 'SINK' | 'SIZE' | 'SOURCE' | 'STREAM' | 'STRUCT' | 'SUBJECT' | 'TERMINATE' | 'TIMEOUT' | 'TOPIC' | 'TUMBLING'
-    | 'TYPE' | 'UNBOUNDED' | 'UNDEFINE' | 'UNSET' | 'VALUES'
+    | 'TYPE' | 'UNBOUNDED' | 'UNDEFINE' | 'UNSET' | 'VALUES' | 'OWNED' | 'OWNER' | 'QUERY' | 'REASSIGN' | 'TO'
     ;
 
 STRING: '\'' (~'\'' | '\'\'')* '\'';

@@ -15,7 +15,7 @@ import java.time.Duration;
 import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.utils.Utils;
 
-/** The node's routes of Connect with the rights of one user. They check the rights, encrypt secrets and write the audit log. */
+/** The node's routes for connectors and owners, with the rights of one user. They check the rights, encrypt secrets and write the audit log. */
 public final class NodeConnect {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final long PAUSE_MS = 500;

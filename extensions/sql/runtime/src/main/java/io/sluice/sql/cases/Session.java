@@ -96,7 +96,7 @@ final class Session {
             variables.compute(set.name(), (name, old) -> set.value().orElse(null));
         } else {
             throw new CaseFailure(
-                    "A case cannot run SHOW, DESCRIBE, EXPLAIN, PRINT, ASSERT or a statement about a connector");
+                    "A case cannot run SHOW, DESCRIBE, EXPLAIN, PRINT, ASSERT or a statement about a connector or an owner");
         }
     }
 

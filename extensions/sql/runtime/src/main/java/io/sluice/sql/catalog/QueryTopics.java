@@ -14,4 +14,9 @@ public record QueryTopics(Map<String, Topic> byName) {
     public QueryTopics {
         byName = Map.copyOf(byName);
     }
+
+    /** Whether the query has stopped for a deleted topic. Only a user may decide that it goes on with a new one. */
+    public boolean hasLostTopic() {
+        return byName.values().stream().anyMatch(topic -> topic.id().isEmpty());
+    }
 }

@@ -31,6 +31,10 @@ public record PersistentQuery(
         return new PersistentQuery(id, number, origin, plan, sink, inserts, value, Optional.empty());
     }
 
+    public PersistentQuery withOrigin(Origin value) {
+        return new PersistentQuery(id, number, value, plan, sink, inserts, paused, reason);
+    }
+
     public PersistentQuery stopped(String because) {
         return new PersistentQuery(id, number, origin, plan, sink, inserts, true, Optional.of(because));
     }

@@ -163,6 +163,12 @@ public final class Run {
         }
         if (cause.reason() == Reason.UNAVAILABLE || cause.reason() == Reason.INTERNAL || lacksBrokers(cause)) {
             startLater(cause.getMessage());
+        } else if (cause.reason() == Reason.FORBIDDEN) {
+            stop(
+                    cause.getMessage().replaceFirst("\\.$", "")
+                            + ". Give its owner the rights and RESUME it, or run REASSIGN OWNED BY '"
+                            + query.origin().owner().replace("'", "''") + "' TO another user",
+                    known);
         } else {
             stop(cause.getMessage(), known);
         }

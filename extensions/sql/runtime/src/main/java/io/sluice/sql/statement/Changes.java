@@ -129,7 +129,7 @@ final class Changes {
                 .filter(snapshot.unreadable()::containsKey)
                 .findFirst()
                 .ifPresent(key -> caller.requireOwner("", "the unreadable entry " + key));
-        change.started().ifPresent(query -> requireRoom(change.catalog(), before));
+        change.started().ifPresent(query -> requireRoom(change.catalog(), before, caller.principal()));
         change.deleteTopic().ifPresent(source -> caller.ifExists(AclOperation.DELETE, source.topic()));
         change.createTopic().ifPresent(topic -> create(topic, change));
         change.started()
@@ -144,14 +144,14 @@ final class Changes {
         return change;
     }
 
-    private void requireRoom(Catalog after, Catalog before) {
+    void requireRoom(Catalog after, Catalog before, String owner) {
         requireRoom(Limit.QUERIES, after, before, query -> true, "in the cluster");
         requireRoom(
                 Limit.QUERIES_PER_USER,
                 after,
                 before,
-                query -> query.origin().owner().equals(caller.principal()),
-                "of " + caller.principal());
+                query -> query.origin().owner().equals(owner),
+                "of " + owner);
     }
 
     /** A limit that was lowered does not keep a query from being replaced. */

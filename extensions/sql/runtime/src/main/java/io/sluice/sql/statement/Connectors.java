@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sluice.schemas.Json;
 import io.sluice.sql.SqlException;
+import io.sluice.sql.Users;
 import io.sluice.sql.broker.NodeConnect;
 import io.sluice.sql.broker.RequestException;
 import io.sluice.sql.broker.RequestException.Reason;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.apache.kafka.common.acl.AclOperation;
 
 /**
  * The statements about connectors. SQL stores nothing for them, and no result has a connector's settings.
@@ -27,6 +29,7 @@ import java.util.stream.Stream;
  */
 record Connectors(NodeConnect connect, Map<String, String> refusals) {
     private static final String CONNECTORS = "/connect/connectors";
+    private static final String USER = "sluice.user";
 
     ObjectNode create(CreateConnector create, Consumer<String> warnings) {
         require("change");
@@ -80,6 +83,52 @@ record Connectors(NodeConnect connect, Map<String, String> refusals) {
         ObjectNode result = ScriptRun.result("connector-dropped", "Dropped the connector " + name);
         result.putObject("connector").put("name", name);
         return result;
+    }
+
+    /** The names of those that act for a user. If there are any, this request must be allowed to change them. */
+    List<String> ofUser(String principal) {
+        if (all().findAny().isEmpty()) {
+            return List.of();
+        }
+        List<String> names = connect.call("GET", CONNECTORS + "?expand=info", null)
+                .propertyStream()
+                .filter(one -> Users.principal(
+                                one.getValue().at("/info/config").path(USER).asText())
+                        .equals(principal))
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
+        if (!names.isEmpty()) {
+            require("change");
+        }
+        return names;
+    }
+
+    /** On the topics that these connectors name or have used. Only a plugin knows which it will use next. */
+    List<TopicRight> rights(List<String> names) {
+        if (names.isEmpty()) {
+            return List.of();
+        }
+        return connect.call("GET", "/v1/connector-topics", null)
+                .path("connectors")
+                .valueStream()
+                .filter(connector -> names.contains(connector.path("name").asText()))
+                .flatMap(Connectors::rightsOf)
+                .toList();
+    }
+
+    private static Stream<TopicRight> rightsOf(JsonNode connector) {
+        AclOperation operation = connector.hasNonNull("group") ? AclOperation.READ : AclOperation.WRITE;
+        return Stream.concat(
+                connector.path("topics").valueStream().map(topic -> new TopicRight(operation, topic.asText())),
+                Stream.ofNullable(connector.path("deadLetterTopic").textValue())
+                        .map(topic -> new TopicRight(AclOperation.WRITE, topic)));
+    }
+
+    /** Connect then starts its tasks again, also those that have failed. */
+    void setUser(String name, String principal) {
+        connect.call(
+                "PATCH", path(name) + "/config", Json.MAPPER.createObjectNode().put(USER, principal));
     }
 
     /** @param side {@code SOURCE} or {@code SINK} */

@@ -97,6 +97,7 @@ public final class ScriptRun implements AutoCloseable {
 
     private static boolean writes(Statement statement) {
         return statement instanceof Statement.Definition
+                || statement instanceof Statement.ChangeOwner
                 || statement instanceof Statement.InsertValues
                 || statement instanceof Statement.CreateConnector
                 || statement instanceof Statement.DropConnector;
@@ -141,6 +142,8 @@ public final class ScriptRun implements AutoCloseable {
     private ObjectNode run(Statement statement, String text) {
         if (statement instanceof Statement.Definition definition) {
             return define(definition, text);
+        } else if (statement instanceof Statement.ChangeOwner change) {
+            return new OwnerChange(session, changes, change).run();
         } else if (statement instanceof Statement.InsertValues insert) {
             return insert(insert);
         } else if (statement instanceof Statement.Select select) {

@@ -9,9 +9,12 @@ import io.sluice.sql.broker.Caller;
 import io.sluice.sql.catalog.Entries.Snapshot;
 import io.sluice.sql.definition.Catalog;
 import io.sluice.sql.definition.Context;
+import io.sluice.sql.definition.Lineage;
 import io.sluice.sql.format.all.Formats;
 import io.sluice.sql.plan.Plan;
 import io.sluice.sql.plan.Topics;
+import io.sluice.sql.run.Status;
+import io.sluice.sql.source.Source;
 import io.sluice.sql.syntax.Bindings;
 import io.sluice.sql.syntax.Query;
 import io.sluice.sql.syntax.Script;
@@ -92,7 +95,21 @@ public final class Session {
     Plan plan(Query query) {
         Catalog seen = log().addTo(catalog(), new Statement.Select(query));
         new Visible(seen, caller).requireReadable(query);
-        return context(seen).plan(query);
+        Plan plan = context(seen).plan(query);
+        plan.sources().forEach(this::warnIfStale);
+        return plan;
+    }
+
+    /** The warning names no query, because the caller may have no right to see it. */
+    private void warnIfStale(Source source) {
+        new Lineage(catalog())
+                .ancestors(source.topic()).stream()
+                        .map(services.queries()::status)
+                        .filter(Status::isHalted)
+                        .findFirst()
+                        .ifPresent(status -> warn("The " + source.kind() + " " + source.name()
+                                + " may be out of date: a query that feeds it has the state " + status.state()
+                                + ". See SHOW QUERIES"));
     }
 
     ObjectNode describe(Statement.Describe describe) {

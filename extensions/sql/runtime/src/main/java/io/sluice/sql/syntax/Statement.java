@@ -40,6 +40,20 @@ public sealed interface Statement {
         }
     }
 
+    /**
+     * {@code REASSIGN OWNED} and {@code ALTER ... OWNER TO}. Users are principals, such as {@code User:alice}.
+     *
+     * @param name of the stream, table or query, or the user whose objects are meant
+     */
+    record ChangeOwner(Scope scope, String name, String owner) implements Statement {
+        public enum Scope {
+            STREAM,
+            TABLE,
+            QUERY,
+            USER
+        }
+    }
+
     /** @param columns empty for all */
     record InsertValues(Name target, List<Name> columns, List<List<Expression>> rows) implements Statement {}
 

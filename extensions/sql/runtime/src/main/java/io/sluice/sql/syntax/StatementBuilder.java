@@ -4,6 +4,7 @@ package io.sluice.sql.syntax;
 import io.sluice.sql.Limits;
 import io.sluice.sql.Name;
 import io.sluice.sql.SqlException;
+import io.sluice.sql.Users;
 import io.sluice.sql.syntax.ColumnDefinition.Role;
 import io.sluice.sql.syntax.Statement.Show.Subject;
 import io.sluice.sql.type.Values;
@@ -148,7 +149,7 @@ final class StatementBuilder extends SqlBaseVisitor<Statement> {
 
     @Override
     public Statement visitShow(SqlParser.ShowContext context) {
-        Token word = context.WORD().getSymbol();
+        Token word = context.subject;
         Subject subject = Arrays.stream(Subject.values())
                 .filter(known -> known.name().equals(Words.upper(word)))
                 .findFirst()
@@ -194,6 +195,27 @@ final class StatementBuilder extends SqlBaseVisitor<Statement> {
                 Words.upper(context.name().getStart()).equals("ALL")
                         ? Optional.empty()
                         : Optional.of(Words.name(context.name()).text()));
+    }
+
+    @Override
+    public Statement visitAlterOwner(SqlParser.AlterOwnerContext context) {
+        return new Statement.ChangeOwner(
+                Statement.ChangeOwner.Scope.valueOf(Words.upper(context.kind)),
+                Words.name(context.name()).text(),
+                principal(context.user()));
+    }
+
+    @Override
+    public Statement visitReassign(SqlParser.ReassignContext context) {
+        return new Statement.ChangeOwner(
+                Statement.ChangeOwner.Scope.USER, principal(context.user(0)), principal(context.user(1)));
+    }
+
+    private static String principal(SqlParser.UserContext user) {
+        return Users.principal(
+                user.name() == null
+                        ? Words.text(user.STRING())
+                        : Words.name(user.name()).spelling());
     }
 
     @Override

@@ -4,6 +4,7 @@ package io.sluice.sql.node.ksql;
 import akka.NotUsed;
 import akka.http.javadsl.model.ContentTypes;
 import akka.http.javadsl.model.HttpEntities;
+import akka.http.javadsl.model.HttpHeader;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.headers.RawHeader;
 import akka.japi.pf.PFBuilder;
@@ -13,6 +14,7 @@ import akka.stream.javadsl.Flow;
 import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.Source;
 import akka.util.ByteString;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sluice.cluster.quota.QuotaType;
 import io.sluice.cluster.security.Principal;
@@ -37,6 +39,8 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** {@code /query}, {@code /query-stream} and {@code /close-query}. */
 final class QueryRoutes {
+    private static final int WARNING_MAX = 1000;
+
     private record Key(Principal user, String id) {}
 
     private final HttpServices http;
@@ -78,6 +82,7 @@ final class QueryRoutes {
                 .runWith(Sink.head(), http.system())
                 .thenApply(started -> HttpResponse.create()
                         .addHeader(RawHeader.create("X-Accel-Buffering", "no"))
+                        .addHeaders(warning((QueryEvent.Columns) started.first().get(0)))
                         .withEntity(HttpEntities.createChunked(
                                 writer == RowWriter.LINES ? Wire.DELIMITED : ContentTypes.APPLICATION_JSON,
                                 body(
@@ -85,6 +90,15 @@ final class QueryRoutes {
                                         writer,
                                         (QueryEvent.Columns) started.first().get(0),
                                         started.second()))));
+    }
+
+    /** ksqlDB's rows have no place for warnings. The one about rows that are out of date comes last. */
+    private static List<HttpHeader> warning(QueryEvent.Columns columns) {
+        JsonNode all = columns.header().path("warnings");
+        String last = all.path(all.size() - 1).asText().replaceAll("[^ -~]", "?");
+        return last.isEmpty()
+                ? List.of()
+                : List.of(RawHeader.create("Sluice-Warning", last.substring(0, Math.min(last.length(), WARNING_MAX))));
     }
 
     private Source<ByteString, ?> body(

@@ -17,6 +17,7 @@ public final class SqlApi implements HttpApi {
         List<Endpoint> all = new ArrayList<>();
         SqlCalls calls = new SqlCalls(http.node());
         all.addAll(new StatementRoutes(calls, http.bodies()).endpoints());
+        all.addAll(new OwnerRoute(http.node().security()).endpoints());
         all.addAll(new KsqlRoutes(http, calls).endpoints());
         return () -> all;
     }
