@@ -65,6 +65,7 @@ public final class SluiceCommand {
         commands.put("quotas", QuotasCommand::new);
         commands.put("mirror", MirrorCommand::new);
         commands.put("log", LogCommand::new);
+        commands.put("kubernetes", KubernetesCommand::new);
         commands.put("completion", CompletionCommand::new);
         commands.put("prepare", PrepareCommand::new);
         return commands;

@@ -10,6 +10,7 @@ import io.sluice.cluster.security.port.NodePorts;
 import io.sluice.cluster.voters.StartingVoters;
 import io.sluice.connect.service.PluginFolder;
 import io.sluice.deploy.broker.Broker;
+import io.sluice.deploy.broker.StartCheck;
 import io.sluice.deploy.logging.JournalLayout;
 import io.sluice.deploy.logging.Logging;
 import java.io.IOException;
@@ -202,6 +203,9 @@ final class StartCommand implements Callable<Integer> {
 
     private int report(Findings findings, BrokerSettings settings) {
         PrintWriter err = command.commandLine().getErr();
+        if (findings.refusals().isEmpty()) {
+            StartCheck.run(settings, InstantSource.system(), findings);
+        }
         List<Integer> actualVoters =
                 findings.refusals().isEmpty() ? StartingVoters.check(settings, findings) : List.of();
         findings.refusals().forEach(line -> err.println("sluice: " + StartOptions.inWords(line)));

@@ -43,9 +43,13 @@ class ClusterCommandIT {
                 Awaitility.await("both nodes are in the cluster")
                         .atMost(ELECTED_WITHIN)
                         .until(() -> run("cluster", "nodes").out().contains(":" + leaves.port()));
+                awaitCheck("sluice: node 2 can still get new replicas: run sluice cluster drain 2\n");
                 assertThat(run("topics", "create", "spread", "-p", "2", "-r", "1")
                                 .exitCode())
                         .isZero();
+                awaitCheck("sluice: node 2 still has 1 replica: run sluice cluster drain 2, and wait until it is empty\n");
+                assertThat(run("kubernetes", "check", "--nodes=3", "--voters=1"))
+                        .isEqualTo(new Said(1, "", "sluice: node 1 is a voter: run sluice cluster voters 0\n"));
                 assertThat(run("cluster", "unregister", "2"))
                         .isEqualTo(new Said(1, "", "sluice: node 2 is running: stop it first\n"));
                 for (String command : List.of("unregister", "drain")) {
@@ -73,9 +77,11 @@ class ClusterCommandIT {
                     .contains("has replicas of 1 partition")
                     .contains("sluice cluster drain 2");
             assertThat(run("cluster", "drain", "2").err()).startsWith("sluice: node 2 is missing: start it first");
+            awaitCheck("sluice: node 2 still has 1 replica: start and drain it, or run sluice cluster unregister 2 --lost\n");
 
             // And when nothing is left on it
             assertThat(run("topics", "delete", "spread").exitCode()).isZero();
+            awaitCheck("");
             Awaitility.await("it can be unregistered").atMost(ELECTED_WITHIN).untilAsserted(() -> assertThat(
                             run("cluster", "unregister", "2"))
                     .isEqualTo(new Said(0, "node 2 does not belong to the cluster any more\n", "")));
@@ -87,6 +93,15 @@ class ClusterCommandIT {
         }
     }
 
+    /** Waits for the answer to whether node 2 may go. */
+    private void awaitCheck(String obstacles) {
+        Said expected = obstacles.isEmpty()
+                ? new Said(0, "the cluster can run with 2 nodes and 2 voters\n", "")
+                : new Said(1, "", obstacles);
+        Awaitility.await().untilAsserted(() -> assertThat(run("kubernetes", "check", "--nodes=2", "--voters=2", "--more-voters"))
+                .isEqualTo(expected));
+    }
+
     @Test
     void theLevelOfTheMetadataIsRaisedOnceAndOnlyWhenThatIsWanted() throws Exception {
         // Given the data of a node of the first version
@@ -94,6 +109,8 @@ class ClusterCommandIT {
         try (SluiceBroker broker =
                 SluiceBroker.builder().dataDirectory(folder.resolve("data")).start()) {
             stays = broker;
+            assertThat(run("kubernetes", "check", "--nodes=3", "--voters=3", "--more-voters").err())
+                    .contains("run sluice cluster upgrade");
 
             // When, then
             for (int i = 0; i < 2; i++) {

@@ -5,6 +5,7 @@ import akka.actor.typed.Behavior;
 import io.sluice.actors.partition.LeaderService;
 import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.cluster.Node;
+import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.metadata.InternalTopic;
 import io.sluice.log.tier.ObjectStore;
 import java.io.IOException;
@@ -24,6 +25,13 @@ public interface Service {
     default List<InternalTopic> topics() {
         return List.of();
     }
+
+    /**
+     * Checks the settings without a node, for {@code sluice start --check}.
+     *
+     * @throws io.sluice.cluster.config.InvalidConfigException if {@link #open} would refuse them
+     */
+    default void check(BrokerSettings settings) {}
 
     /** Builds the service for one node. The node is complete, but has not entered its cluster yet. */
     Instance open(Node node, ServiceContext context);

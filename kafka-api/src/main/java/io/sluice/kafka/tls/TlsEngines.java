@@ -64,6 +64,13 @@ public final class TlsEngines {
         }
     }
 
+    /** Refuses what the constructor would refuse. It loads the native library only if the settings demand it. */
+    public static void check(TlsSource source) {
+        if (source.settings().string(ENGINE).equalsIgnoreCase("boringssl")) {
+            var unused = new TlsEngines(source);
+        }
+    }
+
     /** With musl (Alpine Linux), even an attempt to load the library can crash the process. */
     private static boolean runsOnMusl() {
         try (Stream<String> mapped = Files.lines(Path.of("/proc/self/maps"), StandardCharsets.ISO_8859_1)) {

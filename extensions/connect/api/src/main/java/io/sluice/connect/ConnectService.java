@@ -3,6 +3,7 @@ package io.sluice.connect;
 
 import io.sluice.cluster.Node;
 import io.sluice.cluster.backup.Restores;
+import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.service.Service;
 import io.sluice.cluster.service.ServiceContext;
 import io.sluice.connect.health.ConnectorHealth;
@@ -25,7 +26,17 @@ import java.util.concurrent.CompletionStage;
  * cluster has created Connect's topics, it has no timer, no subscription and no file. Thread-safe.
  */
 public final class ConnectService implements Service.Instance {
-    public static final Service SERVICE = ConnectService::new;
+    public static final Service SERVICE = new Service() {
+        @Override
+        public void check(BrokerSettings settings) {
+            WorkerProgram.check(settings);
+        }
+
+        @Override
+        public Instance open(Node node, ServiceContext context) {
+            return new ConnectService(node, context);
+        }
+    };
 
     private final Node node;
     private final PluginFolder plugins;

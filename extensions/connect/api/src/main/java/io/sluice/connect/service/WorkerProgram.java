@@ -2,6 +2,7 @@
 package io.sluice.connect.service;
 
 import io.sluice.cluster.Node;
+import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.config.SecuritySettings;
 import io.sluice.cluster.security.DerivedLogin;
 import io.sluice.cluster.security.EngineResources;
@@ -42,6 +43,11 @@ public final class WorkerProgram implements EngineProgram {
         this.settings = new WorkerSettings(node.settings());
         this.setup = new EngineSetup(node, EngineResources.CONNECT, JAR);
         this.fixedObstacle = fixedObstacle();
+    }
+
+    /** Refuses the settings that the constructor would refuse. */
+    public static void check(BrokerSettings settings) {
+        var unused = new WorkerSettings(settings);
     }
 
     @Override

@@ -1,0 +1,105 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.deploy.command;
+
+import static io.sluice.deploy.command.TopicsCommand.ordered;
+import static io.sluice.deploy.command.TopicsCommand.plural;
+
+import io.sluice.cluster.metadata.MetadataLevels;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.Node;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code sluice kubernetes ...}. The check runs before an upgrade, so it asks only what earlier versions answer. */
+@Command(name = "kubernetes", description = "Commands that the Helm chart runs in its pods.")
+final class KubernetesCommand {
+    @Spec
+    private CommandSpec command;
+
+    @Command(description = "Check that the cluster can run with so many pods. Changes nothing. Exit code 1 if not.")
+    int check(
+            @Mixin Connection connection,
+            @Mixin Output output,
+            @Option(names = "--nodes", required = true, paramLabel = "N", description = "The nodes 0 to N-1 stay.")
+                    int nodes,
+            @Option(names = "--voters", required = true, paramLabel = "N", description = "The nodes 0 to N-1 may vote.")
+                    int voters,
+            @Option(names = "--more-voters", description = "Also check that the cluster can change its voters.")
+                    boolean moreVoters)
+            throws Exception {
+        if (voters < 1 || voters > nodes) {
+            throw CommandFailure.usage("--voters: must be at least 1, and at most --nodes");
+        }
+        List<String> obstacles = new ArrayList<>();
+        try (Admin admin = connection.admin()) {
+            if (moreVoters && MetadataUpgrade.of(connection, admin).level() < MetadataLevels.VOTERS) {
+                obstacles.add("the voters can not change yet: first upgrade only the image, and run sluice cluster upgrade");
+            }
+            obstacles.addAll(otherVoters(connection, admin, voters));
+            obstacles.addAll(undrained(connection, admin, nodes));
+        }
+        obstacles.forEach(output::warn);
+        output.printedJson(ordered("obstacles", obstacles));
+        if (!obstacles.isEmpty()) {
+            return CommandFailure.FAILED;
+        }
+        output.say("the cluster can run with " + plural(nodes, "node") + " and " + plural(voters, "voter"));
+        return 0;
+    }
+
+    private static List<String> otherVoters(Connection connection, Admin admin, int voters) throws Exception {
+        return VotersCommand.ids(connection.await(admin.describeMetadataQuorum().quorumInfo())).stream()
+                .filter(node -> node >= voters)
+                .map(node -> "node " + node + " is a voter: run sluice cluster voters "
+                        + IntStream.range(0, voters).mapToObj(String::valueOf).collect(Collectors.joining(",")))
+                .toList();
+    }
+
+    private static List<String> undrained(Connection connection, Admin admin, int nodes) throws Exception {
+        Map<Integer, Long> replicas = ClusterCommand.topics(connection, admin).stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .flatMap(partition -> partition.replicas().stream())
+                .collect(Collectors.groupingBy(Node::id, Collectors.counting()));
+        List<Node> leaving = ClusterNodes.of(connection, admin).registered().stream()
+                .filter(node -> node.id() >= nodes)
+                .toList();
+        List<String> lines = new ArrayList<>();
+        for (Node node : leaving) {
+            int id = node.id();
+            String drain = "run sluice cluster drain " + id;
+            if (replicas.containsKey(id)) {
+                String remedy = node.isFenced()
+                        ? "start and drain it, or run sluice cluster unregister " + id + " --lost"
+                        : drain + ", and wait until it is empty";
+                lines.add("node " + id + " still has " + plural(replicas.get(id), "replica") + ": " + remedy);
+            } else if (!node.isFenced()
+                    && !ClusterCommand.isSet(connection, admin, node.idString(), ClusterCommand.DRAIN)) {
+                lines.add("node " + id + " can still get new replicas: " + drain);
+            }
+        }
+        return lines;
+    }
+
+    @Command(name = "node-label", description = "Print a label of a Kubernetes node, such as its zone.")
+    void nodeLabel(
+            @Parameters(paramLabel = "NODE") String node,
+            @Parameters(paramLabel = "LABEL") String label,
+            @Option(
+                            names = "--credentials",
+                            paramLabel = "DIR",
+                            defaultValue = "/var/run/secrets/kubernetes.io/serviceaccount",
+                            description = "Folder with token and ca.crt (default: that of the pod's service account).")
+                    Path credentials) {
+        command.commandLine().getOut().println(new KubernetesNodes(System.getenv(), credentials).label(node, label));
+    }
+}
