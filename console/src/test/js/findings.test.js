@@ -134,4 +134,6 @@ test('notes say what would not survive the loss of a node', () => {
   assert.match(notes([4], 2), /voter 4 is lost.*voters 4,1,2\.\|2 topics have one replica.*--replicas 3/);
   assert.match(notes([1, 2], 0, [true, true]), /voter 1 or 2 is lost. Run three nodes/);
   assert.match(notes([1, 2, 3], 0, [true, false, true]), /voter 1 or 3 is lost. Start the others/);
+  const three = [1, 2, 3].map((node) => ({ node, live: true }));
+  assert.match(redundancy({ voters: [1, 2, 3], topicsNeedingAllReplicas: 2 }, three)[0], /^Writes to 2 topics stop/);
 });

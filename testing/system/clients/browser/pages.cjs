@@ -193,6 +193,9 @@ async function settings(page) {
     await page.locator('main [name=replicas]').fill('1');
     await page.getByRole('button', { name: 'Set replicas' }).click();
     await page.getByText('greetings has 1 replica.').waitFor();
+    await page.getByRole('button', { name: 'Set for all topics' }).click();
+    await page.getByRole('button', { name: 'Change all topics' }).click();
+    await page.getByText('Changing the replicas of 0 partitions.').waitFor();
     await page.locator('main [name=partitions]').fill('4');
     await page.getByRole('button', { name: 'Add partitions' }).click();
     await page.getByText('greetings now has 4 partitions.').waitFor();

@@ -11,10 +11,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.clients.admin.DescribeMetadataQuorumOptions;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.Node;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /**
  * What would not survive the loss of a node. It is advice: a cluster without redundancy can be healthy.
@@ -24,15 +28,16 @@ import org.apache.kafka.common.errors.ApiException;
 record Redundancy(List<Integer> voters, int singleReplicaTopics, List<String> lines) {
     private static final int NODES_NEEDED = 3;
     private static final int TIMEOUT_MS = 5_000;
+    private static final int TOPICS_PER_REQUEST = 500;
+    private static final Comparator<String> INTERNAL_LAST =
+            Comparator.comparing((String name) -> name.startsWith("_")).thenComparing(name -> name);
 
     static Redundancy of(Connection connection, Admin admin, ClusterNodes nodes, Collection<TopicDescription> topics)
             throws Exception {
         List<String> single = topics.stream()
-                .filter(topic -> topic.partitions().stream()
-                        .anyMatch(partition -> partition.replicas().size() <= 1))
+                .filter(topic -> fewestReplicas(topic) <= 1)
                 .map(TopicDescription::name)
-                .sorted(Comparator.comparing((String name) -> name.startsWith("_"))
-                        .thenComparing(name -> name))
+                .sorted(INTERNAL_LAST)
                 .toList();
         List<String> lines = new ArrayList<>();
         List<Integer> voters = null;
@@ -49,7 +54,48 @@ record Redundancy(List<Integer> voters, int singleReplicaTopics, List<String> li
                     + "): sluice topics configure " + (single.size() == 1 ? single.get(0) : "--all") + " --replicas "
                     + Math.min(NODES_NEEDED, nodes.registered().size()));
         }
+        try {
+            List<String> names = needingAllReplicas(connection, admin, topics);
+            if (!names.isEmpty()) {
+                lines.add(plural(names.size(), "topic") + " whose min.insync.replicas needs every replica ("
+                        + ClusterStatus.some(names)
+                        + "): writes stop if a node is lost; add a replica or lower it with sluice topics configure");
+            }
+        } catch (ApiException e) {
+            lines.add("min.insync.replicas not checked: " + Failures.line(e));
+        }
         return new Redundancy(voters, single.size(), lines);
+    }
+
+    private static List<String> needingAllReplicas(Connection connection, Admin admin, Collection<TopicDescription> topics)
+            throws Exception {
+        Map<String, Integer> replicas = topics.stream().collect(Collectors.toMap(TopicDescription::name, Redundancy::fewestReplicas));
+        List<ConfigResource> replicated = replicas.keySet().stream()
+                .filter(name -> replicas.get(name) > 1)
+                .map(name -> new ConfigResource(ConfigResource.Type.TOPIC, name))
+                .toList();
+        var options = new DescribeConfigsOptions().timeoutMs(Math.min(TIMEOUT_MS, connection.timeoutMs()));
+        List<String> names = new ArrayList<>();
+        for (int from = 0; from < replicated.size(); from += TOPICS_PER_REQUEST) {
+            var some = replicated.subList(from, Math.min(replicated.size(), from + TOPICS_PER_REQUEST));
+            for (var answer : admin.describeConfigs(some, options).values().entrySet()) {
+                String name = answer.getKey().name();
+                try {
+                    var needed = connection.await(answer.getValue()).get(TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG);
+                    if (Integer.parseInt(needed.value().strip()) >= replicas.get(name)) {
+                        names.add(name);
+                    }
+                } catch (UnknownTopicOrPartitionException deleted) {
+                    // The topics of live queries come and go.
+                }
+            }
+        }
+        names.sort(INTERNAL_LAST);
+        return names;
+    }
+
+    private static int fewestReplicas(TopicDescription topic) {
+        return topic.partitions().stream().mapToInt(partition -> partition.replicas().size()).min().orElse(0);
     }
 
     static List<String> aboutVoters(List<Integer> voters, ClusterNodes nodes) {

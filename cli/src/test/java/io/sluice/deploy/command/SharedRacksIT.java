@@ -96,15 +96,30 @@ class SharedRacksIT {
         awaitReplicas(4, 3);
         assertThat(cli.run("", "topics", "configure", "orders", "-r", "1").err())
                 .contains("min.insync.replicas is 2");
-        assertThat(patch("{'replicas': 1}")).contains("min.insync.replicas is 2");
-        assertThat(patch("{'replicas': 1, 'configs': {'min.insync.replicas': 1}}"))
+        assertThat(patch("/orders", "{'replicas': 1}")).contains("min.insync.replicas is 2");
+        assertThat(patch("/orders", "{'replicas': 1, 'configs': {'min.insync.replicas': 1}}"))
                 .doesNotContain("detail");
+        awaitReplicas(4, 1);
+        assertThat(patch("?validate=true", "{'replicas': 2}")).contains("\"partitionsChanged\":4");
+        assertThat(patch("", "{'replicas': 2}")).contains("\"partitionsChanged\":4");
+        awaitReplicas(4, 2);
+        cli.out("topics", "configure", "orders", "-r", "1");
         awaitReplicas(4, 1);
         assertThat(cli.out("topics", "configure", "--all", "-r", "2")).isEqualTo("all topics now have 2 replicas\n");
         awaitReplicas(4, 2);
         assertThat(cli.out("topics", "configure", "orders", "-r", "2")).isEqualTo("orders now has 2 replicas\n");
         await().untilAsserted(() ->
                 assertThat(cli.out("topics", "describe", "orders")).contains(", 3 records)"));
+
+        // And when it needs both replicas
+        assertThat(cluster(BROKERS.get(0)).path("topicsNeedingAllReplicas").asInt(-1)).isZero();
+        cli.out("topics", "configure", "orders", "min.insync.replicas=2");
+        await().untilAsserted(() -> {
+            assertThat(cli.run("", "cluster", "status").out())
+                    .contains("1 topic whose min.insync.replicas needs every replica (orders)");
+            assertThat(cluster(BROKERS.get(1)).path("topicsNeedingAllReplicas").asInt()).isOne();
+        });
+        assertThat(patch("", "{'replicas': 1}")).contains("min.insync.replicas is 2");
     }
 
     private static void awaitReplicas(int partitions, int replicas) {
@@ -125,8 +140,8 @@ class SharedRacksIT {
         return broker.http().orElseThrow().resolve("/v1/topics/orders");
     }
 
-    private static String patch(String body) throws Exception {
-        HttpRequest request = HttpRequest.newBuilder(orders(BROKERS.get(1)))
+    private static String patch(String path, String body) throws Exception {
+        HttpRequest request = HttpRequest.newBuilder(BROKERS.get(1).http().orElseThrow().resolve("/v1/topics" + path))
                 .version(HttpClient.Version.HTTP_1_1)
                 .header("Content-Type", "application/json")
                 .method("PATCH", HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')))

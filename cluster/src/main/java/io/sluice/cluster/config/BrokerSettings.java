@@ -172,7 +172,7 @@ public final class BrokerSettings {
 
     /** {@code broker.rack}. */
     public Optional<String> rack() {
-        return Optional.ofNullable(string("broker.rack"));
+        return Optional.ofNullable(string("broker.rack")).filter(rack -> !rack.isEmpty());
     }
 
     /** {@code replica.selector.class}: consumers may read from a replica in their own rack instead of the leader. */

@@ -43,6 +43,11 @@ public final class TopicConfigs {
         return new Lookup(resolver.brokerLayers(image), configs).logConfig();
     }
 
+    /** Much cheaper than {@link #effective}, for a look at all topics. */
+    public int minInsyncReplicas(MetadataImage image, Map<String, String> configs) {
+        return new Lookup(resolver.brokerLayers(image), configs).key("min.insync.replicas").intValue();
+    }
+
     private final class Lookup {
         private final List<ConfigLayer> broker;
         private final Map<String, String> configs;

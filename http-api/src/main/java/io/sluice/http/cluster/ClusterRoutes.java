@@ -7,6 +7,7 @@ import akka.http.javadsl.model.HttpResponse;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.sluice.cluster.Node;
+import io.sluice.cluster.config.TopicConfigs;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.BrokerInfo;
 import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
@@ -163,14 +164,23 @@ public final class ClusterRoutes implements Routes {
         cluster.put(
                 "singleReplicaTopics",
                 image.topics().values().stream()
-                        .filter(ClusterRoutes::hasSingleReplica)
+                        .filter(topic -> fewestReplicas(topic) == 1)
+                        .count());
+        TopicConfigs configs = new TopicConfigs(node.settings());
+        cluster.put(
+                "topicsNeedingAllReplicas",
+                image.topics().values().stream()
+                        .filter(topic -> {
+                            int replicas = fewestReplicas(topic);
+                            return replicas > 1 && configs.minInsyncReplicas(image, topic.configs()) >= replicas;
+                        })
                         .count());
         return cluster;
     }
 
-    private static boolean hasSingleReplica(TopicInfo topic) {
+    private static int fewestReplicas(TopicInfo topic) {
         return topic.partitions().stream()
-                .anyMatch(partition -> partition.expected().size() == 1);
+                .mapToInt(partition -> partition.expected().size()).min().orElse(0);
     }
 
     /** What a node has. */

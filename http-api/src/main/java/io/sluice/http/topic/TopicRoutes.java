@@ -38,6 +38,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /** {@code /v1/topics}: what the controller decides and the metadata tells. */
 public final class TopicRoutes implements Routes {
@@ -84,6 +85,12 @@ public final class TopicRoutes implements Routes {
                                 ALL,
                                 Right.inHandler("CREATE on the topic or the cluster"),
                                 exchange -> bodies.whole(exchange, body -> create(exchange, body)))
+                        .with("validate", "timeout"),
+                Endpoint.of(
+                                HttpMethods.PATCH,
+                                ALL,
+                                Right.onCluster(Operation.ALTER).and(Right.inHandler("changes the topics with DESCRIBE")),
+                                exchange -> bodies.whole(exchange, body -> changeAll(exchange, body)))
                         .with("validate", "timeout"),
                 Endpoint.of(
                                 HttpMethods.GET,
@@ -254,6 +261,26 @@ public final class TopicRoutes implements Routes {
         });
     }
 
+    private CompletionStage<HttpResponse> changeAll(Exchange exchange, ByteString bytes) {
+        boolean validate = exchange.query("validate", false);
+        int timeoutMs = timeoutMs(exchange);
+        int replicas = JsonBody.parse(exchange, bytes, "replicas").number("replicas", -1, 1, Short.MAX_VALUE);
+        if (replicas < 0) {
+            throw JsonBody.bad("The body must have replicas.");
+        }
+        Caller caller = exchange.caller();
+        Predicate<String> visible = name -> caller.may(Operation.DESCRIBE, Resource.topic(name));
+        return CompletableFuture.supplyAsync(
+                        () -> rules.reassignmentsOfAll(node.metadata(), node.liveBrokers(), visible, replicas),
+                        caller.timed(executor))
+                .thenCompose(moves -> reassign(validate ? List.of() : moves, timeoutMs).thenApply(started -> {
+                    if (!validate) {
+                        caller.changed("altered all topics: replicas " + replicas);
+                    }
+                    return Answers.json(Map.of("partitionsChanged", moves.size()));
+                }));
+    }
+
     private CompletionStage<Void> grow(TopicInfo topic, int partitions, boolean validate, int timeoutMs) {
         return partitions < 0
                 ? CompletableFuture.completedFuture(null)
@@ -268,7 +295,10 @@ public final class TopicRoutes implements Routes {
                 ? CompletableFuture.completedFuture(null)
                 : node.controller()
                         .alterReassignments(moves, true, timeoutMs)
-                        .thenAccept(results -> results.forEach(result -> check(result.error(), result.message())));
+                        .thenAccept(results -> results.stream()
+                                // The topics of live queries come and go.
+                                .filter(result -> result.error() != ErrorCode.UNKNOWN_TOPIC_OR_PARTITION)
+                                .forEach(result -> check(result.error(), result.message())));
     }
 
     private CompletionStage<Void> configure(TopicInfo topic, List<ConfigOp> ops, boolean validate) {

@@ -21,10 +21,12 @@ import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemException;
 import io.sluice.http.route.ProblemKind;
 import io.sluice.log.ErrorCode;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** What is wrong with a request about topics, as far as this node can see alone; the controller sees the rest. */
 final class TopicRules {
@@ -32,12 +34,14 @@ final class TopicRules {
 
     private final BrokerSettings settings;
     private final ConfigChanges configs;
+    private final TopicConfigs topicConfigs;
     private final InternalTopics internalTopics;
 
     TopicRules(BrokerSettings settings, InternalTopics internalTopics) {
         this.internalTopics = internalTopics;
         this.settings = settings;
         this.configs = new ConfigChanges(settings);
+        this.topicConfigs = new TopicConfigs(settings);
     }
 
     /** A topic that is there. */
@@ -102,14 +106,33 @@ final class TopicRules {
             MetadataImage image, Set<Integer> live, TopicInfo topic, int replicas, List<ConfigOp> ops) {
         Map<String, String> changed =
                 configs.in(image).topic(topic.configs(), false, ops).configs();
-        int minInsync = new TopicConfigs(settings).effective(image, changed).minInsyncReplicas();
+        return moves(plan(image, live, replicas), topic, topicConfigs.minInsyncReplicas(image, changed));
+    }
+
+    /** One plan serves all topics, so that their followers differ. Internal topics never lose replicas this way. */
+    List<ReassignmentChange> reassignmentsOfAll(MetadataImage image, Set<Integer> live, Predicate<String> visible, int replicas) {
+        ReplicaPlan plan = plan(image, live, replicas);
+        List<ReassignmentChange> all = new ArrayList<>();
+        for (TopicInfo topic : image.topics().values()) {
+            boolean lowers = topic.partitions().stream().anyMatch(one -> one.target().size() > replicas);
+            if (visible.test(topic.name()) && !(lowers && InternalTopics.isShownAsInternal(topic.name()))) {
+                all.addAll(moves(plan, topic, topicConfigs.minInsyncReplicas(image, topic.configs())));
+            }
+        }
+        return all;
+    }
+
+    private static ReplicaPlan plan(MetadataImage image, Set<Integer> live, int replicas) {
         Set<Integer> running = new HashSet<>(live);
         running.retainAll(image.brokers().keySet());
+        return new ReplicaPlan(replicas, running, image.draining(), Racks.of(image));
+    }
+
+    private static List<ReassignmentChange> moves(ReplicaPlan plan, TopicInfo topic, int minInsync) {
         List<List<Integer>> partitions =
                 topic.partitions().stream().map(PartitionInfo::target).toList();
         try {
-            return new ReplicaPlan(replicas, running, image.draining(), Racks.of(image))
-                    .changes(topic.name(), partitions, minInsync);
+            return plan.changes(topic.name(), partitions, minInsync);
         } catch (ReplicaPlan.RefusedException refused) {
             throw Problem.of(ProblemKind.BAD_TOPIC, "The topic " + refused.getMessage())
                     .asException();

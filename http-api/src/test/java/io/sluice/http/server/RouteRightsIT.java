@@ -101,6 +101,7 @@ class RouteRightsIT {
             GET /v1/topics?details=true&offsets=all&limit=1000 | 200 | DESCRIBE TOPIC, DESCRIBE_CONFIGS TOPIC | configs
             POST /v1/topics {'name': '@'} | 409 | CREATE TOPIC
             POST /v1/topics {'name': '@-new'} | 201 | CREATE CLUSTER
+            PATCH /v1/topics {'replicas': 1} | 200 | ALTER CLUSTER
             GET /v1/topics/@ | 200 | DESCRIBE TOPIC
             GET /v1/topics/@?configs=all | 200 | DESCRIBE TOPIC, DESCRIBE_CONFIGS TOPIC
             PATCH /v1/topics/@ {} | 400 | ALTER_CONFIGS TOPIC

@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.testing.NodeSettings;
 import io.sluice.testing.ReservedPorts;
+import io.sluice.testing.TestCertificate;
 import io.sluice.testing.node.Readiness;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -23,9 +25,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two brokers with two listeners each: whoever comes through one of them is told no address of the other. */
+/** Two brokers with three listeners each: whoever comes through one of them is told no address of another. */
 @Tag("slow")
 class ListenersIT {
+    private static final TestCertificate CERTIFICATE = TestCertificate.authority("CN=authority").localhost();
+    private static final String LOGIN = "org.apache.kafka.common.security.plain.PlainLoginModule required ";
+
     @TempDir
     Path data;
 
@@ -41,17 +46,20 @@ class ListenersIT {
     }
 
     private Broker broker(int id, List<Integer> ports) {
-        return Broker.start(BrokerSettings.parse(NodeSettings.ofMember(
-                id,
-                ports,
-                Map.of(
+        Map<String, String> settings = CERTIFICATE.settings();
+ settings.putAll(                Map.of(
                         "log.dirs", data.resolve("node-" + id).toString(),
-                        "listeners", "INSIDE://127.0.0.1:0,OUTSIDE://127.0.0.1:0",
-                        "listener.security.protocol.map", "INSIDE:PLAINTEXT,OUTSIDE:PLAINTEXT",
+                        "listeners", "INSIDE://127.0.0.1:0,OUTSIDE://127.0.0.1:0,SECURED://127.0.0.1:0",
+"advertised.listeners", "SECURED://localhost:0",
+                        "listener.security.protocol.map", "INSIDE:PLAINTEXT,OUTSIDE:PLAINTEXT,SECURED:SASL_SSL",
+"sasl.enabled.mechanisms", "PLAIN",
+"listener.name.secured.plain.sasl.jaas.config", LOGIN + "user_app=secret;",
                         "sluice.http.listen", "none",
                         "sluice.cluster.seeds", "127.0.0.1:" + ports.get(0),
                         "sluice.cluster.voters", "1",
-                        "offsets.topic.num.partitions", "4"))));
+                        "offsets.topic.num.partitions", "4"));
+settings.put("sluice.authentication.timeout.ms", "90000");
+return Broker.start(BrokerSettings.parse(NodeSettings.ofMember(id, ports, settings)));
     }
 
     @AfterEach
@@ -70,12 +78,23 @@ class ListenersIT {
                 second.kafkaAddress(listener).getPort());
     }
 
+    private Map<String, Object> client(String listener) {
+        Map<String, Object> client = new HashMap<>();
+        client.put("bootstrap.servers", "127.0.0.1:" + first.kafkaAddress(listener).getPort());
+        if (listener.equals("SECURED")) {
+            client.putAll(CERTIFICATE.trustSettings());
+            client.put("security.protocol", "SASL_SSL");
+            client.put("sasl.mechanism", "PLAIN");
+            client.put("sasl.jaas.config", LOGIN + "username=app password=secret;");
+        }
+        return client;
+    }
+
     @Test
     void everyNodeIsNamedByTheListenerThatTheClientCameThrough() throws Exception {
-        for (String listener : List.of("INSIDE", "OUTSIDE")) {
+        for (String listener : List.of("INSIDE", "OUTSIDE", "SECURED")) {
             // Given
-            String bootstrap = "127.0.0.1:" + first.kafkaAddress(listener).getPort();
-            try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrap))) {
+            try (Admin admin = Admin.create(client(listener))) {
                 admin.createTopics(List.of(new NewTopic(listener, 2, (short) 1)))
                         .all()
                         .get(30, TimeUnit.SECONDS);
@@ -96,6 +115,7 @@ class ListenersIT {
                         .coordinator();
 
                 // Then
+assertThat(nodes).extracting(Node::host).containsOnly(listener.equals("SECURED") ? "localhost" : "127.0.0.1");
                 assertThat(nodes).extracting(Node::port).containsExactlyInAnyOrderElementsOf(ports(listener));
                 assertThat(topic.partitions())
                         .extracting(partition -> partition.leader().port())

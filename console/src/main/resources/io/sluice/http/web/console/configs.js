@@ -2,7 +2,7 @@
 /** A topic's settings; more partitions; its replicas; deleting records or the topic. */
 import { call, topicPath } from './api.js';
 import { announce, field, h, say } from './dom.js';
-import { problemLine } from './forms.js';
+import { asked, problemLine } from './forms.js';
 import { plural } from './format.js';
 import { may } from './rights.js';
 import { samples } from './samples.js';
@@ -35,8 +35,21 @@ function replicasForm(/** @type {string} */ name) {
     }
   }
 
+  function changeAll() {
+    if (!replicas.reportValidity()) return;
+    const wanted = Number(replicas.value);
+    const consequence = `Every topic that you may see gets ${plural(wanted, 'replica')}, also if it has more now. `
+      + 'Internal topics lose none.';
+    asked('Replicas of all topics', 'Change all topics', consequence, async () => {
+      const { partitionsChanged } = await call('PATCH', 'v1/topics', { replicas: wanted });
+      announce(`Changing the replicas of ${plural(partitionsChanged, 'partition')}.`);
+      samples.look();
+    });
+  }
+
   const element = h('section', null, h('h2', null, 'Replicas'), note,
-    h('form', { class: 'tools', onsubmit: change }, field('Replicas', replicas), h('button', null, 'Set replicas')),
+    h('form', { class: 'tools', onsubmit: change }, field('Replicas', replicas), h('button', null, 'Set replicas'),
+      h('button', { type: 'button', onclick: changeAll }, 'Set for all topics')),
     problem.element);
   return {
     element,

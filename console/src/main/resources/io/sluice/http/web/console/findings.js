@@ -87,11 +87,11 @@ function damage({ scrub, nodes: all, late }) {
 
 /**
  * What would not survive the loss of a node. These notes are no findings, because such a cluster can be healthy.
- * @param {{ voters?: number[], singleReplicaTopics?: number }} cluster
+ * @param {{ voters?: number[], singleReplicaTopics?: number, topicsNeedingAllReplicas?: number }} cluster
  * @param {{ node: number, live: boolean }[]} all
  * @returns {string[]}
  */
-export function redundancy({ voters, singleReplicaTopics: single }, all) {
+export function redundancy({ voters, singleReplicaTopics: single, topicsNeedingAllReplicas: strict }, all) {
   if (!voters || !all.length) return [];
   if (all.length === 1) return ['One node has no redundancy. Add two with --seeds, then run sluice cluster voters.'];
   const live = all.filter((node) => node.live).map(({ node }) => node);
@@ -104,6 +104,8 @@ export function redundancy({ voters, singleReplicaTopics: single }, all) {
     voting.length - 1 <= voters.length / 2 && `The cluster stops if voter ${voting.join(' or ')} is lost. ${cure}`,
     single > 0 && `${plural(single, 'topic')} ${be(single, 'has', 'have')} one replica, and would not survive the loss `
       + `of a node. Run sluice topics configure --all --replicas ${Math.min(3, all.length)}.`,
+    strict > 0 && `Writes to ${plural(strict, 'topic')} stop if a node is lost: min.insync.replicas needs every `
+      + 'replica. Add a replica, or lower that setting. Run sluice cluster status for the names.',
   ].filter(Boolean);
 }
 
