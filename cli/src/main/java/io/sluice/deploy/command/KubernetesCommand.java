@@ -7,11 +7,13 @@ import static io.sluice.deploy.command.TopicsCommand.plural;
 import io.sluice.cluster.metadata.MetadataLevels;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.Node;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -43,10 +45,20 @@ final class KubernetesCommand {
         List<String> obstacles = new ArrayList<>();
         try (Admin admin = connection.admin()) {
             if (moreVoters && MetadataUpgrade.of(connection, admin).level() < MetadataLevels.VOTERS) {
-                obstacles.add("the voters can not change yet: first upgrade only the image, and run sluice cluster upgrade");
+                obstacles.add(
+                        "the voters can not change yet: first upgrade only the image, and run sluice cluster upgrade");
             }
             obstacles.addAll(otherVoters(connection, admin, voters));
-            obstacles.addAll(undrained(connection, admin, nodes));
+            Collection<TopicDescription> topics = ClusterCommand.topics(connection, admin);
+            obstacles.addAll(undrained(connection, admin, topics, nodes));
+            List<String> wide = withMoreReplicas(topics, nodes);
+            if (!wide.isEmpty()
+                    && connection
+                            .await(admin.listPartitionReassignments().reassignments())
+                            .isEmpty()) {
+                obstacles.add("no drain can finish while topics have more than " + plural(nodes, "replica") + " ("
+                        + ClusterStatus.some(wide) + "): run sluice topics configure TOPIC --replicas " + nodes);
+            }
         }
         obstacles.forEach(output::warn);
         output.printedJson(ordered("obstacles", obstacles));
@@ -65,8 +77,19 @@ final class KubernetesCommand {
                 .toList();
     }
 
-    private static List<String> undrained(Connection connection, Admin admin, int nodes) throws Exception {
-        Map<Integer, Long> replicas = ClusterCommand.topics(connection, admin).stream()
+    /** A partition that moves has more for a while. */
+    private static List<String> withMoreReplicas(Collection<TopicDescription> topics, int count) {
+        return topics.stream()
+                .filter(topic -> topic.partitions().stream()
+                        .anyMatch(one -> one.replicas().size() > count))
+                .map(TopicDescription::name)
+                .sorted()
+                .toList();
+    }
+
+    private static List<String> undrained(
+            Connection connection, Admin admin, Collection<TopicDescription> topics, int nodes) throws Exception {
+        Map<Integer, Long> replicas = topics.stream()
                 .flatMap(topic -> topic.partitions().stream())
                 .flatMap(partition -> partition.replicas().stream())
                 .collect(Collectors.groupingBy(Node::id, Collectors.counting()));
@@ -100,6 +123,14 @@ final class KubernetesCommand {
                             defaultValue = "/var/run/secrets/kubernetes.io/serviceaccount",
                             description = "Folder with token and ca.crt (default: that of the pod's service account).")
                     Path credentials) {
-        command.commandLine().getOut().println(new KubernetesNodes(System.getenv(), credentials).label(node, label));
+        String value = new KubernetesNodes(System.getenv(), credentials).label(node, label);
+        if (value.isEmpty()) {
+            // A volume may tie a pod to this machine, and a broker without a rack is better than none.
+            command.commandLine()
+                    .getErr()
+                    .println("sluice: warning: the Kubernetes node " + node + " has no label " + label);
+        } else {
+            command.commandLine().getOut().println(value);
+        }
     }
 }

@@ -24,18 +24,13 @@ import javax.net.ssl.TrustManagerFactory;
 record KubernetesNodes(Map<String, String> environment, Path credentials) {
     private static final int TIMEOUT_MS = 30_000;
 
+    /** Empty if the node has no such label. */
     String label(String node, String label) {
-        String value;
         try {
-            value = get(node).path("metadata").path("labels").path(label).asText();
+            return get(node).path("metadata").path("labels").path(label).asText();
         } catch (IOException | GeneralSecurityException | URISyntaxException e) {
             throw CommandFailure.failed("can't read the Kubernetes node " + node + ": " + e.getMessage(), e);
         }
-        if (value.isEmpty()) {
-            throw CommandFailure.failed("the Kubernetes node " + node + " has no label " + label
-                    + ": set it with kubectl label node, or keep the pods off this node");
-        }
-        return value;
     }
 
     private JsonNode get(String node) throws IOException, GeneralSecurityException, URISyntaxException {
@@ -49,7 +44,8 @@ record KubernetesNodes(Map<String, String> environment, Path credentials) {
             request.setReadTimeout(TIMEOUT_MS);
             request.setInstanceFollowRedirects(false);
             request.setRequestProperty("Accept", "application/json");
-            request.setRequestProperty("Authorization", "Bearer " + Files.readString(file("token")).strip());
+            request.setRequestProperty(
+                    "Authorization", "Bearer " + Files.readString(file("token")).strip());
             return switch (request.getResponseCode()) {
                 case HttpURLConnection.HTTP_OK -> new ObjectMapper().readTree(request.getInputStream());
                 case HttpURLConnection.HTTP_FORBIDDEN ->
@@ -86,7 +82,8 @@ record KubernetesNodes(Map<String, String> environment, Path credentials) {
     private Path file(String name) {
         Path file = credentials.resolve(name);
         if (!Files.isReadable(file)) {
-            throw CommandFailure.usage("can't read " + file + "; Kubernetes creates it in pods that have a service account");
+            throw CommandFailure.usage(
+                    "can't read " + file + "; Kubernetes creates it in pods that have a service account");
         }
         return file;
     }

@@ -67,9 +67,10 @@ record Redundancy(List<Integer> voters, int singleReplicaTopics, List<String> li
         return new Redundancy(voters, single.size(), lines);
     }
 
-    private static List<String> needingAllReplicas(Connection connection, Admin admin, Collection<TopicDescription> topics)
-            throws Exception {
-        Map<String, Integer> replicas = topics.stream().collect(Collectors.toMap(TopicDescription::name, Redundancy::fewestReplicas));
+    private static List<String> needingAllReplicas(
+            Connection connection, Admin admin, Collection<TopicDescription> topics) throws Exception {
+        Map<String, Integer> replicas =
+                topics.stream().collect(Collectors.toMap(TopicDescription::name, Redundancy::fewestReplicas));
         List<ConfigResource> replicated = replicas.keySet().stream()
                 .filter(name -> replicas.get(name) > 1)
                 .map(name -> new ConfigResource(ConfigResource.Type.TOPIC, name))
@@ -95,7 +96,10 @@ record Redundancy(List<Integer> voters, int singleReplicaTopics, List<String> li
     }
 
     private static int fewestReplicas(TopicDescription topic) {
-        return topic.partitions().stream().mapToInt(partition -> partition.replicas().size()).min().orElse(0);
+        return topic.partitions().stream()
+                .mapToInt(partition -> partition.replicas().size())
+                .min()
+                .orElse(0);
     }
 
     static List<String> aboutVoters(List<Integer> voters, ClusterNodes nodes) {

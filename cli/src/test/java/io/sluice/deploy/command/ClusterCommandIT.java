@@ -47,7 +47,8 @@ class ClusterCommandIT {
                 assertThat(run("topics", "create", "spread", "-p", "2", "-r", "1")
                                 .exitCode())
                         .isZero();
-                awaitCheck("sluice: node 2 still has 1 replica: run sluice cluster drain 2, and wait until it is empty\n");
+                awaitCheck(
+                        "sluice: node 2 still has 1 replica: run sluice cluster drain 2, and wait until it is empty\n");
                 assertThat(run("kubernetes", "check", "--nodes=3", "--voters=1"))
                         .isEqualTo(new Said(1, "", "sluice: node 1 is a voter: run sluice cluster voters 0\n"));
                 assertThat(run("cluster", "unregister", "2"))
@@ -77,7 +78,8 @@ class ClusterCommandIT {
                     .contains("has replicas of 1 partition")
                     .contains("sluice cluster drain 2");
             assertThat(run("cluster", "drain", "2").err()).startsWith("sluice: node 2 is missing: start it first");
-            awaitCheck("sluice: node 2 still has 1 replica: start and drain it, or run sluice cluster unregister 2 --lost\n");
+            awaitCheck(
+                    "sluice: node 2 still has 1 replica: start and drain it, or run sluice cluster unregister 2 --lost\n");
 
             // And when nothing is left on it
             assertThat(run("topics", "delete", "spread").exitCode()).isZero();
@@ -98,8 +100,9 @@ class ClusterCommandIT {
         Said expected = obstacles.isEmpty()
                 ? new Said(0, "the cluster can run with 2 nodes and 2 voters\n", "")
                 : new Said(1, "", obstacles);
-        Awaitility.await().untilAsserted(() -> assertThat(run("kubernetes", "check", "--nodes=2", "--voters=2", "--more-voters"))
-                .isEqualTo(expected));
+        Awaitility.await()
+                .untilAsserted(() -> assertThat(run("kubernetes", "check", "--nodes=2", "--voters=2", "--more-voters"))
+                        .isEqualTo(expected));
     }
 
     @Test
@@ -109,7 +112,8 @@ class ClusterCommandIT {
         try (SluiceBroker broker =
                 SluiceBroker.builder().dataDirectory(folder.resolve("data")).start()) {
             stays = broker;
-            assertThat(run("kubernetes", "check", "--nodes=3", "--voters=3", "--more-voters").err())
+            assertThat(run("kubernetes", "check", "--nodes=3", "--voters=3", "--more-voters")
+                            .err())
                     .contains("run sluice cluster upgrade");
 
             // When, then

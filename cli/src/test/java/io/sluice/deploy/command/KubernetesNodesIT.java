@@ -9,6 +9,7 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import io.sluice.testing.TestCertificate;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 class KubernetesNodesIT {
     private static final String ZONE = "topology.kubernetes.io/zone";
     private static final TestCertificate AUTHORITY = TestCertificate.authority("CN=kubernetes");
-    private static final String OTHER_AUTHORITY = TestCertificate.authority("CN=other").certificatePem();
+    private static final String OTHER_AUTHORITY =
+            TestCertificate.authority("CN=other").certificatePem();
 
     @TempDir
     private Path credentials;
@@ -34,10 +36,11 @@ class KubernetesNodesIT {
     void start() throws IOException {
         Files.writeString(credentials.resolve("ca.crt"), OTHER_AUTHORITY + AUTHORITY.certificatePem());
         Files.writeString(credentials.resolve("token"), "reader\n");
-        api = HttpsServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        api = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         api.setHttpsConfigurator(new HttpsConfigurator(AUTHORITY.context(AUTHORITY.localhost())));
         api.createContext("/api/v1/nodes/worker", exchange -> {
-            boolean allowed = "Bearer reader".equals(exchange.getRequestHeaders().getFirst("Authorization"));
+            boolean allowed =
+                    "Bearer reader".equals(exchange.getRequestHeaders().getFirst("Authorization"));
             byte[] body = ("{\"metadata\": {\"labels\": {\"" + ZONE + "\": \"west-1a\"}}}").getBytes(UTF_8);
             exchange.sendResponseHeaders(allowed ? 200 : 403, body.length);
             exchange.getResponseBody().write(body);
@@ -55,9 +58,9 @@ class KubernetesNodesIT {
     }
 
     @Test
-    void aLabelIsReadAndAMissingOneIsNamed() {
+    void aLabelIsReadAndAMissingOneIsEmpty() {
         assertThat(nodes.label("worker", ZONE)).isEqualTo("west-1a");
-        assertThatThrownBy(() -> nodes.label("worker", "rack")).hasMessageContaining("worker has no label rack");
+        assertThat(nodes.label("worker", "rack")).isEmpty();
     }
 
     @Test

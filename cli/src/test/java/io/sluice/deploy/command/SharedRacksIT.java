@@ -94,6 +94,9 @@ class SharedRacksIT {
         assertThat(cli.out("topics", "configure", "orders", "-r", "3", "-p", "4"))
                 .isEqualTo("orders now has 4 partitions\norders now has 3 replicas\n");
         awaitReplicas(4, 3);
+        await().untilAsserted(() -> assertThat(cli.run("", "kubernetes", "check", "--nodes=2", "--voters=1")
+                        .err())
+                .contains("no drain can finish while topics have more than 2 replicas", "orders)"));
         assertThat(cli.run("", "topics", "configure", "orders", "-r", "1").err())
                 .contains("min.insync.replicas is 2");
         assertThat(patch("/orders", "{'replicas': 1}")).contains("min.insync.replicas is 2");
@@ -112,12 +115,14 @@ class SharedRacksIT {
                 assertThat(cli.out("topics", "describe", "orders")).contains(", 3 records)"));
 
         // And when it needs both replicas
-        assertThat(cluster(BROKERS.get(0)).path("topicsNeedingAllReplicas").asInt(-1)).isZero();
+        assertThat(cluster(BROKERS.get(0)).path("topicsNeedingAllReplicas").asInt(-1))
+                .isZero();
         cli.out("topics", "configure", "orders", "min.insync.replicas=2");
         await().untilAsserted(() -> {
             assertThat(cli.run("", "cluster", "status").out())
                     .contains("1 topic whose min.insync.replicas needs every replica (orders)");
-            assertThat(cluster(BROKERS.get(1)).path("topicsNeedingAllReplicas").asInt()).isOne();
+            assertThat(cluster(BROKERS.get(1)).path("topicsNeedingAllReplicas").asInt())
+                    .isOne();
         });
         assertThat(patch("", "{'replicas': 1}")).contains("min.insync.replicas is 2");
     }
@@ -141,7 +146,8 @@ class SharedRacksIT {
     }
 
     private static String patch(String path, String body) throws Exception {
-        HttpRequest request = HttpRequest.newBuilder(BROKERS.get(1).http().orElseThrow().resolve("/v1/topics" + path))
+        HttpRequest request = HttpRequest.newBuilder(
+                        BROKERS.get(1).http().orElseThrow().resolve("/v1/topics" + path))
                 .version(HttpClient.Version.HTTP_1_1)
                 .header("Content-Type", "application/json")
                 .method("PATCH", HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')))

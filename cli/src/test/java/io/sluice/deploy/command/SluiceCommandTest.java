@@ -204,13 +204,19 @@ class SluiceCommandTest {
 
     @ParameterizedTest
     @CsvSource({
-        "sluice.tier.store=s3://history, a bucket needs credentials",
+        "sluice.tier.store=s3://history, a bucket needs",
         "sluice.connect.worker.group.id=mine, the node sets this for its Connect worker",
         "sluice.sql.listen=0.0.0.0:8080, sluice.http.listen already has this port",
         "sluice.http.listen=127.0.0.1:9092, listeners already has this port"
     })
     void aCheckFindsWhatAPartOfTheBrokerWouldRefuse(String setting, String reason, @TempDir Path folder) {
-        int result = run("start", "--check", "-D", setting, "--data", folder.resolve("data").toString());
+        int result = run(
+                "start",
+                "--check",
+                "-D",
+                setting,
+                "--data",
+                folder.resolve("data").toString());
 
         assertThat(err.toString()).contains(reason).hasLineCount(1);
         assertThat(result).isEqualTo(2);

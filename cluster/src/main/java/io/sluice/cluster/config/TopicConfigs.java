@@ -45,7 +45,9 @@ public final class TopicConfigs {
 
     /** Much cheaper than {@link #effective}, for a look at all topics. */
     public int minInsyncReplicas(MetadataImage image, Map<String, String> configs) {
-        return new Lookup(resolver.brokerLayers(image), configs).key("min.insync.replicas").intValue();
+        return new Lookup(resolver.brokerLayers(image), configs)
+                .key("min.insync.replicas")
+                .intValue();
     }
 
     private final class Lookup {

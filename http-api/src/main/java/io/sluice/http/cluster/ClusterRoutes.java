@@ -180,7 +180,9 @@ public final class ClusterRoutes implements Routes {
 
     private static int fewestReplicas(TopicInfo topic) {
         return topic.partitions().stream()
-                .mapToInt(partition -> partition.expected().size()).min().orElse(0);
+                .mapToInt(partition -> partition.expected().size())
+                .min()
+                .orElse(0);
     }
 
     /** What a node has. */

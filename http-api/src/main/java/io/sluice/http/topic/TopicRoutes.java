@@ -89,7 +89,8 @@ public final class TopicRoutes implements Routes {
                 Endpoint.of(
                                 HttpMethods.PATCH,
                                 ALL,
-                                Right.onCluster(Operation.ALTER).and(Right.inHandler("changes the topics with DESCRIBE")),
+                                Right.onCluster(Operation.ALTER)
+                                        .and(Right.inHandler("changes the topics with DESCRIBE")),
                                 exchange -> bodies.whole(exchange, body -> changeAll(exchange, body)))
                         .with("validate", "timeout"),
                 Endpoint.of(
@@ -273,12 +274,13 @@ public final class TopicRoutes implements Routes {
         return CompletableFuture.supplyAsync(
                         () -> rules.reassignmentsOfAll(node.metadata(), node.liveBrokers(), visible, replicas),
                         caller.timed(executor))
-                .thenCompose(moves -> reassign(validate ? List.of() : moves, timeoutMs).thenApply(started -> {
-                    if (!validate) {
-                        caller.changed("altered all topics: replicas " + replicas);
-                    }
-                    return Answers.json(Map.of("partitionsChanged", moves.size()));
-                }));
+                .thenCompose(moves -> reassign(validate ? List.of() : moves, timeoutMs)
+                        .thenApply(started -> {
+                            if (!validate) {
+                                caller.changed("altered all topics: replicas " + replicas);
+                            }
+                            return Answers.json(Map.of("partitionsChanged", moves.size()));
+                        }));
     }
 
     private CompletionStage<Void> grow(TopicInfo topic, int partitions, boolean validate, int timeoutMs) {
@@ -293,12 +295,10 @@ public final class TopicRoutes implements Routes {
     private CompletionStage<Void> reassign(List<ReassignmentChange> moves, int timeoutMs) {
         return moves.isEmpty()
                 ? CompletableFuture.completedFuture(null)
-                : node.controller()
-                        .alterReassignments(moves, true, timeoutMs)
-                        .thenAccept(results -> results.stream()
-                                // The topics of live queries come and go.
-                                .filter(result -> result.error() != ErrorCode.UNKNOWN_TOPIC_OR_PARTITION)
-                                .forEach(result -> check(result.error(), result.message())));
+                : node.controller().alterReassignments(moves, true, timeoutMs).thenAccept(results -> results.stream()
+                        // The topics of live queries come and go.
+                        .filter(result -> result.error() != ErrorCode.UNKNOWN_TOPIC_OR_PARTITION)
+                        .forEach(result -> check(result.error(), result.message())));
     }
 
     private CompletionStage<Void> configure(TopicInfo topic, List<ConfigOp> ops, boolean validate) {

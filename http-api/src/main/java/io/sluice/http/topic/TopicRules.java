@@ -110,11 +110,13 @@ final class TopicRules {
     }
 
     /** One plan serves all topics, so that their followers differ. Internal topics never lose replicas this way. */
-    List<ReassignmentChange> reassignmentsOfAll(MetadataImage image, Set<Integer> live, Predicate<String> visible, int replicas) {
+    List<ReassignmentChange> reassignmentsOfAll(
+            MetadataImage image, Set<Integer> live, Predicate<String> visible, int replicas) {
         ReplicaPlan plan = plan(image, live, replicas);
         List<ReassignmentChange> all = new ArrayList<>();
         for (TopicInfo topic : image.topics().values()) {
-            boolean lowers = topic.partitions().stream().anyMatch(one -> one.target().size() > replicas);
+            boolean lowers =
+                    topic.partitions().stream().anyMatch(one -> one.target().size() > replicas);
             if (visible.test(topic.name()) && !(lowers && InternalTopics.isShownAsInternal(topic.name()))) {
                 all.addAll(moves(plan, topic, topicConfigs.minInsyncReplicas(image, topic.configs())));
             }

@@ -35,7 +35,9 @@ public final class StartCheck {
         } catch (StartupException refused) {
             findings.refuse(refused.getMessage());
         }
-        Wiring.STANDARD.parts().forEach(part -> findings.check(() -> part.service().check(settings)));
+        Wiring.STANDARD
+                .parts()
+                .forEach(part -> findings.check(() -> part.service().check(settings)));
         for (ListenerSettings listener : settings.security().kafkaListeners()) {
             if (listener.protocol().isTls()) {
                 findings.check(() -> TlsEngines.check(new TlsSource(listener, new SimpleMeterRegistry(), clock)));

@@ -28,7 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Two brokers with three listeners each: whoever comes through one of them is told no address of another. */
 @Tag("slow")
 class ListenersIT {
-    private static final TestCertificate CERTIFICATE = TestCertificate.authority("CN=authority").localhost();
+    private static final TestCertificate CERTIFICATE =
+            TestCertificate.authority("CN=authority").localhost();
     private static final String LOGIN = "org.apache.kafka.common.security.plain.PlainLoginModule required ";
 
     @TempDir
@@ -47,19 +48,29 @@ class ListenersIT {
 
     private Broker broker(int id, List<Integer> ports) {
         Map<String, String> settings = CERTIFICATE.settings();
- settings.putAll(                Map.of(
-                        "log.dirs", data.resolve("node-" + id).toString(),
-                        "listeners", "INSIDE://127.0.0.1:0,OUTSIDE://127.0.0.1:0,SECURED://127.0.0.1:0",
-"advertised.listeners", "SECURED://localhost:0",
-                        "listener.security.protocol.map", "INSIDE:PLAINTEXT,OUTSIDE:PLAINTEXT,SECURED:SASL_SSL",
-"sasl.enabled.mechanisms", "PLAIN",
-"listener.name.secured.plain.sasl.jaas.config", LOGIN + "user_app=secret;",
-                        "sluice.http.listen", "none",
-                        "sluice.cluster.seeds", "127.0.0.1:" + ports.get(0),
-                        "sluice.cluster.voters", "1",
-                        "offsets.topic.num.partitions", "4"));
-settings.put("sluice.authentication.timeout.ms", "90000");
-return Broker.start(BrokerSettings.parse(NodeSettings.ofMember(id, ports, settings)));
+        settings.putAll(Map.of(
+                "log.dirs",
+                data.resolve("node-" + id).toString(),
+                "listeners",
+                "INSIDE://127.0.0.1:0,OUTSIDE://127.0.0.1:0,SECURED://127.0.0.1:0",
+                "advertised.listeners",
+                "SECURED://localhost:0",
+                "listener.security.protocol.map",
+                "INSIDE:PLAINTEXT,OUTSIDE:PLAINTEXT,SECURED:SASL_SSL",
+                "sasl.enabled.mechanisms",
+                "PLAIN",
+                "listener.name.secured.plain.sasl.jaas.config",
+                LOGIN + "user_app=secret;",
+                "sluice.http.listen",
+                "none",
+                "sluice.cluster.seeds",
+                "127.0.0.1:" + ports.get(0),
+                "sluice.cluster.voters",
+                "1",
+                "offsets.topic.num.partitions",
+                "4"));
+        settings.put("sluice.authentication.timeout.ms", "90000");
+        return Broker.start(BrokerSettings.parse(NodeSettings.ofMember(id, ports, settings)));
     }
 
     @AfterEach
@@ -80,7 +91,8 @@ return Broker.start(BrokerSettings.parse(NodeSettings.ofMember(id, ports, settin
 
     private Map<String, Object> client(String listener) {
         Map<String, Object> client = new HashMap<>();
-        client.put("bootstrap.servers", "127.0.0.1:" + first.kafkaAddress(listener).getPort());
+        client.put(
+                "bootstrap.servers", "127.0.0.1:" + first.kafkaAddress(listener).getPort());
         if (listener.equals("SECURED")) {
             client.putAll(CERTIFICATE.trustSettings());
             client.put("security.protocol", "SASL_SSL");
@@ -115,7 +127,9 @@ return Broker.start(BrokerSettings.parse(NodeSettings.ofMember(id, ports, settin
                         .coordinator();
 
                 // Then
-assertThat(nodes).extracting(Node::host).containsOnly(listener.equals("SECURED") ? "localhost" : "127.0.0.1");
+                assertThat(nodes)
+                        .extracting(Node::host)
+                        .containsOnly(listener.equals("SECURED") ? "localhost" : "127.0.0.1");
                 assertThat(nodes).extracting(Node::port).containsExactlyInAnyOrderElementsOf(ports(listener));
                 assertThat(topic.partitions())
                         .extracting(partition -> partition.leader().port())
