@@ -65,13 +65,11 @@ metadata:
     app.kubernetes.io/instance: sluice
     app.kubernetes.io/version: "0.1.0"
 data:
-  # What all nodes have in common; the rest is in the StatefulSet's command.
-  sluice.properties: |
-    sluice.cluster.voters=0,1,2
-    sluice.cluster.discovery=kubernetes-api
-    sluice.cluster.discovery.selector=app.kubernetes.io/name=sluice,app.kubernetes.io/instance=sluice
-    default.replication.factor=3
-    min.insync.replicas=2
+  # The check of the next upgrade or rollback compares with these.
+  NODES: "3"
+  VOTERS: "3"
+  NETWORK: "tls=false discovery=kubernetes-api clusterDomain=cluster.local"
+  SECRETS: ""
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
@@ -164,6 +162,9 @@ metadata:
     app.kubernetes.io/name: sluice
     app.kubernetes.io/instance: sluice
     app.kubernetes.io/version: "0.1.0"
+  annotations:
+    # Tells the next upgrade whether it restarts the pods.
+    checksum/pod: "3057a775823e3e26ad8e3688e2aa7be8981331b3ac1150f467d032928f2fbcf0"
 spec:
   serviceName: sluice-nodes
   replicas: 3
@@ -181,18 +182,23 @@ spec:
         app.kubernetes.io/name: sluice
         app.kubernetes.io/instance: sluice
       annotations:
-        # a change of the settings restarts the pods, one after the other
-        checksum/settings: 31c0d2a81c8f43fa5219d4aa5f241f8be23d8f9ef6553c8a795b35ddecb26373
+        # Each revision of a pod has its own settings, so a wrong one can't reach the pods that still run.
+        sluice.io/settings: |
+          sluice.cluster.voters=0,1,2
+          sluice.cluster.discovery=kubernetes-api
+          sluice.cluster.discovery.selector=app.kubernetes.io/name=sluice,app.kubernetes.io/instance=sluice
+          default.replication.factor=3
+          min.insync.replicas=2
     spec:
       serviceAccountName: sluice
       automountServiceAccountToken: true
       terminationGracePeriodSeconds: 60
       securityContext:
-        runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
         fsGroup: 10001
         fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 10001
+        runAsNonRoot: true
+        runAsUser: 10001
         seccompProfile:
           type: RuntimeDefault
       affinity:
@@ -217,7 +223,7 @@ spec:
               exec /opt/sluice/bin/sluice start --config /etc/sluice/sluice.properties --log-level info \
                 --node "${POD_NAME##*-}" --data /var/lib/sluice/data \
                 --akka "$POD_IP:2551" \
-                --kafka 0.0.0.0:9092 --http 0.0.0.0:8080 \
+                --kafka PLAINTEXT://0.0.0.0:9092 --http 0.0.0.0:8080 \
                 -D "advertised.listeners=PLAINTEXT://$POD_NAME.sluice-nodes.sluice.svc.cluster.local:9092"
           env:
             - name: POD_NAME
@@ -257,28 +263,32 @@ spec:
             failureThreshold: 6
           resources:
             limits:
-              memory: 4096Mi
+              memory: 5120Mi
             requests:
               cpu: 500m
               memory: 2Gi
           securityContext:
             allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
             capabilities:
-              drop: ["ALL"]
+              drop:
+              - ALL
+            readOnlyRootFilesystem: true
           volumeMounts:
             - name: data
               mountPath: /var/lib/sluice
-            - name: settings
+            - name: pod-settings
               mountPath: /etc/sluice
               readOnly: true
             # The JVM needs a writable temporary folder.
             - name: tmp
               mountPath: /tmp
       volumes:
-        - name: settings
-          configMap:
-            name: sluice
+        - name: pod-settings
+          downwardAPI:
+            items:
+              - path: sluice.properties
+                fieldRef:
+                  fieldPath: metadata.annotations['sluice.io/settings']
         - name: tmp
           emptyDir:
             sizeLimit: 64Mi

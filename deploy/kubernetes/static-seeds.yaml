@@ -65,12 +65,11 @@ metadata:
     app.kubernetes.io/instance: sluice
     app.kubernetes.io/version: "0.1.0"
 data:
-  # What all nodes have in common; the rest is in the StatefulSet's command.
-  sluice.properties: |
-    sluice.cluster.voters=0,1,2
-    sluice.cluster.seeds=sluice-0.sluice-nodes.sluice.svc.cluster.local:2551,sluice-1.sluice-nodes.sluice.svc.cluster.local:2551,sluice-2.sluice-nodes.sluice.svc.cluster.local:2551
-    default.replication.factor=3
-    min.insync.replicas=2
+  # The check of the next upgrade or rollback compares with these.
+  NODES: "3"
+  VOTERS: "3"
+  NETWORK: "tls=false discovery=static clusterDomain=cluster.local"
+  SECRETS: ""
 ---
 # The DNS names of the pods. A node needs the others before it is ready, so names are there as soon as pods are.
 apiVersion: v1
@@ -133,6 +132,9 @@ metadata:
     app.kubernetes.io/name: sluice
     app.kubernetes.io/instance: sluice
     app.kubernetes.io/version: "0.1.0"
+  annotations:
+    # Tells the next upgrade whether it restarts the pods.
+    checksum/pod: "61178e4addb73f23518090e4774e7452479fa92206996f63e1e687306f02681e"
 spec:
   serviceName: sluice-nodes
   replicas: 3
@@ -150,18 +152,22 @@ spec:
         app.kubernetes.io/name: sluice
         app.kubernetes.io/instance: sluice
       annotations:
-        # a change of the settings restarts the pods, one after the other
-        checksum/settings: ff39fb3852c3c3884c68b7a85666b84c571300a46da28102df10992e84be8280
+        # Each revision of a pod has its own settings, so a wrong one can't reach the pods that still run.
+        sluice.io/settings: |
+          sluice.cluster.voters=0,1,2
+          sluice.cluster.seeds=sluice-0.sluice-nodes.sluice.svc.cluster.local:2551,sluice-1.sluice-nodes.sluice.svc.cluster.local:2551,sluice-2.sluice-nodes.sluice.svc.cluster.local:2551
+          default.replication.factor=3
+          min.insync.replicas=2
     spec:
       serviceAccountName: sluice
       automountServiceAccountToken: false
       terminationGracePeriodSeconds: 60
       securityContext:
-        runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
         fsGroup: 10001
         fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 10001
+        runAsNonRoot: true
+        runAsUser: 10001
         seccompProfile:
           type: RuntimeDefault
       affinity:
@@ -186,7 +192,7 @@ spec:
               exec /opt/sluice/bin/sluice start --config /etc/sluice/sluice.properties --log-level info \
                 --node "${POD_NAME##*-}" --data /var/lib/sluice/data \
                 --akka "$POD_NAME.sluice-nodes.sluice.svc.cluster.local:2551" \
-                --kafka 0.0.0.0:9092 --http 0.0.0.0:8080 \
+                --kafka PLAINTEXT://0.0.0.0:9092 --http 0.0.0.0:8080 \
                 -D "advertised.listeners=PLAINTEXT://$POD_NAME.sluice-nodes.sluice.svc.cluster.local:9092"
           env:
             - name: POD_NAME
@@ -226,28 +232,32 @@ spec:
             failureThreshold: 6
           resources:
             limits:
-              memory: 4096Mi
+              memory: 5120Mi
             requests:
               cpu: 500m
               memory: 2Gi
           securityContext:
             allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
             capabilities:
-              drop: ["ALL"]
+              drop:
+              - ALL
+            readOnlyRootFilesystem: true
           volumeMounts:
             - name: data
               mountPath: /var/lib/sluice
-            - name: settings
+            - name: pod-settings
               mountPath: /etc/sluice
               readOnly: true
             # The JVM needs a writable temporary folder.
             - name: tmp
               mountPath: /tmp
       volumes:
-        - name: settings
-          configMap:
-            name: sluice
+        - name: pod-settings
+          downwardAPI:
+            items:
+              - path: sluice.properties
+                fieldRef:
+                  fieldPath: metadata.annotations['sluice.io/settings']
         - name: tmp
           emptyDir:
             sizeLimit: 64Mi

@@ -11,7 +11,8 @@ image:
 
 # Pods, and so brokers: pod sluice-0 is broker 0.
 nodes: 3
-# The first so many of them keep the metadata and decide who is gone: 1, 3 or 5. Never changes in the life of a cluster.
+# The first so many of them keep the metadata and decide who is gone: 1, 3 or 5.
+# To change either number, see docs/guides/kubernetes.md.
 voters: 3
 
 # How a pod that starts finds the others.
@@ -59,6 +60,12 @@ connect:
   # What the worker of Connect needs, with its heap of 512 MiB. It is added to the memory limit, and to the request if there are plugins.
   memory: 1Gi
 
+sql:
+  # What the SQL process needs, with its heap of 512 MiB. It is added to the memory limit.
+  memory: 1Gi
+  # Set this if you run queries: it adds the memory to the request too.
+  reserve: false
+
 # With both secrets, clients need TLS and a login, ACLs are enforced, and nodes use TLS among themselves. See docs/guides/security.md.
 tls:
   # a Secret with tls.crt, tls.key and ca.crt, as cert-manager writes it
@@ -71,10 +78,24 @@ admin:
 logLevel: info
 
 service:
-  # of the service that clients bootstrap from. NodePort and LoadBalancer are not enough for Kafka clients outside the Kubernetes cluster:
-  # these also need the DNS names of the pods, and routes to them.
+  # of the service that clients bootstrap from. Kafka clients outside the Kubernetes cluster need "external" instead.
   type: ClusterIP
   annotations: {}
+
+# A second listener and a Service for each pod, for Kafka clients outside the Kubernetes cluster.
+external:
+  # "", NodePort or LoadBalancer
+  type: ""
+  # The name that clients are told. {node} stands for the number of the pod. With NodePort, "" is the IPv4 address of the pod's machine.
+  host: ""
+  # With NodePort, pod N has this port plus N. A load balancer has port 9094.
+  firstNodePort: 30094
+  # of each Service; {node} works here too
+  annotations: {}
+
+rack:
+  # The label of the pod's machine that becomes broker.rack, such as topology.kubernetes.io/zone. Adds a ClusterRole that may get nodes.
+  nodeLabel: ""
 
 # At most one pod is taken away on purpose (drained nodes) at a time.
 podDisruptionBudget: true
@@ -87,6 +108,17 @@ serviceAccount:
   create: true
   name: ""
   annotations: {}
+
+# These override single fields of the chart's contexts: user and group 10001, no privileges, a read-only root file system.
+podSecurityContext: {}
+containerSecurityContext: {}
+# true names no user and no group, as OpenShift requires.
+platformAssignsUser: false
+
+# How long the pod that checks an upgrade may take, with the download of the image.
+checkTimeoutSeconds: 240
+# The upgrade to this revision is not compared with the running release. Later ones are.
+uncheckedRevision: 0
 
 podAnnotations: {}
 podLabels: {}

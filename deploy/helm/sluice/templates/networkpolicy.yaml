@@ -16,6 +16,10 @@ spec:
           protocol: TCP
         - port: http
           protocol: TCP
+        {{- if (.Values.external).type }}
+        - port: external
+          protocol: TCP
+        {{- end }}
     - ports:
         - port: akka
           protocol: TCP

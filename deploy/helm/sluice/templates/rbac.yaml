@@ -25,3 +25,32 @@ subjects:
     name: {{ include "sluice.serviceAccount" . }}
     namespace: {{ .Release.Namespace }}
 {{- end }}
+{{- if (.Values.rack).nodeLabel }}
+{{- $name := printf "%s.%s.rack" (include "sluice.fullname" .) .Release.Namespace }}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: {{ $name }}
+  labels:
+    {{- include "sluice.labels" . | nindent 4 }}
+rules:
+  - apiGroups: [""]
+    resources: ["nodes"]
+    verbs: ["get"]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  name: {{ $name }}
+  labels:
+    {{- include "sluice.labels" . | nindent 4 }}
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: {{ $name }}
+subjects:
+  - kind: ServiceAccount
+    name: {{ include "sluice.serviceAccount" . }}
+    namespace: {{ .Release.Namespace }}
+{{- end }}

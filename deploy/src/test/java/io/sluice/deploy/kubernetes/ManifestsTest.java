@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.marcnuri.helm.Helm;
 import com.marcnuri.helm.LintResult;
+import io.fabric8.kubernetes.api.model.Service;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -51,6 +52,7 @@ class ManifestsTest {
                 "serviceAccount: {create: false, name: theirs}",
                 "tier: {store: 's3://archive', region: eu-west-1, credentialsChain: true}",
                 SECURED,
+                SECURED + "external: {type: NodePort}",
                 EVERYTHING
             })
     void theChartIsWhatKubernetesTakesAndTheProgramUnderstands(String values) throws Exception {
@@ -108,15 +110,16 @@ class ManifestsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "{} | 2Gi | 4096Mi",
-                "connect: {plugins: [postgres], memory: 1.5Gi} | 3584Mi | 4608Mi",
-                "resources: {limits: {memory: 5G}} | 2Gi | 5793Mi",
-                "resources: {limits: {memory: 3221225472}} | 2Gi | 4096Mi",
+                "{} | 2Gi | 5120Mi",
+                "connect: {plugins: [postgres], memory: 1.5Gi} | 3584Mi | 5632Mi",
+                "sql: {reserve: true, memory: 2Gi} | 4096Mi | 6144Mi",
+                "resources: {limits: {memory: 5G}} | 2Gi | 6817Mi",
+                "resources: {limits: {memory: 3221225472}} | 2Gi | 5120Mi",
                 "resources: {limits: null} | 2Gi | none",
-                "connect: {memory: 0} | 2Gi | 3Gi",
-                "settings: {sluice.connect.enable: false} | 2Gi | 3Gi",
+                "{connect: {memory: 0}, sql: {memory: 0}} | 2Gi | 3Gi",
+                "settings: {sluice.connect.enable: false, sluice.sql.enable: false} | 2Gi | 3Gi",
             })
-    void theMemoryOfTheWorkerIsAdded(String values, String request, String limit) throws Exception {
+    void theMemoryOfConnectAndSqlIsAdded(String values, String request, String limit) throws Exception {
         Release release = Release.of(Chart.render("orders", values));
 
         assertThat(release.memory()).containsExactly(request, limit);
@@ -128,6 +131,62 @@ class ManifestsTest {
         String rendered = Chart.render("orders", "service: {type: " + type + "}");
 
         assertThat(rendered.contains("does not let Kafka clients outside")).isEqualTo(warned);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "{type: NodePort} | 10.0.0.7:30096 | 30096",
+                "{type: NodePort, host: example.com, firstNodePort: 31000} | example.com:31002 | 31002",
+                "{type: LoadBalancer, host: 'k{node}.example.com', annotations: {dns: 'k{node}'}} | k2.example.com:9094 |",
+            })
+    void eachPodAdvertisesItsOwnServiceToClientsOutside(String external, String address, Integer nodePort)
+            throws Exception {
+        Release release = Release.of(Chart.render("sluice", "external: " + external));
+
+        release.check();
+        assertThat(release.startOf(2)).last().asString().endsWith(":9092,EXTERNAL://" + address);
+        assertThat(release.all(Service.class))
+                .filteredOn(service -> service.getSpec().getSelector().containsValue("sluice-2"))
+                .extracting(service -> service.getSpec().getPorts().get(0).getNodePort())
+                .containsExactly(nodePort);
+    }
+
+    @Test
+    void theZoneOfTheMachineIsTheRack() throws Exception {
+        Release release = Release.of(Chart.render("sluice", "{discovery: kubernetes-api, rack: {nodeLabel: zone}}"));
+
+        release.check();
+        assertThat(release.startOf(0)).contains("broker.rack=zone-a");
+        assertThat(release.podSpec().getTopologySpreadConstraints().get(0).getTopologyKey())
+                .isEqualTo("zone");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "podSecurityContext: {runAsUser: 12345, runAsGroup: 0} | 12345 | 0",
+                "platformAssignsUser: true | |"
+            })
+    void anotherUserKeepsTheRestrictions(String values, Long user, Long group) throws Exception {
+        var context = Release.of(Chart.render("sluice", values)).podSpec().getSecurityContext();
+
+        assertThat(context.getRunAsUser()).isEqualTo(user);
+        assertThat(context.getRunAsGroup()).isEqualTo(group);
+        assertThat(context.getRunAsNonRoot()).isTrue();
+    }
+
+    @Test
+    void theValuesOfAnEarlierChartGetTheDefaults() throws Exception {
+        String reused = """
+                {sql: null, rack: null, external: {type: NodePort, host: null, firstNodePort: null, annotations: null},
+                 podSecurityContext: null, containerSecurityContext: null, platformAssignsUser: null,
+                 checkTimeoutSeconds: null, uncheckedRevision: null}
+                """;
+
+        assertThat(Chart.render("sluice", reused)).isEqualTo(Chart.render("sluice", "external: {type: NodePort}"));
     }
 
     @Test
@@ -179,6 +238,11 @@ class ManifestsTest {
             delimiter = '|',
             value = {
                 "nodes: 2 | voters: 3, but there are only 2 nodes",
+                "settings: {listeners: x} | remove listeners, because the chart sets it",
+                "{rack: {nodeLabel: zone}, settings: {broker.rack: a}} | remove broker.rack",
+                "podLabels: {app.kubernetes.io/name: x} | podLabels: remove",
+                "external: {type: LoadBalancer, host: example.com} | needs its own name",
+                "resources: {requests: {memory: 6Gi}} | is above the limit",
                 "voters: 2 | voters",
                 "tls: {secretName: only} | set both or neither",
                 "tier: {store: 's3://archive'} | needs either tier.secretName or tier.credentialsChain",
@@ -251,7 +315,8 @@ class ManifestsTest {
 
     /** Without what only Helm has a use for. */
     private static String plain(String rendered) {
-        return rendered.replaceAll("(?m)^# Source: .*\\n", "")
+        return rendered.replaceAll("(?s)---\\n# Source: sluice/templates/check.yaml.*?\\n(?=---\\n)", "")
+                .replaceAll("(?m)^# Source: .*\\n", "")
                 .replaceAll("(?m)^ *app.kubernetes.io/managed-by: .*\\n", "");
     }
 }

@@ -4,10 +4,10 @@ package io.sluice.deploy.kubernetes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Probe;
 import io.fabric8.kubernetes.api.model.Service;
@@ -17,6 +17,7 @@ import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import io.fabric8.kubernetes.api.model.rbac.ClusterRole;
 import io.fabric8.kubernetes.api.model.rbac.Role;
 import io.fabric8.kubernetes.api.model.rbac.RoleBinding;
 import io.sluice.cluster.config.BrokerSettings;
@@ -36,6 +37,8 @@ import java.util.stream.Stream;
 
 /** The objects of one release, and whether they fit each other, Kubernetes and the program. */
 final class Release {
+    static final String SETTINGS = "sluice.io/settings";
+
     private static final String NAME = "[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?";
     private static final String POD_IP = "10.1.2.3";
 
@@ -64,15 +67,17 @@ final class Release {
         security();
         serviceAccount();
         initContainers();
+        hook();
         for (int ordinal = 0; ordinal < nodes.getSpec().getReplicas(); ordinal++) {
             program(ordinal);
         }
     }
 
-    /** sluice.properties of the ConfigMap. */
+    /** sluice.properties of a pod. */
     Map<String, String> settings() throws IOException {
         Properties properties = new Properties();
-        properties.load(new StringReader(all(ConfigMap.class).get(0).getData().get("sluice.properties")));
+        properties.load(new StringReader(
+                nodes.getSpec().getTemplate().getMetadata().getAnnotations().get(SETTINGS)));
         Map<String, String> settings = new TreeMap<>();
         properties.stringPropertyNames().forEach(key -> settings.put(key, properties.getProperty(key)));
         return settings;
@@ -88,6 +93,8 @@ final class Release {
                 2,
                 script.replace("exec /opt/sluice/bin/sluice", "printf '%s\\n'")
                         .replace("/opt/sluice/bin/sluice security", ":")
+                        .replaceAll(".* > /tmp/rack", "")
+                        .replace("cat /tmp/rack", "echo zone-a")
                         .replace("cat /run/sluice/admin/username", "echo admin"));
         return outputOf(command, ordinal);
     }
@@ -125,6 +132,7 @@ final class Release {
         ProcessBuilder shell = new ProcessBuilder(command);
         shell.environment().put("POD_NAME", podName(ordinal));
         shell.environment().put("POD_IP", POD_IP);
+        shell.environment().put("HOST_IP", "10.0.0.7");
         Process process = shell.redirectErrorStream(true).start();
         String words = new String(process.getInputStream().readAllBytes(), UTF_8);
         assertThat(process.waitFor(90, TimeUnit.SECONDS)).as("the shell ended").isTrue();
@@ -140,7 +148,7 @@ final class Release {
         Map<String, Integer> seen = new HashMap<>();
         for (HasMetadata object : objects) {
             String name = object.getMetadata().getName();
-            assertThat(name).matches(NAME);
+            assertThat(name).matches(object.getKind().startsWith("ClusterRole") ? "[-.a-z]+" : NAME);
             assertThat(object.getMetadata().getNamespace())
                     .as("namespace of %s: whoever applies it chooses", name)
                     .isNull();
@@ -153,8 +161,13 @@ final class Release {
     private void selectors() {
         Map<String, String> labels = nodes.getSpec().getTemplate().getMetadata().getLabels();
         assertThat(labels).containsAllEntriesOf(nodes.getSpec().getSelector().getMatchLabels());
-        all(Service.class).forEach(service -> assertThat(labels)
-                .containsAllEntriesOf(service.getSpec().getSelector()));
+        for (Service service : all(Service.class)) {
+            Map<String, String> selector = new HashMap<>(service.getSpec().getSelector());
+            selector.remove(
+                    "statefulset.kubernetes.io/pod-name",
+                    service.getMetadata().getName().replace("-external", ""));
+            assertThat(labels).containsAllEntriesOf(selector);
+        }
         all(PodDisruptionBudget.class).forEach(budget -> assertThat(labels)
                 .containsAllEntriesOf(budget.getSpec().getSelector().getMatchLabels()));
         all(NetworkPolicy.class).forEach(policy -> assertThat(labels)
@@ -199,9 +212,30 @@ final class Release {
                 .extracting(VolumeMount::getName)
                 .containsExactlyInAnyOrderElementsOf(volumes);
         assertThat(podSpec().getVolumes().stream()
-                        .filter(volume -> volume.getConfigMap() != null)
-                        .map(volume -> volume.getConfigMap().getName()))
-                .containsExactly(all(ConfigMap.class).get(0).getMetadata().getName());
+                        .filter(volume -> volume.getDownwardAPI() != null)
+                        .map(volume -> volume.getDownwardAPI()
+                                .getItems()
+                                .get(0)
+                                .getFieldRef()
+                                .getFieldPath()))
+                .containsExactly("metadata.annotations['" + SETTINGS + "']");
+    }
+
+    /** It runs as a broker would, but nothing takes it for one. */
+    private void hook() {
+        for (Pod pod : all(Pod.class)) {
+            assertThat(pod.getMetadata().getLabels()).doesNotContainEntry("app.kubernetes.io/name", "sluice");
+            assertThat(pod.getMetadata().getAnnotations())
+                    .containsAllEntriesOf(
+                            nodes.getSpec().getTemplate().getMetadata().getAnnotations());
+            assertThat(pod.getSpec().getSecurityContext()).isEqualTo(podSpec().getSecurityContext());
+            assertThat(pod.getSpec().getVolumes()).containsAll(podSpec().getVolumes());
+            assertThat(pod.getSpec().getContainers().get(0))
+                    .returns(container.getImage(), Container::getImage)
+                    .returns(container.getEnv(), Container::getEnv)
+                    .returns(container.getVolumeMounts(), Container::getVolumeMounts)
+                    .returns(container.getSecurityContext(), Container::getSecurityContext);
+        }
     }
 
     /** They run what the distribution has, on the folder that the program writes to. */
@@ -236,16 +270,18 @@ final class Release {
             assertThat(init.getVolumeMounts())
                     .isSubsetOf(container.getVolumeMounts())
                     .extracting(VolumeMount::getName)
-                    .contains("data", "settings");
+                    .contains("data", "pod-settings");
         }
     }
 
     private void serviceAccount() throws IOException {
         boolean asks = settings().containsKey("sluice.cluster.discovery");
+        boolean hasRack = container.getCommand().get(2).contains("node-label");
         String account = podSpec().getServiceAccountName();
         assertThat(podSpec().getAutomountServiceAccountToken())
                 .as("a token is there exactly where it is used")
-                .isEqualTo(asks);
+                .isEqualTo(asks || hasRack);
+        assertThat(all(ClusterRole.class)).hasSize(hasRack ? 1 : 0);
         all(ServiceAccount.class)
                 .forEach(made -> assertThat(made.getMetadata().getName()).isEqualTo(account));
         assertThat(all(Role.class)).hasSize(asks ? 1 : 0);
@@ -282,8 +318,7 @@ final class Release {
         }
         settings.put("node.id", start.get(start.indexOf("--node") + 1));
         settings.put("sluice.cluster.listen", start.get(start.indexOf("--akka") + 1));
-        String kafka = start.get(start.indexOf("--kafka") + 1);
-        settings.put("listeners", kafka.contains("://") ? kafka : "PLAINTEXT://" + kafka);
+        settings.put("listeners", start.get(start.indexOf("--kafka") + 1));
         settings.put("sluice.http.listen", start.get(start.indexOf("--http") + 1));
 
         BrokerSettings understood = BrokerSettings.parse(settings);
@@ -299,11 +334,11 @@ final class Release {
                         understood.http().orElseThrow().port());
     }
 
-    private PodSpec podSpec() {
+    PodSpec podSpec() {
         return nodes.getSpec().getTemplate().getSpec();
     }
 
-    private <T> List<T> all(Class<T> kind) {
+    <T> List<T> all(Class<T> kind) {
         return objects.stream().filter(kind::isInstance).map(kind::cast).toList();
     }
 }

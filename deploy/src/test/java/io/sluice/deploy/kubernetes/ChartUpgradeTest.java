@@ -1,0 +1,181 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.deploy.kubernetes;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServicePort;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What the chart does with new values for a release that runs. */
+class ChartUpgradeTest {
+    private final List<HasMetadata> live = new ArrayList<>();
+    private final List<Pod> pods = new ArrayList<>();
+    private StatefulSet set;
+    private ConfigMap configMap;
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "{} | discovery: kubernetes-api | needs all pods stopped",
+                "{} | clusterDomain: other | needs all pods stopped",
+                "{tls: {secretName: a}, admin: {secretName: b}} | {} | needs all pods stopped",
+                "{} | storage: {size: 30Gi} | --cascade=orphan",
+                "{} | storage: {class: fast} | --cascade=orphan",
+                "{} | podSecurityContext: {runAsUser: 5} | the data belongs to user 10001",
+                "{} | settings: {sluice.cluster.seeds: 'a:1'} | remove sluice.cluster.seeds",
+                "tier: {store: /archive} | {} | their history in /archive",
+            })
+    void someChangesAreRefusedUntilThePodsAreStopped(String before, String after, String because) throws Exception {
+        install(before);
+        assertThatThrownBy(() -> upgrade(after)).hasMessageContaining(because);
+
+        live.remove(set);
+        live.removeAll(pods);
+
+        assertThat(upgrade(after).settings()).isNotEmpty();
+    }
+
+    @Test
+    void aMissingSecretIsRefused() throws Exception {
+        install("{}");
+
+        assertThatThrownBy(() -> upgrade("tier: {store: 's3://a', secretName: keys}"))
+                .hasMessageContaining("there is no Secret keys");
+    }
+
+    @Test
+    void noPodRestartsWhileAnEarlierOneIsDown() throws Exception {
+        install("{}");
+
+        pods.get(0).setStatus(null);
+
+        assertThatThrownBy(() -> upgrade("logLevel: debug")).hasMessageContaining("pod sluice-0 is not ready");
+        assertThat(upgrade("{logLevel: debug, uncheckedRevision: 1}").startOf(0))
+                .contains("debug");
+        assertThat(upgrade("nodes: 5").all(StatefulSet.class).get(0).getSpec().getTemplate())
+                .isEqualTo(set.getSpec().getTemplate());
+    }
+
+    @Test
+    void anUpdateThatHasHaltedCanBeCorrected() throws Exception {
+        install("{}");
+
+        pods.get(2).setStatus(null);
+
+        assertThat(upgrade("logLevel: debug").startOf(0)).contains("debug");
+    }
+
+    @Test
+    void podsThatHelmDoesNotKnowAreNotRemoved() throws Exception {
+        install("{}");
+
+        set.getSpec().setReplicas(5);
+
+        assertThatThrownBy(() -> upgrade("{}")).hasMessageContaining("First upgrade with nodes=5");
+    }
+
+    @Test
+    void thePodsOfAnEarlierChartKeepTheirSettings() throws Exception {
+        install("nodes: 5");
+        String shared = pods.get(0).getMetadata().getAnnotations().get(Release.SETTINGS);
+        configMap.setData(Map.of("sluice.properties", shared));
+        live.forEach(object -> object.getMetadata().setAnnotations(Map.of()));
+
+        Release release = upgrade("settings: {num.partitions: 6}");
+
+        assertThat(release.all(ConfigMap.class).get(0).getData()).containsEntry("sluice.properties", shared);
+        assertThat(hookOf(release)).contains("kubernetes check --nodes 3 --voters 3");
+    }
+
+    @Test
+    void onlyNewNodePortsAreTried() throws Exception {
+        install("external: {type: NodePort}");
+
+        Release release = upgrade("{nodes: 4, external: {type: NodePort}}");
+
+        assertThat(release.all(Service.class))
+                .filteredOn(service -> service.getMetadata().getAnnotations().containsKey("hook"))
+                .flatExtracting(service -> service.getSpec().getPorts())
+                .extracting(ServicePort::getNodePort)
+                .containsExactly(30097);
+    }
+
+    /** The target is rendered without a look at the cluster, as that of a rollback is. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "{} | nodes: 5 | --check",
+                "nodes: 5 | {} | kubernetes check --nodes 3 --voters 3",
+                "{} | voters: 1 | kubernetes check --nodes 3 --voters 1",
+                "voters: 1 | {} | --voters 3 --more-voters",
+                "discovery: kubernetes-api | {} | The release is unchanged.",
+            })
+    void theHookAsksTheClusterOnlyIfItMust(String before, String target, String end) throws Exception {
+        install(before);
+
+        String output = hookOf(Release.of(Chart.render("sluice", target)));
+
+        assertThat(output.replaceAll(" --bootstrap .*", "").strip())
+                .startsWith("start --config")
+                .endsWith(end);
+    }
+
+    private void install(String values) throws IOException {
+        Release release = Release.of(Chart.render("sluice", values));
+        set = release.all(StatefulSet.class).get(0);
+        configMap = release.all(ConfigMap.class).get(0);
+        for (int ordinal = 0; ordinal < set.getSpec().getReplicas(); ordinal++) {
+            pods.add(new PodBuilder()
+                    .withNewMetadataLike(set.getSpec().getTemplate().getMetadata())
+                    .withName("sluice-" + ordinal)
+                    .endMetadata()
+                    .withSpec(release.podSpec())
+                    .withNewStatus()
+                    .addNewCondition()
+                    .withType("Ready")
+                    .withStatus("True")
+                    .endCondition()
+                    .endStatus()
+                    .build());
+        }
+        live.addAll(release.all(HasMetadata.class));
+        live.addAll(pods);
+    }
+
+    private Release upgrade(String values) throws IOException {
+        return Release.of(Chart.render("sluice", values, live));
+    }
+
+    /** Runs the hook's script with a program that prints its arguments. */
+    private String hookOf(Release release) throws IOException {
+        String script = release.all(Pod.class)
+                .get(0)
+                .getSpec()
+                .getContainers()
+                .get(0)
+                .getCommand()
+                .get(2);
+        ProcessBuilder shell = new ProcessBuilder(
+                "/bin/sh",
+                "-ec",
+                script.replace("/opt/sluice/bin/sluice", "echo").replace("getent", "true"));
+        configMap.getData().forEach((key, value) -> shell.environment().put("OLD_" + key, value));
+        return new String(shell.start().getInputStream().readAllBytes(), UTF_8);
+    }
+}
