@@ -9,6 +9,7 @@ import java.io.IOException;
 public enum RepairMistake {
     NONE,
     KEEPS_NO_LIST_OF_SEGMENTS,
+    DOES_NOT_FORCE_THE_LIST,
     READS_WITHOUT_A_CHECK,
     REPLICATES_WITHOUT_A_CHECK,
     DELETES_A_DAMAGED_SEGMENT_FIRST,

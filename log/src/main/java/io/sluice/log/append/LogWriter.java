@@ -35,6 +35,9 @@ public final class LogWriter {
     /** A short {@code flush.ms} does not rewrite the list of segments more often than this. */
     private static final long LISTING_INTERVAL_MS = 60_000;
 
+    /** A segment may begin with a gap of so many offsets. With more, its relative offsets might not fit the index. */
+    private static final long MAX_LEADING_GAP = Integer.MAX_VALUE / 4;
+
     private final LogContext context;
     private final LogFolder folder;
     private final SegmentSet segments;
@@ -148,7 +151,7 @@ public final class LogWriter {
             }
         }
         if (followsRoll || segments.active() != activeBefore) {
-            listAfterRoll(config);
+            listAfterRoll();
         }
         if (unforcedSinceMs < 0) {
             unforcedSinceMs = context.clock().millis();
@@ -158,9 +161,9 @@ public final class LogWriter {
         }
     }
 
-    /** Unless the topic is compacted, recovery takes a gap before an unlisted segment for a power loss. */
-    private void listAfterRoll(LogConfig config) throws IOException {
-        if (rolledOverGap && !config.compact() && segments.array().length > 1) {
+    /** Recovery takes a gap before an unlisted segment for a power loss. */
+    private void listAfterRoll() throws IOException {
+        if (rolledOverGap && segments.array().length > 1) {
             try {
                 planList().run();
             } catch (IOException e) {
@@ -204,8 +207,8 @@ public final class LogWriter {
     }
 
     private void writeOne(int first, int end, long settledEnd, LogConfig config) throws IOException {
-        if (pending.rollBefore(first)) {
-            roll(pending.baseOffset(pending.firstBatch(first)), settledEnd);
+        if (pending.rollBefore(first) || segments.active().sizeBytes() == 0) {
+            beginSegment(pending.baseOffset(pending.firstBatch(first)), settledEnd);
         }
         Segment active = segments.active();
         ByteBuffer[] buffers = pending.buffers();
@@ -232,6 +235,20 @@ public final class LogWriter {
         }
         active.publish();
         logEndOffset = active.endOffset();
+    }
+
+    /** A gap that a follower copies becomes part of the new segment, because one between segments must be listed at once. */
+    private void beginSegment(long firstOffset, long settledEnd) throws IOException {
+        Segment active = segments.active();
+        long baseOffset = firstOffset;
+        if (active.sizeBytes() > 0 || segments.array().length > 1) {
+            durability.beforeNextSegment(segments, settledEnd);
+            long previousEnd = active.sizeBytes() > 0 ? logEndOffset : active.baseOffset();
+            baseOffset = firstOffset - previousEnd <= MAX_LEADING_GAP ? previousEnd : firstOffset;
+        }
+        if (baseOffset > active.baseOffset()) {
+            roll(baseOffset, settledEnd);
+        }
     }
 
     private void undo(long endBefore, IOException cause) throws IOException {
@@ -373,7 +390,8 @@ public final class LogWriter {
                 : Math.min(offset, kept.get(kept.size() - 1).endOffset());
         checkpoints.beforeCut(end);
         Truncation truncation = new Truncation(context.files(), folder.path(), end);
-        if (durability.listsBeyond(end)) {
+        boolean mayEndInGap = !kept.isEmpty() && !kept.get(kept.size() - 1).isDense();
+        if (durability.listsBeyond(end) || mayEndInGap) {
             truncation.begin();
             durability.planList(segments.array(), logEndOffset, kept, true).run();
         }

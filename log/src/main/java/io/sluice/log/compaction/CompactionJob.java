@@ -13,6 +13,7 @@ import io.sluice.log.batch.Decompressor;
 import io.sluice.log.batch.EndMarker;
 import io.sluice.log.batch.Record;
 import io.sluice.log.producer.ProducerState;
+import io.sluice.log.recovery.Durability;
 import io.sluice.log.segment.Extent;
 import io.sluice.log.segment.Findings;
 import io.sluice.log.segment.HeldSegment;
@@ -30,7 +31,7 @@ import java.util.concurrent.CancellationException;
 
 /**
  * One compaction of one partition: first gathers the keys of what is dirty, then writes the segments anew without the records
- * that are superseded, into cleaned segments beside the old ones. Touches no file that the log uses. {@link #run} it once, on any
+ * that are superseded, into cleaned segments beside the old ones. Changes no segment that the log uses. {@link #run} it once, on any
  * thread; then hand it back to the log's writer ({@link LogCompaction#apply} or {@link LogCompaction#discard}).
  *
  * <p>Neighbouring segments become one as long as what is left of them fits {@code segment.bytes}. If the key map is too small
@@ -68,6 +69,7 @@ public final class CompactionJob {
     private final LogContext context;
     private final Path folder;
     private final LogState log;
+    private final Durability.Listing listing;
     private final SeenTransactions transactions = new SeenTransactions();
     private final BatchReader reader;
     private final Decompressor decompressor;
@@ -92,6 +94,7 @@ public final class CompactionJob {
 
     /**
      * @param sources the plan's segments, in its order; released by {@link #run} or {@link #discard}
+     * @param listing lists the sources, because recovery takes a gap after an unlisted segment for a power loss
      */
     CompactionJob(
             LogContext context,
@@ -99,13 +102,15 @@ public final class CompactionJob {
             CompactionPlan plan,
             List<HeldSegment> sources,
             Settings settings,
-            LogState log) {
+            LogState log,
+            Durability.Listing listing) {
         this.context = context;
         this.folder = folder;
         this.plan = plan;
         this.sources = List.copyOf(sources);
         this.settings = settings;
         this.log = log;
+        this.listing = listing;
         this.reader = new BatchReader(settings.throttle());
         this.decompressor = new Decompressor(context.limits().maxDecompressedBytes());
         this.hash = new KeyHash(settings.seed());
@@ -121,6 +126,8 @@ public final class CompactionJob {
         boolean done = false;
         long beganMs = context.clock().millis();
         try {
+            requireWanted();
+            listing.run();
             gatherKeys();
             cleaner = new BatchCleaner(
                     settings.config(),

@@ -154,7 +154,7 @@ public final class LogCompaction {
             sources.forEach(HeldSegment::release);
             throw e;
         }
-        running = new CompactionJob(context, folder, plan, sources, settings, state.get());
+        running = new CompactionJob(context, folder, plan, sources, settings, state.get(), lister.get());
         return running;
     }
 

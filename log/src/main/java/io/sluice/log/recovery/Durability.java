@@ -7,6 +7,7 @@ import io.sluice.log.OffsetOutOfRangeException;
 import io.sluice.log.segment.Extent;
 import io.sluice.log.segment.Segment;
 import io.sluice.log.segment.SegmentList;
+import io.sluice.log.segment.SegmentSet;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -58,6 +59,12 @@ public final class Durability {
 
     private long deletedBelow;
     private volatile boolean listFailed;
+
+    /**
+     * A power loss leaves a list that has all gaps, and the file names of the segments that begin below this offset. It is
+     * 0 if that is not known. Changes are guarded by {@code list}.
+     */
+    private volatile long protectedBelow;
 
     /** Forces the segments as they were when it was planned, and then lists them. Any thread may run it. */
     @FunctionalInterface
@@ -140,7 +147,7 @@ public final class Durability {
         long number = ++listsPlanned;
         List<Segment> unforced = extents.isEmpty() ? List.of() : unforced(segments);
         Listing forceEpochs = extents.isEmpty() ? () -> {} : checkpoints.planEpochs();
-        SegmentList.Content content = new SegmentList.Content(extents, checkpoints.epochs());
+        SegmentList.Content content = new SegmentList.Content(extents, checkpoints.epochs(), true);
         long upTo = extents.isEmpty() ? 0 : logEndOffset;
         int cutsNow = cuts;
         return () -> {
@@ -175,6 +182,35 @@ public final class Durability {
         }
     }
 
+    /**
+     * Comes before a segment that follows another gets its file. To notice the loss of an earlier one, recovery needs a
+     * list and the name of the first segment. This waits for the disk only if no flush has stored both yet.
+     *
+     * @param settledEnd where the log ended before the write that is under way, which may still be undone
+     */
+    public void beforeNextSegment(SegmentSet segments, long settledEnd) throws IOException {
+        long first = segments.array()[0].baseOffset();
+        if (first < protectedBelow) {
+            return;
+        }
+        List<Extent> extents = segments.extents();
+        boolean mayHaveGaps = extents.size() > 1 || !extents.stream().allMatch(Extent::isDense);
+        if (mayHaveGaps && !list.read().hasAllGaps()) {
+            planList(segments.array(), settledEnd, segments.extentsBelow(settledEnd), false)
+                    .run();
+        }
+        synchronized (list) {
+            SegmentList.Content stored = list.read();
+            // A shutdown does not force the list of a single segment.
+            boolean forced = stored.hasAllGaps() && stored.extents().size() > 1 && first < stored.endOffset();
+            if (!forced) {
+                list.update(new SegmentList.Content(stored.extents(), stored.epochs(), true));
+                context.files().forceDirectory(folder);
+            }
+            protectedBelow = Math.max(first + 1, stored.endOffset());
+        }
+    }
+
     private void writeList(long number, SegmentList.Content planned, boolean replaces, Listing forceEpochs)
             throws IOException {
         synchronized (list) {
@@ -187,8 +223,12 @@ public final class Durability {
                         written = list.replace(content);
                     } else {
                         list.update(content);
+                        if (protectedBelow == 0) {
+                            context.files().forceDirectory(folder);
+                        }
                         written = true;
                     }
+                    protectedBelow = written ? content.endOffset() : 0;
                     listWritten = number;
                 } finally {
                     listFailed = !written;
@@ -204,14 +244,16 @@ public final class Durability {
         synchronized (list) {
             listsBeforeDeletion = listsPlanned;
             deletedBelow = baseOffset;
-            list.dropBelow(baseOffset);
+            if (!list.dropBelow(baseOffset)) {
+                protectedBelow = 0;
+            }
         }
     }
 
     /** Everything is forced, and this list is the last. */
     public void closeWith(List<Extent> extents) throws IOException {
         close();
-        list.updateQuickly(new SegmentList.Content(extents, checkpoints.epochs()));
+        list.updateQuickly(new SegmentList.Content(extents, checkpoints.epochs(), true));
     }
 
     /** No list is written from now on: the folder may be deleted, or opened again. */
@@ -267,6 +309,9 @@ public final class Durability {
             cuts++;
             forcedUpTo = Math.min(forcedUpTo, offset);
             scheduledUpTo = Math.min(scheduledUpTo, offset);
+        }
+        synchronized (list) {
+            protectedBelow = Math.min(protectedBelow, offset);
         }
     }
 }

@@ -66,7 +66,7 @@ public final class Recovery {
     /**
      * Opens a folder, or makes it.
      *
-     * @param compacted whether the topic is compacted, so that a follower may leave gaps between its segments
+     * @param compacted whether the topic is compacted, so that an earlier version may have left unlisted gaps between its segments
      */
     public static Recovered recover(LogContext context, Path path, boolean compacted) throws IOException {
         List<LogFiles.Entry> entries = context.files().list(path);
@@ -85,7 +85,7 @@ public final class Recovery {
         SegmentList.Content list = new SegmentList(files, path).read();
         List<Extent> listed = list.extents();
         hasList = !listed.isEmpty();
-        gapsAreTears = !compacted && hasList;
+        gapsAreTears = list.hasAllGaps() || (!compacted && hasList);
         TierFile tier = folder.readTier();
         logStart = Math.max(folder.readLogStart(), tier.logStartOffset());
         long localStart = Math.max(logStart, tier.evictedBefore());
@@ -296,13 +296,13 @@ public final class Recovery {
 
     /** Whether a crash explains how a segment ends. It can only take what was not forced. */
     private boolean isTorn(FoundSegment log, Findings found, Hole tail, long limit) {
-        boolean unforced = found.endOffset() >= recoveryPoint;
+        long end = Math.max(found.endOffset(), log.listed().endOffset());
+        boolean unforced = end >= recoveryPoint;
         if (tail != null) {
             return tail.start() >= log.listed().sizeBytes()
                     && (limit == Long.MAX_VALUE || (unforced && found.cutShort()));
         }
-        long gap = limit - Math.max(found.endOffset(), log.listed().endOffset());
-        return gapsAreTears && unforced && gap > 0 && limit != Long.MAX_VALUE;
+        return gapsAreTears && unforced && end < limit && limit != Long.MAX_VALUE;
     }
 
     /** The later segments go first: after a crash in between, the loss could look like a gap that compaction left. */

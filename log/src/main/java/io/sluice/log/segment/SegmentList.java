@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * segment may have grown, and others may follow it. Big-endian.
  *
  * <pre>
- *    0  header of {@link CheckedFormat}: "SLSG", version 2
+ *    0  header of {@link CheckedFormat}: "SLSG", version 3; version 2 has the same fields
  *   12  length int32 and content of a {@link LeaderEpochHistory}; not in version 1
  *       then for each segment, oldest first:
  *       baseOffset int64 | endOffset int64 | bytes int32 | fingerprint int64 | damaged int8
@@ -33,16 +33,20 @@ public final class SegmentList {
     public static final String FILE = "segments.list.tmp";
 
     private static final Logger LOG = LoggerFactory.getLogger(SegmentList.class);
-    private static final CheckedFormat FORMAT = new CheckedFormat("list of segments", 0x534C5347, (short) 2);
+    private static final CheckedFormat FORMAT = new CheckedFormat("list of segments", 0x534C5347, (short) 3);
+    private static final CheckedFormat VERSION_2 = new CheckedFormat(FORMAT.name(), FORMAT.magic(), (short) 2);
     private static final CheckedFormat VERSION_1 = new CheckedFormat(FORMAT.name(), FORMAT.magic(), (short) 1);
     private static final int ENTRY_BYTES = 29;
 
     private final LogFiles files;
     private final Path path;
 
-    /** @param epochs of all listed batches, or empty. Their own file is often replaced, so a power loss can tear it */
-    public record Content(List<Extent> extents, LeaderEpochHistory epochs) {
-        static final Content NONE = new Content(List.of(), LeaderEpochHistory.EMPTY);
+    /**
+     * @param epochs of all listed batches, or empty. Their own file is often replaced, so a power loss can tear it
+     * @param hasAllGaps each unlisted segment begins where the one before it ends. Only version 3 promises this
+     */
+    public record Content(List<Extent> extents, LeaderEpochHistory epochs, boolean hasAllGaps) {
+        static final Content NONE = new Content(List.of(), LeaderEpochHistory.EMPTY, false);
 
         /** 0 if nothing is listed. */
         public long endOffset() {
@@ -55,7 +59,8 @@ public final class SegmentList {
                     extents.stream()
                             .filter(extent -> extent.baseOffset() >= baseOffset)
                             .toList(),
-                    epochs);
+                    epochs,
+                    hasAllGaps);
         }
 
         boolean hasDamage() {
@@ -76,7 +81,9 @@ public final class SegmentList {
         }
         try {
             boolean hasEpochs = !VERSION_1.isVersionOf(content);
-            ByteBuffer in = (hasEpochs ? FORMAT : VERSION_1).open(content, 0, path.toString());
+            boolean hasAllGaps = hasEpochs && !VERSION_2.isVersionOf(content);
+            CheckedFormat older = hasEpochs ? VERSION_2 : VERSION_1;
+            ByteBuffer in = (hasAllGaps ? FORMAT : older).open(content, 0, path.toString());
             LeaderEpochHistory epochs = LeaderEpochHistory.EMPTY;
             if (hasEpochs) {
                 int length = in.getInt();
@@ -87,7 +94,7 @@ public final class SegmentList {
             while (in.remaining() >= ENTRY_BYTES) {
                 extents.add(new Extent(in.getLong(), in.getLong(), in.getInt(), in.getLong(), in.get() != 0));
             }
-            return new Content(extents, epochs);
+            return new Content(extents, epochs, hasAllGaps);
         } catch (LogCorruptException e) {
             LOG.warn("{}; it is rebuilt from the segments that are there", e.getMessage());
             return Content.NONE;
@@ -132,9 +139,13 @@ public final class SegmentList {
         }
     }
 
-    /** The segments that begin below an offset were deleted. A power loss brings back neither them nor their entries. */
-    public void dropBelow(long baseOffset) throws IOException {
-        replace(read().from(baseOffset));
+    /**
+     * The segments that begin below an offset were deleted. A power loss brings back neither them nor their entries.
+     *
+     * @return see {@link #replace}
+     */
+    public boolean dropBelow(long baseOffset) throws IOException {
+        return replace(read().from(baseOffset));
     }
 
     /** Recovery is about to put a file in place of the segments that begin in a range. */
@@ -148,7 +159,7 @@ public final class SegmentList {
             Extent last = gone.lastEntry().getValue();
             gone.clear();
             all.put(from, measure(file, from, Math.max(to, last.endOffset()), epochs));
-            replace(new Content(List.copyOf(all.values()), epochs));
+            replace(new Content(List.copyOf(all.values()), epochs, old.hasAllGaps()));
         }
     }
 
@@ -173,7 +184,8 @@ public final class SegmentList {
 
     private static ByteBuffer encode(Content list) {
         ByteBuffer epochs = list.epochs().truncateFromEnd(list.endOffset()).encode();
-        ByteBuffer out = FORMAT.begin(Integer.BYTES
+        CheckedFormat format = list.hasAllGaps() ? FORMAT : VERSION_2;
+        ByteBuffer out = format.begin(Integer.BYTES
                 + epochs.remaining()
                 + ENTRY_BYTES * list.extents().size());
         out.putInt(epochs.remaining()).put(epochs);
@@ -181,6 +193,6 @@ public final class SegmentList {
             out.putLong(extent.baseOffset()).putLong(extent.endOffset()).putInt(extent.sizeBytes());
             out.putLong(extent.fingerprint()).put((byte) (extent.damaged() ? 1 : 0));
         }
-        return FORMAT.seal(out);
+        return format.seal(out);
     }
 }

@@ -12,7 +12,6 @@ import io.sluice.log.segment.Extent;
 import io.sluice.log.segment.SegmentFiles;
 import io.sluice.log.segment.SegmentList;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -93,27 +92,6 @@ final class DiskFaults {
         simulation.countIf(
                 hit.stream().anyMatch(one -> others.getOrDefault(one, 0) == 1), Occurrence.FAULT_THAT_LEAVES_ONE_COPY);
         return true;
-    }
-
-    /** In a compacted topic, or without a list, recovery can't tell a lost complete segment from a gap of compaction. */
-    void losePower(Machine machine) {
-        try {
-            List<Path> files = segments(machine);
-            if (simulation.weather.compacted
-                    || new SegmentList(machine.disk, Machine.FOLDER)
-                            .read()
-                            .extents()
-                            .isEmpty()) {
-                for (int i = 0; i < files.size() - 1; i++) {
-                    machine.disk.writeBack(files.get(i));
-                }
-            } else {
-                machine.disk.writeBack(Path.of(SegmentList.FILE));
-            }
-            machine.disk.losePower(simulation.random);
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
-        }
     }
 
     /** Notes the batches whose last copy another kind of fault takes. */

@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.repair.simulation;
 
+import io.sluice.actors.repair.RepairMistake;
 import io.sluice.actors.replication.ReplicaOrigin;
 import io.sluice.actors.replication.ReplicaState;
 import io.sluice.actors.tier.simulation.SimulatedDisk;
+import io.sluice.log.segment.SegmentList;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -107,7 +109,10 @@ final class Machine {
             simulation.note("FAULT", id, "loses power");
             boot++;
             simulation.faults.during(() -> {
-                simulation.faults.losePower(this);
+                disk.losePower(simulation.random);
+                if (simulation.mistake == RepairMistake.DOES_NOT_FORCE_THE_LIST && !wasDamaged) {
+                    disk.lose(Path.of(SegmentList.FILE));
+                }
                 start();
             });
         }

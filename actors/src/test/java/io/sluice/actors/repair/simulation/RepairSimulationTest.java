@@ -35,6 +35,7 @@ class RepairSimulationTest {
 
     /** Where the rare mistakes showed last. The search begins there, so a stale entry only costs time. */
     private static final Map<RepairMistake, Long> FIRST_SEEDS = Map.of(
+            RepairMistake.DOES_NOT_FORCE_THE_LIST, 193L,
             RepairMistake.REPLICATES_WITHOUT_A_CHECK, 353L,
             RepairMistake.GIVES_UP_WHAT_ANY_SOURCE_LACKS, 706L,
             RepairMistake.GIVES_UP_WITHOUT_ALL_ANSWERS, 2473L);

@@ -79,14 +79,6 @@ public final class SimulatedDisk implements LogFiles {
         forceAll();
     }
 
-    /** The file has reached the disk by itself, under this name. */
-    public void writeBack(Path path) throws NoSuchFileException {
-        HeapFile file = open(path);
-        file.forced = file.bytes;
-        unforced.stream().filter(change -> name(path).equals(change.to())).forEach(change -> change.apply(forced));
-        unforced.removeIf(change -> name(path).equals(change.to()));
-    }
-
     private void forceAll() {
         forceChanges();
         files.values().forEach(file -> file.forced = file.bytes);

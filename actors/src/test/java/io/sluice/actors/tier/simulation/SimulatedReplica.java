@@ -20,7 +20,6 @@ import io.sluice.log.LogView;
 import io.sluice.log.TierMark;
 import io.sluice.log.TieredLog;
 import io.sluice.log.producer.ProducerSnapshot;
-import io.sluice.log.recovery.Durability;
 import io.sluice.log.tier.ObjectName;
 import io.sluice.log.tier.PartitionObjects;
 import io.sluice.log.tier.Tier;
@@ -39,7 +38,7 @@ import org.slf4j.Logger;
 final class SimulatedReplica implements Tiering.Host, Tiering.Leader {
     final Deque<ReplicaState> persisting = new ArrayDeque<>();
     final List<Runnable> transfers = new ArrayList<>();
-    /** The log's evictions, and the forces of its epochs. */
+    /** The log's evictions, and the forces of its files. */
     final List<Runnable> background = new ArrayList<>();
 
     final Deque<TierStep.Completion> mailbox = new ArrayDeque<>();
@@ -70,21 +69,12 @@ final class SimulatedReplica implements Tiering.Host, Tiering.Leader {
     }
 
     void start(ReplicaCore.Identity identity) throws IOException {
-        log = FilePartitionStore.opener(simulation.bucket.logs(machine.disk, this::inBackground))
+        log = FilePartitionStore.opener(simulation.bucket.logs(machine.disk, background::add))
                 .open(Path.of("log"), simulation.config());
         tiering = world.mistake.tiering(this, log.isTiered());
         replicaLog = new StoredReplicaLog(log, tiering);
         core = new ReplicaCore(identity, machine.state, replicaLog);
         perform(core.start());
-    }
-
-    /** Segments are forced at once: recovery can't tell a segment that is lost before that from a gap that compaction has left. */
-    private void inBackground(Runnable task) {
-        if (task.getClass().getNestHost() == Durability.class) {
-            task.run();
-        } else {
-            background.add(task);
-        }
     }
 
     void stop() throws IOException {

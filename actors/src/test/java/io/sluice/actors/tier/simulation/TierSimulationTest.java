@@ -32,9 +32,9 @@ class TierSimulationTest {
     /** Where the rare mistakes showed last. The search begins there, so a stale entry only costs time. */
     private static final Map<TierMistake, Long> FIRST_SEEDS = Map.of(
             TierMistake.SWEEPS_BEFORE_THE_CLAIM,
-            119L,
+            194L,
             TierMistake.SWEEPS_A_HIGHER_EPOCH,
-            477L,
+            1706L,
             TierMistake.ELECTS_UNCLEANLY_WITHOUT_THE_MANIFEST,
             114L);
 
