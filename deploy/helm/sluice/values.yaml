@@ -115,6 +115,8 @@ containerSecurityContext: {}
 # true names no user and no group, as OpenShift requires.
 platformAssignsUser: false
 
+# Pods with a lower number keep their earlier revision: the "partition" of the StatefulSet.
+updateFromPod: 0
 # How long the pod that checks an upgrade may take, with the download of the image.
 checkTimeoutSeconds: 240
 # The upgrade to this revision is not compared with the running release. Later ones are.

@@ -15,6 +15,10 @@ spec:
   podManagementPolicy: Parallel
   updateStrategy:
     type: RollingUpdate
+    {{- with int .Values.updateFromPod }}
+    rollingUpdate:
+      partition: {{ . }}
+    {{- end }}
   selector:
     matchLabels:
       {{- include "sluice.selectorLabels" . | nindent 6 }}

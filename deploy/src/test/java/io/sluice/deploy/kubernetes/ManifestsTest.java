@@ -22,6 +22,7 @@ class ManifestsTest {
     private static final String EVERYTHING = """
             nodes: 5
             voters: 5
+            updateFromPod: 1
             discovery: kubernetes-api
             clusterDomain: example.internal
             image: {repository: registry.example.internal/sluice, tag: "1", pullSecrets: [{name: puller}]}
