@@ -77,7 +77,7 @@ public interface LogView {
         return List.of();
     }
 
-    /** False if the segment that holds an offset is known to have a record for each of its offsets. Reads no file. */
+    /** False if the segment that holds an offset is known to have a record for each offset from there on. Reads no file. */
     default boolean mayHaveGaps(long offset) {
         return true;
     }

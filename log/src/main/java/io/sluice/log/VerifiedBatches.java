@@ -4,6 +4,7 @@ package io.sluice.log;
 import io.sluice.log.batch.Batch;
 import io.sluice.log.batch.BatchHeader;
 import java.nio.ByteBuffer;
+import java.util.function.LongToIntFunction;
 
 /**
  * A piece of a log for the repair of another replica.
@@ -40,5 +41,19 @@ public record VerifiedBatches(ByteBuffer batches, long endOffset) {
             throw new LogCorruptException("no intact batch at offset " + from, from);
         }
         return new VerifiedBatches(bytes.slice(start, end - start), next);
+    }
+
+    /** @param epochAt negative where the log's history says nothing */
+    public VerifiedBatches requireEpochs(LongToIntFunction epochAt) throws LogCorruptException {
+        for (Batch batch : Batch.in(batches)) {
+            int epoch = epochAt.applyAsInt(batch.lastOffset());
+            if (epoch >= 0 && epoch != batch.leaderEpoch()) {
+                throw new LogCorruptException(
+                        "the batch at offset " + batch.baseOffset() + " has leader epoch " + batch.leaderEpoch()
+                                + " instead of " + epoch,
+                        batch.baseOffset());
+            }
+        }
+        return this;
     }
 }

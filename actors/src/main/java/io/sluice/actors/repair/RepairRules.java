@@ -31,7 +31,7 @@ class RepairRules {
 
     /** A source may be damaged without knowing it. */
     VerifiedBatches read(LogView source, long from, long to, int maxBytes) throws IOException {
-        return source.readVerified(from, to, maxBytes);
+        return source.readVerified(from, to, maxBytes).requireEpochs(source::epochAt);
     }
 
     /** Offsets are missing only as far as all sources lack them. */

@@ -2,6 +2,7 @@
 package io.sluice.kafka.replica;
 
 import io.netty.buffer.ByteBuf;
+import io.sluice.actors.BoundedExecutor;
 import io.sluice.cluster.Node;
 import io.sluice.kafka.api.HandlerServices;
 import io.sluice.kafka.api.Reply;
@@ -9,17 +10,20 @@ import io.sluice.kafka.api.RequestContext;
 import io.sluice.kafka.link.LinkHandler;
 import io.sluice.kafka.link.ReplicaFetchLimits;
 import io.sluice.kafka.wire.MalformedRequestException;
+import java.util.concurrent.Executor;
 
 /** Serves the replicas of other brokers that follow those of this one. Each connection has its {@link ServedFetches}. */
 public final class ReplicaFetchHandler implements LinkHandler {
     private final Node node;
     private final ReplicaFetchLimits limits;
     private final ServedMetrics metrics;
+    private final Executor checks;
 
     public ReplicaFetchHandler(HandlerServices services, ReplicaFetchLimits limits) {
         this.node = services.node();
         this.limits = limits;
         this.metrics = new ServedMetrics(services.meters());
+        this.checks = new BoundedExecutor(services.blocking(), 1);
     }
 
     @Override
@@ -36,7 +40,7 @@ public final class ReplicaFetchHandler implements LinkHandler {
         int from = request.link().from();
         ServedFetches served = context.connection()
                 .states()
-                .of(this, () -> new ServedFetches(from, context.eventLoop(), node, limits, metrics));
+                .of(this, () -> new ServedFetches(from, context.eventLoop(), node, limits, metrics, checks));
         if (served.broker() != from) {
             throw new MalformedRequestException(
                     "a fetch request of broker " + from + " arrived on a connection of broker " + served.broker());

@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.replica;
 
+import io.sluice.actors.repair.FetchCheck;
 import io.sluice.actors.replication.FetchReply;
 import io.sluice.actors.replication.ReplicaKey;
 import io.sluice.actors.replication.ReplicaMessage;
 import io.sluice.log.LogView;
+import java.io.IOException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** One fetch of a replica on another broker, from its arrival until its answer leaves. */
@@ -14,7 +16,9 @@ final class ServedFetch implements FetchReply, Runnable {
     private final AtomicBoolean answered = new AtomicBoolean();
     private ReplicaMessage.Answer answer;
     private LogView view;
-    private boolean givenUp;
+    private volatile boolean givenUp;
+    private boolean prepared;
+    private Exception failure;
 
     ServedFetch(ServedFetches owner, ReplicaKey key) {
         this.owner = owner;
@@ -49,6 +53,38 @@ final class ServedFetch implements FetchReply, Runnable {
     /** Null where there are no records to send. */
     LogView view() {
         return view;
+    }
+
+    boolean needsPreparation() {
+        return !prepared
+                && view != null
+                && answer instanceof ReplicaMessage.Records records
+                && records.offset() < view.logEndOffset()
+                && view.mayHaveGaps(records.offset());
+    }
+
+    /** Verifies the gaps of its segment, and comes home again. Not on the event loop. */
+    void prepare() {
+        try {
+            if (!givenUp) {
+                FetchCheck.prepare(view, ((ReplicaMessage.Records) answer).offset());
+            }
+        } catch (IOException | RuntimeException e) {
+            failure = e;
+        } finally {
+            prepared = true;
+            owner.answered(this);
+        }
+    }
+
+    /** Throws what {@link #prepare} has met, so that the event loop does not read the segment again. */
+    void rethrowFailure() throws IOException {
+        if (failure instanceof IOException unreadable) {
+            throw unreadable;
+        }
+        if (failure instanceof RuntimeException unexpected) {
+            throw unexpected;
+        }
     }
 
     /** Its log can't be read: the answer goes alone. */

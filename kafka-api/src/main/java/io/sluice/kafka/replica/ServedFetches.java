@@ -25,6 +25,8 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,9 +59,12 @@ final class ServedFetches implements ConnectionStates.State, ServedLink.Answers 
     private final Map<ReplicaKey, ServedFetch> open = new HashMap<>();
     private final Deque<ServedFetch> ready = new ArrayDeque<>();
     private final ServedLink link;
+    private final Executor checks;
     private int partitionMaxBytes;
 
-    ServedFetches(int broker, EventLoop loop, Node node, ReplicaFetchLimits limits, ServedMetrics metrics) {
+    ServedFetches(
+            int broker, EventLoop loop, Node node, ReplicaFetchLimits limits, ServedMetrics metrics, Executor checks) {
+        this.checks = checks;
         this.broker = broker;
         this.loop = loop;
         this.node = node;
@@ -111,14 +116,25 @@ final class ServedFetches implements ConnectionStates.State, ServedLink.Answers 
 
     @Override
     public boolean isReady() {
-        dropGivenUp();
+        while (!ready.isEmpty() && (ready.peek().isGivenUp() || ready.peek().needsPreparation())) {
+            ServedFetch fetch = ready.remove();
+            if (!fetch.isGivenUp()) {
+                prepare(fetch);
+            }
+        }
         return !ready.isEmpty();
     }
 
-    private void dropGivenUp() {
-        while (!ready.isEmpty() && ready.peek().isGivenUp()) {
-            ready.remove();
+    private void prepare(ServedFetch fetch) {
+        try {
+            checks.execute(fetch::prepare);
+        } catch (RejectedExecutionException busy) {
+            answerLater(fetch);
         }
+    }
+
+    private void answerLater(ServedFetch fetch) {
+        ScheduledFuture<?> unused = loop.schedule(() -> emptyHanded(fetch), UNREADABLE_PAUSE_MS, TimeUnit.MILLISECONDS);
     }
 
     @Override
@@ -173,13 +189,13 @@ final class ServedFetches implements ConnectionStates.State, ServedLink.Answers 
                         e.toString());
                 node.replicas().suspect(fetch.key(), Repairs.placeOf(e, offset));
             }
-            ScheduledFuture<?> unused =
-                    loop.schedule(() -> emptyHanded(fetch), UNREADABLE_PAUSE_MS, TimeUnit.MILLISECONDS);
+            answerLater(fetch);
             return null;
         }
     }
 
     private LogSlice checkedSlice(ServedFetch fetch, long offset) throws IOException {
+        fetch.rethrowFailure();
         LogSlice slice = LinkAnswer.slice(fetch.view(), offset, partitionMaxBytes, LogView.Bound.LOG_END);
         if (slice == null) {
             return null;
@@ -187,6 +203,10 @@ final class ServedFetches implements ConnectionStates.State, ServedLink.Answers 
         try {
             int bytes =
                     FetchCheck.bytesToSend(fetch.view(), offset, fetch.answer().epoch(), slice);
+            if (bytes == 0) {
+                slice.release();
+                return null;
+            }
             return bytes < slice.length() ? slice.prefix(bytes) : slice;
         } catch (IOException | RuntimeException failure) {
             slice.release();

@@ -314,6 +314,11 @@ public final class FakePartition implements PartitionHandle, AutoCloseable {
             return tier;
         }
 
+        @Override
+        public boolean mayHaveGaps(long offset) {
+            return false;
+        }
+
         private void requireLocal(long offset) throws IOException {
             if (offset < localStart) {
                 tieredReads.incrementAndGet();

@@ -126,6 +126,7 @@ public final class LogWriter {
         boolean followsRoll = activeBefore.sizeBytes() == 0 && segments.array().length > 1;
         try {
             changed = true;
+            announceBatches();
             checkpoints.beforeWrite();
             for (int first = 0; first < pending.bufferCount(); ) {
                 int end = first + 1;
@@ -185,6 +186,22 @@ public final class LogWriter {
         }
     }
 
+    /** The history is stored before the batches, so that recovery can check their epochs and offsets. */
+    private void announceBatches() {
+        long next = logEndOffset;
+        for (int batch = 0; batch < pending.endBatch(pending.bufferCount() - 1); batch++) {
+            long base = pending.baseOffset(batch);
+            long end = base + pending.lastOffsetDelta(batch) + 1;
+            // Also for the epoch of the batch before, which the history forgets if all of its records are deleted.
+            checkpoints.epochBegins(pending.leaderEpoch(batch), base);
+            if (base != next
+                    || pending.leaderEpoch(batch) != checkpoints.epochs().lastEpoch()) {
+                checkpoints.inexactBelow(end);
+            }
+            next = end;
+        }
+    }
+
     private void recordAborts() throws IOException {
         try {
             for (AbortedTransactions.Entry aborted : producers.written()) {
@@ -226,10 +243,8 @@ public final class LogWriter {
                     pending.sizeInBytes(batch),
                     pending.maxTimestampMs(batch),
                     config.indexIntervalBytes());
-            // Also for the epoch of the batch before, which the history forgets if all of its records are deleted.
             lastEpoch = pending.leaderEpoch(batch);
-            checkpoints.epochBegins(lastEpoch, pending.baseOffset(batch));
-            if (lastEpoch != checkpoints.epochs().lastEpoch()) {
+            if (lastEpoch != checkpoints.epochs().epochAt(pending.baseOffset(batch))) {
                 active.setFingerprint(Extent.UNKNOWN); // The history can't vouch for this batch.
             }
         }
@@ -357,6 +372,7 @@ public final class LogWriter {
     /** Forces to disk what is written. */
     public void force() throws IOException {
         try {
+            checkpoints.beforeForce();
             durability.force(segments.array(), logEndOffset);
             unforcedSinceMs = -1;
             context.meters().forces.increment();

@@ -10,7 +10,7 @@ import java.util.zip.CRC32C;
  * <pre>
  *    0  magic     int32   which kind of file
  *    4  version   int16   of its format
- *    6  reserved  int16   0
+ *    6  flags     int16   0 unless the kind defines any; readers may ignore them
  *    8  crc       int32   CRC32C of all that follows
  *   12  body
  * </pre>
@@ -20,6 +20,8 @@ import java.util.zip.CRC32C;
  * @param version of the body's layout
  */
 public record CheckedFormat(String name, int magic, short version) {
+    public static final int FLAGS_AT = 6;
+
     private static final int CRC_AT = 8;
     private static final int HEADER_BYTES = 12;
 

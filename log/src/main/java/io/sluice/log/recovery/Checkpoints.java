@@ -30,6 +30,11 @@ public final class Checkpoints {
     private long recoveryPoint;
     private boolean marked;
 
+    /** From here on, the batches have the epochs of the history, and no gaps. */
+    private long exactFrom;
+
+    private boolean savedAsExact;
+
     public Checkpoints(LogFolder folder, Executor background, Recovered recovered) {
         this.background = background;
         this.folder = folder;
@@ -38,16 +43,54 @@ public final class Checkpoints {
         this.epochsUnforced = epochsUnsaved;
         this.recoveryPoint = recovered.recoveryPoint();
         this.marked = recovered.cleanStop();
+        this.savedAsExact = recovered.epochsExact();
+        this.exactFrom = savedAsExact ? recoveryPoint : recovered.logEndOffset();
     }
 
     public LeaderEpochHistory epochs() {
         return epochs;
     }
 
-    /** An epoch begins; stored with its first batch. Nothing happens if the history knows it, or a later one. */
+    /** An epoch begins; stored before its first batch. Nothing happens if the history knows it, or a later one. */
     public void epochBegins(int epoch, long startOffset) {
         if (epoch > epochs.lastEpoch()) {
             change(epochs.assign(epoch, startOffset));
+        }
+    }
+
+    /** A batch that is about to be written follows a gap, or contradicts the history. Recovery must believe it. */
+    public void inexactBelow(long offset) {
+        exactFrom = Math.max(exactFrom, offset);
+        if (savedAsExact) {
+            markChanged();
+        }
+    }
+
+    private void markChanged() {
+        epochsUnsaved = true;
+        epochsUnforced = true;
+        forcing = null;
+    }
+
+    private boolean isExact() {
+        return exactFrom <= recoveryPoint && epochs.lastEpoch() >= 0;
+    }
+
+    private void save(LogFolder target, boolean durable) throws IOException {
+        if (isExact()) {
+            target.writeExactEpochs(epochs, durable);
+        } else {
+            target.writeEpochs(epochs, durable);
+        }
+        savedAsExact = isExact();
+        epochsUnsaved = false;
+    }
+
+    /** Comes before batches are forced, because recovery drops those that an older exact history does not have. */
+    public void beforeForce() throws IOException {
+        if (epochsUnforced && folder.hasEpochs()) {
+            folder.forceEpochs();
+            epochsUnforced = epochsUnsaved;
         }
     }
 
@@ -55,9 +98,7 @@ public final class Checkpoints {
     public void change(LeaderEpochHistory history) {
         if (!history.equals(epochs)) {
             epochs = history;
-            epochsUnsaved = true;
-            epochsUnforced = true;
-            forcing = null;
+            markChanged();
         }
     }
 
@@ -70,6 +111,9 @@ public final class Checkpoints {
 
     /** The log is about to be changed. */
     public void beforeWrite() throws IOException {
+        if (isExact() && !savedAsExact) {
+            markChanged();
+        }
         beforeWrite(folder);
     }
 
@@ -79,8 +123,7 @@ public final class Checkpoints {
             marked = false;
         }
         if (epochsUnsaved) {
-            target.writeEpochs(epochs, false);
-            epochsUnsaved = false;
+            save(target, false);
         }
     }
 
@@ -101,8 +144,7 @@ public final class Checkpoints {
 
     private void forceEpochsInBackground() throws IOException {
         if (epochsUnsaved) {
-            folder.writeEpochs(epochs, false);
-            epochsUnsaved = false;
+            save(folder, false);
         }
         CompletableFuture<Boolean> forced = new CompletableFuture<>();
         try {
@@ -127,9 +169,8 @@ public final class Checkpoints {
     public void forcedUpTo(long offset) throws IOException {
         if (offset > recoveryPoint) {
             if (epochsUnforced) {
-                folder.writeEpochs(epochs, true);
+                save(folder, true);
                 epochsUnforced = false;
-                epochsUnsaved = false;
             }
             folder.writeRecoveryPoint(offset);
             recoveryPoint = offset;
@@ -143,8 +184,7 @@ public final class Checkpoints {
         }
         try {
             if (epochsUnsaved) {
-                folder.essential().writeEpochs(epochs, false);
-                epochsUnsaved = false;
+                save(folder.essential(), false);
             }
             return folder::forceEpochs;
         } catch (IOException failure) {
@@ -157,8 +197,7 @@ public final class Checkpoints {
     /** Returns when the epochs are on disk. */
     public void storeEpochs() throws IOException {
         if (epochsUnsaved || epochsUnforced) {
-            folder.writeEpochs(epochs, true);
-            epochsUnsaved = false;
+            save(folder, true);
             epochsUnforced = false;
         }
     }
@@ -171,6 +210,7 @@ public final class Checkpoints {
             essential.writeRecoveryPoint(offset);
             recoveryPoint = offset;
         }
+        exactFrom = Math.min(exactFrom, offset);
         folder.deleteSnapshotsBeyond(offset);
     }
 

@@ -5,6 +5,7 @@ import io.sluice.log.LogCorruptException;
 import io.sluice.log.epoch.LeaderEpochHistory;
 import io.sluice.log.file.LogFile;
 import io.sluice.log.file.LogFiles;
+import io.sluice.log.format.CheckedFormat;
 import io.sluice.log.producer.ProducerSnapshot;
 import io.sluice.log.producer.ProducerStates;
 import io.sluice.log.segment.SegmentFiles;
@@ -45,6 +46,7 @@ public final class LogFolder {
 
     static final String SNAPSHOT_ENDING = ".snapshot";
     private static final String EPOCHS = "leader-epochs";
+    private static final short EXACT = 1;
     private static final String LOG_START = "log-start";
     private static final String RECOVERY_POINT = "recovery-point";
     private static final String TIER = "tier";
@@ -130,6 +132,17 @@ public final class LogFolder {
 
     public void writeEpochs(LeaderEpochHistory history, boolean durable) throws IOException {
         files.writeAtomically(folder.resolve(EPOCHS), history.encode(), durable);
+    }
+
+    /** Also states that the batches from the recovery point on have exactly these epochs, and no gaps. */
+    void writeExactEpochs(LeaderEpochHistory history, boolean durable) throws IOException {
+        files.writeAtomically(
+                folder.resolve(EPOCHS), history.encode().putShort(CheckedFormat.FLAGS_AT, EXACT), durable);
+    }
+
+    /** The file must be intact. */
+    boolean hasExactEpochs() throws IOException {
+        return files.readWhole(folder.resolve(EPOCHS)).getShort(CheckedFormat.FLAGS_AT) == EXACT;
     }
 
     /** Any thread may call this. */

@@ -16,6 +16,7 @@ import java.util.List;
  * @param recoveryPoint everything below it is forced to disk
  * @param cleanStop the folder says that the log was closed; the mark must go before anything is written
  * @param epochsUnsaved their file may lack what recovery has learnt from the batches, or may not be forced
+ * @param epochsExact see {@link LogFolder#writeExactEpochs}
  * @param listed what the list of segments says
  * @param mayHaveLostEnd see {@link io.sluice.log.PartitionLog#mayHaveLostEnd}
  */
@@ -28,6 +29,7 @@ public record Recovered(
         boolean cleanStop,
         LeaderEpochHistory epochs,
         boolean epochsUnsaved,
+        boolean epochsExact,
         Replay.Result replay,
         TierFile tier,
         List<Extent> listed,

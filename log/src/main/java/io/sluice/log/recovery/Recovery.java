@@ -52,6 +52,10 @@ public final class Recovery {
     /** The stored history has all epochs below this offset. Later ones are learnt from the batches. */
     private long epochsKnownBelow;
 
+    /** See {@link LogFolder#writeExactEpochs}. */
+    private boolean epochsExact;
+
+    private boolean compacted;
     private boolean hasList;
     private boolean gapsAreTears;
     private boolean mayHaveLostEnd;
@@ -77,7 +81,8 @@ public final class Recovery {
     private Recovered create() throws IOException {
         files.makeDirectories(path);
         Replay.Result replay = Replay.run(context, folder, List.of(), 0, 0, epochs);
-        return new Recovered(List.of(), 0, 0, -1, 0, false, epochs, false, replay, TierFile.NONE, List.of(), false);
+        return new Recovered(
+                List.of(), 0, 0, -1, 0, false, epochs, false, false, replay, TierFile.NONE, List.of(), false);
     }
 
     private Recovered run(List<LogFiles.Entry> entries, boolean compacted) throws IOException {
@@ -92,6 +97,8 @@ public final class Recovery {
         logs.addAll(FoundSegment.match(sizes, listed, localStart));
         dropBelow(localStart);
         LeaderEpochHistory stored = folder.readEpochs();
+        epochsExact = stored != null && folder.hasExactEpochs();
+        this.compacted = compacted;
         // A log that starts over deletes the file on purpose.
         boolean usesCopy = stored == null && list.epochs().lastEpoch() >= 0 && folder.hasEpochs();
         stored = usesCopy ? list.epochs() : stored;
@@ -131,6 +138,7 @@ public final class Recovery {
                 stored == null
                         ? epochs.lastEpoch() >= 0
                         : (!clean || rebuilds || epochs.lastEpoch() < stored.lastEpoch()),
+                epochsExact,
                 Replay.run(context, folder, segments, logStart, endOffset, epochs),
                 tier,
                 listed,
@@ -273,10 +281,18 @@ public final class Recovery {
         long listedEnd = log.listed().hasKnownEpochs() && log.listed().sizeBytes() > 0
                 ? log.listed().endOffset()
                 : 0;
-        LongToIntFunction epochAt = storedEpochsBelow(hasList ? Math.max(epochsKnownBelow, listedEnd) : 0);
+        long knownBelow = hasList ? Math.max(epochsKnownBelow, listedEnd) : 0;
+        Inspection inspection = new Inspection(log.listed(), storedEpochsBelow(knownBelow));
+        if (epochsExact) {
+            inspection.exactEpochsFrom(hasList ? 0 : recoveryPoint);
+            // Compaction may have rewritten a segment that is not listed.
+            if (limit == Long.MAX_VALUE && (!compacted || log.listed().sizeBytes() > 0)) {
+                inspection.gaplessFrom(recoveryPoint);
+            }
+        }
         Findings found;
         try (LogFile file = log.fileBytes() == 0 ? null : files.open(fileOf(log.baseOffset()))) {
-            found = new Inspection(log.listed(), epochAt)
+            found = inspection
                     .growingTo(log.sizeBytes(), limit, Math.min(lastEpoch, storedEpochs.epochAt(log.baseOffset() - 1)))
                     .quickBelow(quickBelow)
                     .run(file, bytes -> {});
@@ -289,7 +305,7 @@ public final class Recovery {
             if (offset < logStart) {
                 return -1;
             }
-            int epoch = offset < limit ? storedEpochs.epochAt(offset) : -1;
+            int epoch = offset < limit || (epochsExact && offset >= recoveryPoint) ? storedEpochs.epochAt(offset) : -1;
             return epoch < 0 ? Inspection.ANY_EPOCH : epoch;
         };
     }
@@ -300,9 +316,14 @@ public final class Recovery {
         boolean unforced = end >= recoveryPoint;
         if (tail != null) {
             return tail.start() >= log.listed().sizeBytes()
-                    && (limit == Long.MAX_VALUE || (unforced && found.cutShort()));
+                    && (limit == Long.MAX_VALUE || (unforced && (found.cutShort() || outrunsEpochs(tail))));
         }
         return gapsAreTears && unforced && end < limit && limit != Long.MAX_VALUE;
+    }
+
+    /** A power loss can keep the first batches of an epoch, and undo its entry in the history. */
+    private boolean outrunsEpochs(Hole tail) {
+        return epochsExact && Inspection.hasWrongEpoch(tail);
     }
 
     /** The later segments go first: after a crash in between, the loss could look like a gap that compaction left. */
@@ -340,7 +361,7 @@ public final class Recovery {
 
     private void learn(Findings.EpochRun run) {
         lastEpoch = run.epoch();
-        if (run.lastOffset() < logStart) {
+        if (run.lastOffset() < logStart || (epochsExact && storedEpochs.epochAt(run.firstOffset()) >= 0)) {
             return;
         }
         if (run.lastOffset() >= epochsKnownBelow && !run.agreesWith(epochs::epochAt)) {
@@ -354,6 +375,7 @@ public final class Recovery {
     }
 
     private void rebuildEpochs() throws IOException {
+        epochsExact = false;
         epochs = LeaderEpochHistory.EMPTY;
         for (Segment segment : segments) {
             Findings found =

@@ -49,6 +49,8 @@ public final class Inspection {
     private int size;
     private long offsetLimit;
     private long quickBelow;
+    private long exactEpochsFrom = Long.MAX_VALUE;
+    private long gaplessFrom = Long.MAX_VALUE;
     private FileWindow window;
 
     /** The last batch that counts; at first an empty one. */
@@ -84,6 +86,23 @@ public final class Inspection {
         return this;
     }
 
+    /** For recovery: from an offset on, the history also has the epochs of the batches that are not listed. */
+    public Inspection exactEpochsFrom(long offset) {
+        exactEpochsFrom = offset;
+        return this;
+    }
+
+    /** For recovery: no gap was written from an offset on. Only this confirms a last batch that is not listed. */
+    public Inspection gaplessFrom(long offset) {
+        gaplessFrom = offset;
+        return this;
+    }
+
+    /** Whether a hole begins with an intact batch of an unexpected epoch. */
+    public static boolean hasWrongEpoch(Hole hole) {
+        return hole.cause().equals(Fault.EPOCH.cause);
+    }
+
     /** Skips the records of large batches below an offset. The borders of holes are then not reliable. */
     public Inspection quickBelow(long offset) {
         quickBelow = offset;
@@ -110,6 +129,9 @@ public final class Inspection {
         if (pending != null && pending.end() < size && pending.to() == offsetLimit) {
             reject(Fault.OFFSET); // A hole needs an offset, or nobody would repair it.
         }
+        if (followsUnexpectedGap()) {
+            reject(Fault.OFFSET);
+        }
         accept();
         boolean cutShort = afterAccepted == Fault.CUT_SHORT && !passedOver;
         closeHole(offsetLimit, size);
@@ -128,6 +150,14 @@ public final class Inspection {
                 epochs,
                 index,
                 maxTimestampMs);
+    }
+
+    private boolean followsUnexpectedGap() {
+        return pending != null
+                && pending.start() >= expected.sizeBytes()
+                && pending.start() == accepted.end()
+                && pending.from() > Math.max(accepted.to(), expected.endOffset())
+                && accepted.to() >= gaplessFrom;
     }
 
     /** Makes the batch at a position the pending one, or tells why not. */
@@ -202,8 +232,8 @@ public final class Inspection {
             return Fault.OFFSET;
         }
         int epoch = epochAt.applyAsInt(batch.to() - 1);
-        boolean exact = epoch >= 0 && listed && expected.hasKnownEpochs();
-        if (isRaised(batch, epoch) || (exact && batch.epoch() < epoch) || epochFalls(accepted, batch)) {
+        boolean exact = epoch >= 0 && (listed ? expected.hasKnownEpochs() : batch.from() >= exactEpochsFrom);
+        if (isRaised(batch, epoch) || (exact && batch.epoch() != epoch) || epochFalls(accepted, batch)) {
             return Fault.EPOCH;
         }
         if (epochFalls(last, batch)) {
@@ -294,6 +324,9 @@ public final class Inspection {
     private void accept() {
         if (pending == null) {
             return;
+        }
+        if (followsUnexpectedGap()) {
+            gaplessFrom = Long.MAX_VALUE; // The next batch confirms this gap, so a power loss has undone its notice.
         }
         Seen batch = pending;
         closeHole(batch.from(), batch.start());

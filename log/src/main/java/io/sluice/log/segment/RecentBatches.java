@@ -21,9 +21,15 @@ final class RecentBatches {
 
     private int count;
 
+    /** Where the batches after the last gap begin. */
+    private long denseFrom;
+
     void add(long baseOffset, int lastOffsetDelta, int position) {
         if (count == baseOffsets.length) {
             makeRoom();
+        }
+        if (count == 0 || baseOffset != baseOffsets[count - 1] + (int) places[count - 1] + 1) {
+            denseFrom = baseOffset;
         }
         baseOffsets[count] = baseOffset;
         places[count] = (long) position << 32 | lastOffsetDelta;
@@ -48,21 +54,27 @@ final class RecentBatches {
     }
 
     Snapshot snapshot() {
-        return new Snapshot(baseOffsets, places, count);
+        return new Snapshot(baseOffsets, places, count, denseFrom);
     }
 
     /** The batches at one moment, oldest first. */
     static final class Snapshot {
-        static final Snapshot EMPTY = new Snapshot(new long[0], new long[0], 0);
+        static final Snapshot EMPTY = new Snapshot(new long[0], new long[0], 0, 0);
 
         private final long[] baseOffsets;
         private final long[] places;
         private final int count;
+        private final long denseFrom;
 
-        private Snapshot(long[] baseOffsets, long[] places, int count) {
+        private Snapshot(long[] baseOffsets, long[] places, int count, long denseFrom) {
             this.baseOffsets = baseOffsets;
             this.places = places;
             this.count = count;
+            this.denseFrom = denseFrom;
+        }
+
+        boolean isDenseFrom(long offset) {
+            return covers(offset) && offset >= denseFrom;
         }
 
         /** True if every batch from {@code offset} to the end of the segment is here. */

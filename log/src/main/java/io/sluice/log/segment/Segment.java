@@ -49,8 +49,7 @@ public final class Segment {
     private volatile List<Hole> holes = List.of();
     private volatile boolean dense;
 
-    /** Where the last verified read has ended. One that continues there need not inspect the segment again. */
-    volatile long verifiedReadEnd = -1;
+    private volatile OffsetCheck offsetCheck;
 
     /** What compaction made of this segment; views that were taken before go on with it. */
     private volatile Segment replacement;
@@ -66,6 +65,7 @@ public final class Segment {
         this.baseOffset = baseOffset;
         this.handle = new SegmentHandle(files, pool, file, baseOffset);
         this.reader = new SegmentReader(this, handle);
+        this.offsetCheck = new OffsetCheck(this, handle);
         this.aborted = new AbortedFile(files, folder.resolve(SegmentFiles.aborted(baseOffset)));
         this.indexFile = new IndexFile(files, folder.resolve(SegmentFiles.index(baseOffset)), baseOffset);
     }
@@ -147,6 +147,15 @@ public final class Segment {
 
     boolean isDense() {
         return dense;
+    }
+
+    /** Whether no gap follows an offset. Reads no file. */
+    boolean isDenseFrom(long offset) {
+        return dense || publishedRecent.isDenseFrom(offset);
+    }
+
+    OffsetCheck offsetCheck() {
+        return offsetCheck;
     }
 
     /** The known damage, ascending. Nothing is appended to a segment that has any. */
@@ -467,7 +476,9 @@ public final class Segment {
 
     /** The segment is complete: nothing is appended any more. */
     public synchronized void seal() {
-        publishedRecent = RecentBatches.Snapshot.EMPTY;
+        if (dense) { // Otherwise they spare a follower at the tail the check of the whole segment.
+            publishedRecent = RecentBatches.Snapshot.EMPTY;
+        }
         if (index != null) {
             cachedIndex = new SoftReference<>(index.snapshot());
             index = null;
@@ -538,6 +549,7 @@ public final class Segment {
             firstTimestampMs = UNKNOWN;
             endOffset = left.endOffset();
             holes = kept;
+            offsetCheck = new OffsetCheck(this, handle);
             setFingerprint(left.fingerprint());
         } finally {
             open.release();

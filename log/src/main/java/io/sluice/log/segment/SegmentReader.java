@@ -153,13 +153,13 @@ final class SegmentReader {
     }
 
     private long baseOffsetAt(LogFile file, int position, int end) throws IOException {
-        if (position == 0) {
-            return segment.baseOffset();
-        }
         RecentBatches.Snapshot latest = segment.recent();
         int batch = latest.atPosition(position);
         if (batch >= 0) {
             return latest.baseOffset(batch);
+        }
+        if (position == 0) {
+            return segment.baseOffset();
         }
         SegmentIndex.Snapshot entries = segment.index();
         int entry = entries.floorByPosition(position);

@@ -165,7 +165,7 @@ public final class SegmentedView implements LogView {
     public boolean mayHaveGaps(long offset) {
         int i = segmentOf(offset);
         Segment segment = segments[i].latest();
-        return !segment.isDense()
+        return !segment.isDenseFrom(offset)
                 || offset < segment.baseOffset()
                 || offset >= extentOf(i, segment).endOffset();
     }

@@ -13,23 +13,24 @@ import java.nio.ByteBuffer;
 record VerifiedRead(Segment segment, Extent extent, LeaderEpochHistory epochs) {
     VerifiedBatches of(LogSlice slice, long from, long to) throws IOException {
         ByteBuffer bytes = slice.copy();
-        if (extent.isDense() && from < extent.endOffset()) {
+        boolean inside = from < extent.endOffset();
+        if (inside && segment.isDenseFrom(from)) {
             return VerifiedBatches.of(contiguous(bytes, slice.baseOffset(), from), from, to);
         }
-        // Only the whole segment shows whether a gap is real.
-        if (segment.verifiedReadEnd != from) {
-            segment.inspect(new Inspection(extent, epochs::epochAt)).requireOnly(segment.holes(), extent.baseOffset());
+        if (bytes.hasRemaining()) {
+            segment.offsetCheck().verify(extent, from, slice.position() + slice.length());
+        } else if (inside && extent.sizeBytes() > 0) {
+            segment.offsetCheck().verify(extent, from, extent.sizeBytes());
         }
         VerifiedBatches piece = VerifiedBatches.of(bytes, from, to);
-        segment.verifiedReadEnd = piece.endOffset() < to ? piece.endOffset() : -1;
-        return piece;
+        return extent.hasKnownEpochs() ? piece.requireEpochs(epochs::epochAt) : piece;
     }
 
     private ByteBuffer contiguous(ByteBuffer bytes, long firstOffset, long from) throws LogCorruptException {
         long next = firstOffset;
         int length = 0;
         for (Batch batch : Batch.in(bytes)) {
-            int epoch = epochs.epochAt(batch.lastOffset());
+            int epoch = extent.hasKnownEpochs() ? epochs.epochAt(batch.lastOffset()) : -1;
             if (batch.baseOffset() != next || (epoch >= 0 && epoch != batch.leaderEpoch())) {
                 break;
             }

@@ -117,7 +117,7 @@ final class Clients {
         LogView view = replica.log.view();
         boolean committedOnly = simulation.below(2) == 0;
         long end = committedOnly ? view.lastStableOffset() : view.highWatermark();
-        if (replica.epoch >= 0 && view.logStartOffset() < end && !machine.blurred) {
+        if (replica.epoch >= 0 && view.logStartOffset() < end && !simulation.faults.hasChangedHeader(machine)) {
             long offset = simulation.random.nextLong(view.logStartOffset(), end);
             try {
                 read(replica, offset, committedOnly);

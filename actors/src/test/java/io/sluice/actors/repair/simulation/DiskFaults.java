@@ -33,6 +33,13 @@ final class DiskFaults {
     }
 
     void changeByte(Machine machine) throws IOException {
+        if (simulation.weather.compacted) {
+            for (Path segment : segments(machine)) {
+                if (moveIntoGap(machine, segment, content(machine, segment))) {
+                    return;
+                }
+            }
+        }
         Path file = anySegment(machine);
         byte[] bytes = file == null ? new byte[0] : content(machine, file);
         List<Batch> batches = intact(bytes);
@@ -41,17 +48,53 @@ final class DiskFaults {
         }
         Batch batch = batches.get(simulation.below(batches.size()));
         int place = simulation.below(simulation.below(3) == 0 ? MAGIC_AT : batch.sizeInBytes());
-        boolean blurs = place < MAGIC_AT && simulation.weather.compacted;
-        // Beyond the list of segments, recovery takes damage for a torn tail, and has nothing to compare a header with.
+        // Beyond the list of segments, recovery takes damage for a torn tail.
         boolean listed = batch.at() < listedBytes(machine, file);
-        if ((!listed && place < MAGIC_AT) || ((!listed || blurs) && !machine.mayForget())) {
+        boolean needsFingerprint = place < MAGIC_AT && simulation.weather.compacted;
+        if ((!listed && !machine.mayForget()) || (needsFingerprint && !hasFingerprint(machine, file))) {
             return;
         }
         String where = "byte " + place + " of " + History.describe(batch);
         bytes[batch.at() + place] ^= (byte) (1 << simulation.below(Byte.SIZE));
-        if (strike(machine, file, bytes, Occurrence.CHANGED_BYTE, where) && blurs) {
-            during(() -> machine.blurred = true);
+        strike(machine, file, bytes, Occurrence.CHANGED_BYTE, where);
+    }
+
+    /** A random bit rarely moves a batch so that it still fits between its neighbours. */
+    private boolean moveIntoGap(Machine machine, Path file, byte[] bytes) throws IOException {
+        long next = SegmentFiles.baseOffset(file.toString(), SegmentFiles.LOG_ENDING);
+        for (Batch batch : intact(bytes)) {
+            if (batch.baseOffset() > next && simulation.below(2) == 0 && hasFingerprint(machine, file)) {
+                String where = History.describe(batch);
+                ByteBuffer.wrap(bytes).putLong(batch.at(), batch.baseOffset() - 1);
+                strike(machine, file, bytes, Occurrence.MOVED_BATCH, where);
+                simulation.anyMachine().wipe(); // Only a follower that is far behind needs a compacted segment.
+                return true;
+            }
+            next = batch.lastOffset() + 1;
         }
+        return false;
+    }
+
+    /** It must cover the whole file, and other damage makes it useless. Later appends to the file are lost with it. */
+    private boolean hasFingerprint(Machine machine, Path file) throws IOException {
+        byte[] bytes = content(machine, file);
+        return bytes.length == listedBytes(machine, file)
+                && bytes.length
+                        == intact(bytes).stream().mapToInt(Batch::sizeInBytes).sum()
+                && (machine.mayForget() || segments(machine).stream().anyMatch(other -> other.compareTo(file) > 0));
+    }
+
+    boolean hasChangedHeader(Machine machine) {
+        return segments(machine).stream().anyMatch(file -> hasChangedHeader(content(machine, file)));
+    }
+
+    /** In a compacted topic this can cost the whole segment, because the fingerprint does not tell the batch. */
+    private boolean hasChangedHeader(byte[] bytes) {
+        return simulation.weather.compacted
+                && !search(bytes, Batch::isCrcValid).stream()
+                        .allMatch(batch -> batch.magic() != BatchHeader.MAGIC_V2
+                                || simulation.history.find(batch) != null
+                                || History.isSubstitute(batch));
     }
 
     /** Only a loss of what the list of segments promises can be noticed. */
@@ -71,13 +114,13 @@ final class DiskFaults {
         }
     }
 
-    private boolean strike(Machine machine, Path file, byte[] damaged, Occurrence kind, String where)
-            throws IOException {
+    private void strike(Machine machine, Path file, byte[] damaged, Occurrence kind, String where) throws IOException {
         List<History.Written> hit = written(content(machine, file));
         hit.removeAll(written(damaged));
         Map<History.Written, Integer> others = copies(machine);
-        if (!simulation.weather.catastrophic && !others.keySet().containsAll(hit)) {
-            return false;
+        if (hasChangedHeader(content(machine, file))
+                || (!simulation.weather.catastrophic && !others.keySet().containsAll(hit))) {
+            return;
         }
         simulation.note("FAULT", machine.id, kind, file, where, "leaves", damaged.length, "bytes, hits", hit);
         if (kind == Occurrence.LOST_SEGMENT) {
@@ -91,7 +134,6 @@ final class DiskFaults {
         simulation.count(kind);
         simulation.countIf(
                 hit.stream().anyMatch(one -> others.getOrDefault(one, 0) == 1), Occurrence.FAULT_THAT_LEAVES_ONE_COPY);
-        return true;
     }
 
     /** Notes the batches whose last copy another kind of fault takes. */
@@ -158,7 +200,7 @@ final class DiskFaults {
     private Map<History.Written, Integer> copies(Machine except) {
         Map<History.Written, Integer> copies = new HashMap<>();
         for (Machine machine : simulation.machines) {
-            if (!machine.equals(except) && !machine.blurred) {
+            if (!machine.equals(except)) {
                 for (Path file : segments(machine)) {
                     written(content(machine, file)).forEach(one -> copies.merge(one, 1, Integer::sum));
                 }
@@ -168,6 +210,9 @@ final class DiskFaults {
     }
 
     private List<History.Written> written(byte[] bytes) {
+        if (hasChangedHeader(bytes)) {
+            return new ArrayList<>();
+        }
         return intact(bytes).stream().map(simulation.history::find).collect(Collectors.toCollection(ArrayList::new));
     }
 

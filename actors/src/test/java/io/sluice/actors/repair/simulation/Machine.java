@@ -31,9 +31,6 @@ final class Machine {
     boolean wasDamaged;
     boolean stoppedCleanly;
 
-    /** A header of a compacted segment has changed. Only a check of the whole segment finds that, and it can't tell where. */
-    boolean blurred;
-
     private final Simulation simulation;
     private int directory;
     private int boot;

@@ -29,6 +29,7 @@ import io.sluice.log.LogLimits;
 import io.sluice.log.LogSlice;
 import io.sluice.log.LogView;
 import io.sluice.log.batch.Batch;
+import io.sluice.log.format.CheckedFormat;
 import io.sluice.log.repair.SegmentCheck;
 import io.sluice.log.segment.SegmentFiles;
 import io.sluice.log.segment.SegmentList;
@@ -86,6 +87,13 @@ final class SimulatedReplica implements RepairHost {
     void start(long session, ReplicaOrigin origin) throws IOException {
         if (simulation.mistake == RepairMistake.KEEPS_NO_LIST_OF_SEGMENTS) {
             machine.disk.lose(Path.of(SegmentList.FILE));
+        }
+        if (simulation.mistake == RepairMistake.LEARNS_EPOCHS_FROM_BATCHES) {
+            Path file = Path.of("leader-epochs");
+            ByteBuffer epochs = machine.disk.readWhole(file);
+            if (epochs != null && epochs.limit() >= Long.BYTES) {
+                machine.disk.writeAtomically(file, epochs.putShort(CheckedFormat.FLAGS_AT, (short) 0), true);
+            }
         }
         log = FilePartitionStore.opener(LogContext.of(machine.disk, simulation, threads, LIMITS))
                 .open(Machine.FOLDER, simulation.weather.config);
@@ -274,6 +282,8 @@ final class SimulatedReplica implements RepairHost {
         LogSlice slice = view.read(answer.offset(), simulation.below(600), true, LogView.Bound.LOG_END);
         try {
             return simulation.mistake == RepairMistake.REPLICATES_WITHOUT_A_CHECK
+                            || (simulation.mistake == RepairMistake.REPLICATES_GAPS_WITHOUT_A_CHECK
+                                    && view.mayHaveGaps(answer.offset()))
                     ? slice.copy()
                     : slice.copy(FetchCheck.bytesToSend(view, answer.offset(), answer.epoch(), slice));
         } finally {
