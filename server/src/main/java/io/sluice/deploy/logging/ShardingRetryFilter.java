@@ -13,8 +13,14 @@ final class ShardingRetryFilter extends Filter<ILoggingEvent> {
     @Override
     public FilterReply decide(ILoggingEvent event) {
         return event.getLoggerName().equals("akka.cluster.sharding.DDataShardCoordinator")
-                        && event.getFormattedMessage().contains("-state-timeout'")
+                        && (event.getFormattedMessage().contains("-state-timeout'") || lacksReplica(event))
                 ? FilterReply.DENY
                 : FilterReply.NEUTRAL;
+    }
+
+    /** While all replicas of a shard are away, its allocation is repeated several times a second. */
+    private static boolean lacksReplica(ILoggingEvent event) {
+        return event.getThrowableProxy() != null
+                && String.valueOf(event.getThrowableProxy().getMessage()).startsWith("no broker with a replica");
     }
 }

@@ -4,6 +4,7 @@ package io.sluice.deploy.logging;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.spi.LoggingEvent;
+import ch.qos.logback.classic.spi.ThrowableProxy;
 import ch.qos.logback.core.spi.FilterReply;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,6 +22,17 @@ class ShardingRetryFilterTest {
         LoggingEvent event = new LoggingEvent();
         event.setLoggerName("akka.cluster.sharding.DDataShardCoordinator");
         event.setMessage("The ShardCoordinator was " + message);
+
+        assertThat(new ShardingRetryFilter().decide(event)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"no broker with a replica of shard metadata is available, DENY", "another cause, NEUTRAL", ", NEUTRAL"})
+    void aFailedAllocationIsDroppedOnlyIfTheReplicasAreAway(String cause, FilterReply expected) {
+        LoggingEvent event = new LoggingEvent();
+        event.setLoggerName("akka.cluster.sharding.DDataShardCoordinator");
+        event.setMessage("partition: Shard [metadata] allocation failed.");
+        event.setThrowableProxy(new ThrowableProxy(new IllegalStateException(cause)));
 
         assertThat(new ShardingRetryFilter().decide(event)).isEqualTo(expected);
     }
