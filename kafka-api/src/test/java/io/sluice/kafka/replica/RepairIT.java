@@ -185,6 +185,16 @@ class RepairIT {
     }
 
     @Test
+    void aNewReplicaCopiesVerifiedGaps() throws Exception {
+        awaitHealthyLeader("copied-gaps");
+        await().until(() -> replica(1, "copied-gaps").view().sizeBytes() < RECORDS * 900L);
+
+        addThirdReplica("copied-gaps");
+
+        assertThat(replica(3, "copied-gaps").view().sizeBytes()).isBetween(KEYS * 1_000L, RECORDS * 900L);
+    }
+
+    @Test
     void withoutAGoodCopyReadsFailUntilTheRangeIsGivenUp() throws Exception {
         Damage lost = files(1, "lost").changeRecord(1_500);
         files(2, "lost").changeRecord(1_500);
@@ -235,6 +245,8 @@ class RepairIT {
             topics.add(new NewTopic(name, Map.of(0, List.of(1, 2))));
         }
         topics.add(new NewTopic("compacted", Map.of(0, ALL))
+                .configs(Map.of("cleanup.policy", "compact", "min.cleanable.dirty.ratio", "0.01")));
+        topics.add(new NewTopic("copied-gaps", Map.of(0, List.of(1, 2)))
                 .configs(Map.of("cleanup.policy", "compact", "min.cleanable.dirty.ratio", "0.01")));
         topics.add(new NewTopic("tiered", Map.of(0, List.of(1)))
                 .configs(Map.of("remote.storage.enable", "true", "local.retention.ms", "3600000")));

@@ -14,6 +14,7 @@ import io.sluice.log.compaction.MemoryFiles;
 import io.sluice.log.segment.SegmentList;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import java.util.zip.ZipEntry;
@@ -136,6 +137,7 @@ class SegmentGapsTest {
         assertLosesOnlyItsEnd(replica, 6);
     }
 
+    /** The folder of a follower that has copied the offsets 0, 10 and so on to 50, listed the first, and was killed. */
     @Test
     void aStoredLogEndsBeforeItsLostSegment() throws IOException {
         Replica whole = new Replica(stored("list-version-3.zip"), COMPACTED);
@@ -145,6 +147,20 @@ class SegmentGapsTest {
         Replica replica = whole.copy();
 
         assertThat(replica.served()).containsOnlyKeys(0L, 10L);
+        assertThat(replica.log.mayHaveLostEnd()).isTrue();
+    }
+
+    /** The folder of a follower that has copied the offsets 0 and 1 in two epochs, listed the first, and was killed. */
+    @Test
+    void aStoredExactHistoryRulesOutAGap() throws IOException {
+        Replica whole = new Replica(stored("exact-epochs.zip"), COMPACTED);
+        assertThat(whole.served()).containsOnlyKeys(0L, 1L);
+        Path segment = whole.segments().get(0);
+        whole.change(segment, whole.sizeOf(segment) / 2 + Long.BYTES - 1, 1 ^ 3);
+
+        Replica replica = whole.copy();
+
+        assertThat(replica.served()).containsOnlyKeys(0L);
         assertThat(replica.log.mayHaveLostEnd()).isTrue();
     }
 
@@ -162,7 +178,6 @@ class SegmentGapsTest {
         }
     }
 
-    /** The folder of a follower that has copied the offsets 0, 10 and so on to 50, listed the first, and was killed. */
     private static MemoryFiles stored(String name) throws IOException {
         MemoryFiles files = new MemoryFiles();
         try (ZipInputStream zip = new ZipInputStream(SegmentGapsTest.class.getResourceAsStream("/stored/" + name))) {
