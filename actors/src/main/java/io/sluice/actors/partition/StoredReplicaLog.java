@@ -6,8 +6,10 @@ import io.sluice.actors.replication.ReplicaLog;
 import io.sluice.actors.tier.Tiering;
 import io.sluice.log.AppendOrigin;
 import io.sluice.log.AppendResult;
+import io.sluice.log.LogCorruptException;
 import io.sluice.log.LogView;
 import io.sluice.log.TierMark;
+import io.sluice.log.batch.BatchBuilder;
 import io.sluice.log.batch.BatchHeader;
 import io.sluice.log.file.DiskFullException;
 import java.io.IOException;
@@ -48,7 +50,31 @@ public record StoredReplicaLog(PartitionStore store, Tiering tiering) implements
 
     @Override
     public void truncateTo(long offset) {
-        make(() -> store.truncateTo(offset));
+        make(() -> {
+            LogView view = store.view();
+            int epoch = view.epochAt(offset - 1);
+            boolean endsInGap = epoch >= 0 && offset < view.logEndOffset() && isInGap(view, offset - 1);
+            store.truncateTo(endsInGap ? offset - 1 : offset);
+            if (endsInGap && endOffset() < offset) {
+                // Only a batch takes a follower to the end of this log.
+                ByteBuffer empty =
+                        BatchBuilder.create().baseOffset(0).lastOffset(0).build();
+                BatchHeader.stampPlace(empty, empty.position(), offset - 1, epoch);
+                store.prepare(empty, AppendOrigin.REPLICATION, -1);
+                store.write();
+                store.advanceHighWatermark(view.highWatermark());
+            }
+        });
+    }
+
+    private static boolean isInGap(LogView view, long offset) throws IOException {
+        try {
+            return offset >= view.localStartOffset()
+                    && view.mayHaveGaps(offset)
+                    && !view.readVerified(offset, offset + 1, 1).batches().hasRemaining();
+        } catch (LogCorruptException damaged) {
+            return false;
+        }
     }
 
     @Override

@@ -24,6 +24,9 @@ public final class Inspection {
     /** Batches that go on for longer than this are not taken for the values of a torn one. */
     private static final int TORN_SEARCH_BYTES = 2 << 20;
 
+    /** More unexpected gaps than this are real ones, whose notice a power loss has undone. */
+    private static final int FALSE_GAPS_MAX = 3;
+
     private enum Fault {
         MISSING("the segment's file is missing or empty"),
         CUT_SHORT("the file ends before the end of a batch"),
@@ -51,6 +54,7 @@ public final class Inspection {
     private long quickBelow;
     private long exactEpochsFrom = Long.MAX_VALUE;
     private long gaplessFrom = Long.MAX_VALUE;
+    private int unexpectedGaps;
     private FileWindow window;
 
     /** The last batch that counts; at first an empty one. */
@@ -325,8 +329,8 @@ public final class Inspection {
         if (pending == null) {
             return;
         }
-        if (followsUnexpectedGap()) {
-            gaplessFrom = Long.MAX_VALUE; // The next batch confirms this gap, so a power loss has undone its notice.
+        if (followsUnexpectedGap() && ++unexpectedGaps > FALSE_GAPS_MAX) {
+            gaplessFrom = Long.MAX_VALUE;
         }
         Seen batch = pending;
         closeHole(batch.from(), batch.start());

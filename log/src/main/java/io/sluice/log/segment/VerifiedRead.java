@@ -13,6 +13,9 @@ import java.nio.ByteBuffer;
 record VerifiedRead(Segment segment, Extent extent, LeaderEpochHistory epochs) {
     VerifiedBatches of(LogSlice slice, long from, long to) throws IOException {
         ByteBuffer bytes = slice.copy();
+        if (to <= extent.baseOffset()) {
+            return new VerifiedBatches(bytes.slice(0, 0), to); // A follower's first segment may begin after a gap.
+        }
         boolean inside = from < extent.endOffset();
         if (inside && segment.isDenseFrom(from)) {
             return VerifiedBatches.of(contiguous(bytes, slice.baseOffset(), from), from, to);

@@ -153,8 +153,8 @@ final class DiskFaults {
         History history = simulation.history;
         for (Path file : segments(machine)) {
             for (Batch batch : Batch.in(ByteBuffer.wrap(content(machine, file)))) {
-                boolean mayBeDeleted =
-                        SegmentFiles.baseOffset(file.toString(), SegmentFiles.LOG_ENDING) < history.start;
+                boolean mayBeDeleted = SegmentFiles.baseOffset(file.toString(), SegmentFiles.LOG_ENDING)
+                        < Math.max(history.start, machine.replica.log.view().logStartOffset());
                 Violation.unless(
                         history.find(batch) != null || History.isSubstitute(batch) || mayBeDeleted,
                         "damage is left: %s has %s",

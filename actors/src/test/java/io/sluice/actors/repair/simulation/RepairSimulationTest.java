@@ -93,6 +93,9 @@ class RepairSimulationTest {
         "9682, an intact batch between a wrong length and a cut",
         "2140, a file that ends within a marker",
         "70831, a repaired gap of compaction right after other damage",
+        "37130, damage at the start of a first segment that follows a gap",
+        "50079, a truncation within a range that was given up",
+        "87612, raised offsets in the last two unlisted batches",
         "17163, a lost marker while two transactions are open"
     })
     void rareDamageIsRepaired(long seed, String damage) {
