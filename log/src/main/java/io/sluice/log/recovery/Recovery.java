@@ -56,6 +56,7 @@ public final class Recovery {
     private boolean epochsExact;
 
     private boolean compacted;
+    private boolean epochsTorn;
     private boolean hasList;
     private boolean gapsAreTears;
     private boolean mayHaveLostEnd;
@@ -100,7 +101,8 @@ public final class Recovery {
         epochsExact = stored != null && folder.hasExactEpochs();
         this.compacted = compacted;
         // A log that starts over deletes the file on purpose.
-        boolean usesCopy = stored == null && list.epochs().lastEpoch() >= 0 && folder.hasEpochs();
+        epochsTorn = stored == null && folder.hasEpochs();
+        boolean usesCopy = epochsTorn && list.epochs().lastEpoch() >= 0;
         stored = usesCopy ? list.epochs() : stored;
         epochs = stored == null ? LeaderEpochHistory.EMPTY : stored;
         storedEpochs = epochs;
@@ -258,8 +260,10 @@ public final class Recovery {
                 .filter(hole -> hole.end() == log.sizeBytes())
                 .findAny()
                 .orElse(null);
-        if (log.mayHaveGrown() && isTorn(log, found, tail, limit)) {
-            cut(i, found, tail);
+        Hole unknown = epochsTorn && (gapsAreTears || logs.size() == 1) ? firstWithUnknownEpoch(log, found) : null;
+        if (log.mayHaveGrown() && (unknown != null || isTorn(log, found, tail, limit))) {
+            mayHaveLostEnd |= unknown != null;
+            cut(i, found, unknown != null ? unknown : tail);
             scan(i, Long.MAX_VALUE);
             return;
         }
@@ -308,6 +312,19 @@ public final class Recovery {
             int epoch = offset < limit || (epochsExact && offset >= recoveryPoint) ? storedEpochs.epochAt(offset) : -1;
             return epoch < 0 ? Inspection.ANY_EPOCH : epoch;
         };
+    }
+
+    /**
+     * Without the history, only its neighbours tell the epoch of an unforced hole. If they can't, a repair could fill it
+     * with the records of a deposed leader.
+     */
+    private Hole firstWithUnknownEpoch(FoundSegment log, Findings found) {
+        return found.holes().stream()
+                .filter(hole -> hole.start() >= log.listed().sizeBytes() && hole.to() > recoveryPoint)
+                .filter(hole -> found.epochs().stream()
+                        .noneMatch(run -> run.firstOffset() < hole.from() && run.lastOffset() >= hole.to()))
+                .findFirst()
+                .orElse(null);
     }
 
     /** Whether a crash explains how a segment ends. It can only take what was not forced. */

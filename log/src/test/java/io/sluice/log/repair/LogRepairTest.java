@@ -477,6 +477,20 @@ class LogRepairTest {
     }
 
     @Test
+    void aLogEndsBeforeUnforcedDamageWhoseEpochIsLost() throws IOException {
+        Replica torn = written(new TestConfig(), 5);
+        torn.append(batch(-1), 2);
+        torn.append(batch(-1), 2);
+        torn.files.damage(segment(4), BATCH_BYTES + 100);
+        torn.files.open(Replica.FOLDER.resolve("leader-epochs")).truncate(0);
+
+        Replica replica = torn.copy();
+
+        assertThat(replica.view().logEndOffset()).isEqualTo(5);
+        assertThat(replica.log.mayHaveLostEnd()).isTrue();
+    }
+
+    @Test
     void aListWithoutEpochsStillProtectsItsSegments() throws IOException {
         Replica replica = written();
         CheckedFormat version1 = new CheckedFormat("list", 0x534C5347, (short) 1);
