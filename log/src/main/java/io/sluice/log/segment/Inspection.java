@@ -65,8 +65,8 @@ public final class Inspection {
     private Fault afterAccepted;
 
     private Fault afterPending;
-    /** Whether the hole before the pending batch confirms its offset. */
-    private boolean pendingConfirmed;
+    /** What the hole before the pending batch says about its offset. */
+    private Verdict pendingVerdict;
 
     private long maxTimestampMs = Segment.NO_TIMESTAMP;
     private long intactFingerprint;
@@ -133,11 +133,12 @@ public final class Inspection {
         if (pending != null && pending.end() < size && pending.to() == offsetLimit) {
             reject(Fault.OFFSET); // A hole needs an offset, or nobody would repair it.
         }
-        if (followsUnexpectedGap()) {
+        if (followsUnexpectedGap() || contradictsHole()) {
+            passedOver = true;
             reject(Fault.OFFSET);
         }
         accept();
-        boolean cutShort = afterAccepted == Fault.CUT_SHORT && !passedOver;
+        boolean cutShort = afterAccepted == Fault.CUT_SHORT && !passedOver && !endsWithWholeBatch();
         closeHole(offsetLimit, size);
         if (fingerprintDiffers) {
             // A batch has moved within a gap, and nothing tells which.
@@ -154,6 +155,20 @@ public final class Inspection {
                 epochs,
                 index,
                 maxTimestampMs);
+    }
+
+    /** A raised length makes the last batch look torn, although it may have been acknowledged. Its CRC still fits. */
+    private boolean endsWithWholeBatch() throws IOException {
+        int rest = window.size() - accepted.end();
+        return rest >= BatchHeader.SIZE && window.isCrcValid(accepted.end(), rest);
+    }
+
+    private boolean contradictsHole() {
+        return pending != null
+                && pendingVerdict == Verdict.CONTRADICTED
+                && pending.start() >= expected.sizeBytes()
+                && pending.from() != expected.endOffset()
+                && pending.from() > gaplessFrom;
     }
 
     private boolean followsUnexpectedGap() {
@@ -194,7 +209,7 @@ public final class Inspection {
         if (fault == null) {
             accept();
             pending = batch;
-            pendingConfirmed = ofHole == Verdict.CONFIRMED;
+            pendingVerdict = ofHole;
         }
         return fault;
     }
@@ -230,7 +245,7 @@ public final class Inspection {
         boolean listed = batch.start() < expected.sizeBytes();
         long gap = batch.from() - last.to();
         if (batch.start() > last.end() ? gap <= 0 : (gap < 0 || (gap > 0 && listed && expected.isDense()))) {
-            if (pending != null && pending.from() > accepted.to() && !pendingConfirmed) {
+            if (pending != null && pending.from() > accepted.to() && pendingVerdict != Verdict.CONFIRMED) {
                 reject(Fault.OFFSET); // After a gap, its offset may be the wrong one.
             }
             return Fault.OFFSET;
