@@ -120,7 +120,7 @@ public final class Recovery {
         }
         boolean rebuilds = stored == null || beginsTooLate(stored);
         if (rebuilds) {
-            rebuildEpochs();
+            rebuildEpochs(list.endOffset());
         }
         if (endOffset == logStart && endOffset > 0 && lastEpoch > epochs.lastEpoch()) {
             epochs = epochs.assign(lastEpoch, endOffset - 1); // All records are deleted.
@@ -289,6 +289,9 @@ public final class Recovery {
         Inspection inspection = new Inspection(log.listed(), storedEpochsBelow(knownBelow));
         if (epochsExact) {
             inspection.exactEpochsFrom(hasList ? 0 : recoveryPoint);
+        }
+        // After a power loss, it is better to lose an unforced last batch than to believe a gap before it.
+        if (epochsExact || epochsTorn) {
             // Compaction may have rewritten a segment that is not listed.
             if (limit == Long.MAX_VALUE && (!compacted || log.listed().sizeBytes() > 0)) {
                 inspection.gaplessFrom(recoveryPoint);
@@ -391,17 +394,22 @@ public final class Recovery {
         }
     }
 
-    private void rebuildEpochs() throws IOException {
+    /** What the stored history says about listed batches still counts, because they may be damaged. */
+    private void rebuildEpochs(long listedEnd) throws IOException {
         epochsExact = false;
         epochs = LeaderEpochHistory.EMPTY;
         for (Segment segment : segments) {
-            Findings found =
-                    segment.inspect(new Inspection(segment.extent(), storedEpochsBelow(0)).quickBelow(Long.MAX_VALUE));
+            LongToIntFunction epochAt = storedEpochsBelow(segment.extent().hasKnownEpochs() ? listedEnd : 0);
+            Findings found = segment.inspect(new Inspection(segment.extent(), epochAt).quickBelow(Long.MAX_VALUE));
             if (!found.holes().isEmpty()) {
-                found = segment.inspect(new Inspection(segment.extent(), storedEpochsBelow(0)));
+                found = segment.inspect(new Inspection(segment.extent(), epochAt));
                 segment.adopt(found, found.holes());
             }
             found.epochs().forEach(this::learn);
+        }
+        for (LeaderEpochHistory.Entry entry :
+                storedEpochs.truncateFromEnd(listedEnd).entries()) {
+            epochs = epochs.including(entry.epoch(), entry.startOffset());
         }
     }
 }

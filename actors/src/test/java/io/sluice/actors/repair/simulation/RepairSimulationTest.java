@@ -35,12 +35,18 @@ class RepairSimulationTest {
 
     /** Where the rare mistakes showed last. The search begins there, so a stale entry only costs time. */
     private static final Map<RepairMistake, Long> FIRST_SEEDS = Map.of(
-            RepairMistake.DOES_NOT_FORCE_THE_LIST, 440L,
-RepairMistake.REPLICATES_GAPS_WITHOUT_A_CHECK, 1229L,
-RepairMistake.LEARNS_EPOCHS_FROM_BATCHES, 1576L,
-            RepairMistake.REPLICATES_WITHOUT_A_CHECK, 353L,
-            RepairMistake.GIVES_UP_WHAT_ANY_SOURCE_LACKS, 706L,
-            RepairMistake.GIVES_UP_WITHOUT_ALL_ANSWERS, 2473L);
+            RepairMistake.DOES_NOT_FORCE_THE_LIST,
+            440L,
+            RepairMistake.REPLICATES_GAPS_WITHOUT_A_CHECK,
+            1229L,
+            RepairMistake.LEARNS_EPOCHS_FROM_BATCHES,
+            1576L,
+            RepairMistake.REPLICATES_WITHOUT_A_CHECK,
+            353L,
+            RepairMistake.GIVES_UP_WHAT_ANY_SOURCE_LACKS,
+            706L,
+            RepairMistake.GIVES_UP_WITHOUT_ALL_ANSWERS,
+            2473L);
 
     private static final Map<Logger, Level> USUAL_LEVELS = new HashMap<>();
 
@@ -95,6 +101,8 @@ RepairMistake.LEARNS_EPOCHS_FROM_BATCHES, 1576L,
         "9682, an intact batch between a wrong length and a cut",
         "27279, a raised offset in the last unlisted batch after other damage",
         "43241, a raised length in the last unlisted batch",
+        "85172, a raised offset in the last batch and a torn history",
+        "50633, a changed epoch in a log whose start a power loss has undone",
         "2140, a file that ends within a marker",
         "70831, a repaired gap of compaction right after other damage",
         "37130, damage at the start of a first segment that follows a gap",
