@@ -26,8 +26,9 @@ record SeedProbe(boolean listens, String finding) {
             socket.connect(seed, CONNECT_TIMEOUT_MS);
             return new SeedProbe(
                     true,
-                    at + "accepts connections but does not answer (it needs --seeds, exactly this address as --akka,"
-                            + " the same sluice.cluster.tls, and certificates that both nodes trust)");
+                    at + "accepts connections but does not answer (its DNS may still have an old address of this node;"
+                            + " otherwise it needs --seeds, exactly this address as --akka, the same sluice.cluster.tls,"
+                            + " and certificates that both nodes trust)");
         } catch (SocketTimeoutException silent) {
             return new SeedProbe(false, at + "can't be reached (timed out)");
         } catch (IOException failure) {
