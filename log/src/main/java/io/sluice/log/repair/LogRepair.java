@@ -193,7 +193,8 @@ public final class LogRepair {
         try {
             SegmentIndex.Snapshot index = segment.index();
             int entry = index.floorByOffset((int) (Math.min(offset, segment.endOffset()) - 1 - segment.baseOffset()));
-            segment.visit(segment.baseOffset() + index.relativeOffset(entry), (buffer, at, position) -> {});
+            // A cut within a batch also takes the entry of that batch.
+            segment.visit(segment.baseOffset() + index.relativeOffset(entry - 1), (buffer, at, position) -> {});
             return true;
         } catch (LogCorruptException damaged) {
             return false;

@@ -133,7 +133,7 @@ public final class Inspection {
         if (pending != null && pending.end() < size && pending.to() == offsetLimit) {
             reject(Fault.OFFSET); // A hole needs an offset, or nobody would repair it.
         }
-        if (followsUnexpectedGap() || contradictsHole()) {
+        if (followsUnexpectedGap() || contradictsHole() || fallsBackAfterGap()) {
             passedOver = true;
             reject(Fault.OFFSET);
         }
@@ -169,6 +169,11 @@ public final class Inspection {
                 && pending.start() >= expected.sizeBytes()
                 && pending.from() != expected.endOffset()
                 && pending.from() > gaplessFrom;
+    }
+
+    /** Two offsets that are raised alike confirm each other. Only the batch after them disagrees. */
+    private boolean fallsBackAfterGap() {
+        return unexpectedGaps > 0 && afterPending == Fault.OFFSET;
     }
 
     private boolean followsUnexpectedGap() {
@@ -280,9 +285,8 @@ public final class Inspection {
     private int resumeAfter(int damaged, long offset) throws IOException {
         boolean torn = looksTorn(damaged);
         // If the length is right, the records are not searched: a value may look like a batch.
-        long first = isFollowed(damaged, true)
-                ? damaged + window.header(damaged, true).sizeInBytes()
-                : damaged + 1L;
+        long first =
+                hasRightLength(damaged) ? damaged + window.header(damaged, true).sizeInBytes() : damaged + 1L;
         SkippedHeaders skipped =
                 new SkippedHeaders(window, damaged, offset, expected.isDense() && damaged < expected.sizeBytes());
         for (long position = first; position <= window.size() - BatchHeader.SIZE; position++) {
@@ -302,6 +306,16 @@ public final class Inspection {
             }
         }
         return size;
+    }
+
+    /** The next offset alone proves nothing: a wrong length can lead to a producer id of the same value. */
+    private boolean hasRightLength(int position) throws IOException {
+        if (!isFollowed(position, true)) {
+            return false;
+        }
+        Batch next =
+                window.header((long) position + window.header(position, true).sizeInBytes(), false);
+        return next.magic() == BatchHeader.MAGIC_V2 || SkippedHeaders.countFits(next);
     }
 
     private boolean looksTorn(int position) throws IOException {

@@ -84,8 +84,11 @@ final class SkippedHeaders {
     /** Two of three signs are enough, because it may be damaged too. */
     private boolean isHeader(Batch header) {
         boolean hasMagic = header.magic() == BatchHeader.MAGIC_V2;
-        boolean countFits = header.recordCount() > 0 && header.recordCount() == span(header);
-        return hasMagic == countFits ? hasMagic : offsets.contains(header.baseOffset());
+        return hasMagic == countFits(header) ? hasMagic : offsets.contains(header.baseOffset());
+    }
+
+    static boolean countFits(Batch header) {
+        return header.recordCount() > 0 && header.recordCount() == span(header);
     }
 
     private static long span(Batch header) {

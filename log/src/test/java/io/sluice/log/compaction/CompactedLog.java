@@ -40,7 +40,7 @@ final class CompactedLog {
     long nowMs = 1_000_000;
     private final Random random;
     private final int keys;
-    private final long dedupeBytes;
+    long dedupeBytes;
     LogFiles files;
     LogConfig config;
     PartitionLog log;
@@ -90,6 +90,13 @@ final class CompactedLog {
                     .isInstanceOf(io.sluice.log.AppendResult.Appended.class);
             log.write();
         }
+        log.advanceHighWatermark(Long.MAX_VALUE);
+    }
+
+    void append(String key, String value) throws IOException {
+        model.put(log.view().logEndOffset(), new Seen(nowMs, key, value));
+        log.prepare(BatchBuilder.create().add(nowMs, bytes(key), bytes(value)).build(), AppendOrigin.CLIENT, 1);
+        log.write();
         log.advanceHighWatermark(Long.MAX_VALUE);
     }
 

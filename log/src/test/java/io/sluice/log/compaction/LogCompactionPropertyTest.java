@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.log.LogConfig;
 import io.sluice.log.LogCorruptException;
+import io.sluice.log.LogSlice;
 import io.sluice.log.LogView;
+import io.sluice.log.batch.Batch;
 import io.sluice.log.file.LogFiles;
 import java.util.List;
 import java.util.NavigableMap;
@@ -63,7 +65,51 @@ class LogCompactionPropertyTest {
     /** The power loss keeps the segment with a tombstone's delete horizon, but not the one that its older value was taken from. */
     @Example
     void aTombstoneOutlivesAnOlderValueThatComesBackWithAPowerLoss() throws Exception {
-        crash(-65, 344, "seed -65, crash before operation 344");
+        // Given
+        MemoryFiles files = new MemoryFiles();
+        Random random = new Random(0);
+        CompactedLog log =
+                new CompactedLog(files, Configs.compacted(2_000, 0, 0, 0, Long.MAX_VALUE), random, 1, PLENTY);
+        log.append("deleted", "old");
+        log.append("fills the segment", "x".repeat(1_800));
+        for (int key = 0; key < 20; key++) {
+            log.append("k" + key, "v");
+        }
+        log.append("deleted", null);
+        log.append("begins the active segment", "x".repeat(1_800));
+        log.log.close();
+        losePowerUntilOnlyTheHorizonStays(log, files, random);
+
+        // When the next compaction has no room for the keys up to the tombstone
+        log.log.close();
+        log.dedupeBytes = SCARCE;
+        log.open();
+        log.nowMs++;
+        assertThat(log.compactOnce()).isNotNull();
+
+        // Then
+        assertThat(log.readAll()).isEqualTo(log.model);
+    }
+
+    private static void losePowerUntilOnlyTheHorizonStays(CompactedLog log, MemoryFiles before, Random random)
+            throws Exception {
+        for (int attempt = 0; attempt < 5_000; attempt++) {
+            MemoryFiles files = before.afterProcessDeath();
+            log.reopen(files);
+            files.crashAfter(random.nextInt(200));
+            try {
+                log.compactOnce();
+            } catch (MemoryFiles.Crash expected) {
+                log.reopen(files.afterPowerLoss(random));
+            }
+            LogSlice tombstone = log.log.view().read(log.model.lastKey() - 1, 200, true, LogView.Bound.LOG_END);
+            boolean hasHorizon = Batch.in(tombstone.copy()).stream().anyMatch(Batch::hasDeleteHorizon);
+            tombstone.release();
+            if (hasHorizon && log.readAll().containsKey(0L)) {
+                return;
+            }
+        }
+        throw new AssertionError("no power loss has kept both the horizon and the older value");
     }
 
     /** Dies after so many operations of a compaction, starts again on what is left. */

@@ -108,6 +108,10 @@ class RepairSimulationTest {
         "37130, damage at the start of a first segment that follows a gap",
         "50079, a truncation within a range that was given up",
         "87612, raised offsets in the last two unlisted batches",
+        "112780, a wrong length that leads to a producer id which equals the next offset",
+        "124837, a truncation within the batch after unnoticed damage",
+        "166156, a truncation within the batch after a wrong CRC",
+        "174813, two unlisted offsets in a row that are raised alike",
         "17163, a lost marker while two transactions are open"
     })
     void rareDamageIsRepaired(long seed, String damage) {
