@@ -76,7 +76,9 @@ class RunTest {
 
         run.check(QueryTopics.NONE, false);
 
-        assertThat(run.check(QueryTopics.NONE, false)).contains(new Run.Stop("denied", QueryTopics.NONE));
+        Run.Stop stop = run.check(QueryTopics.NONE, false).orElseThrow();
+        assertThat(stop.reason()).startsWith("denied. ").contains("RESUME", "REASSIGN OWNED BY");
+        assertThat(stop.topics()).isEqualTo(QueryTopics.NONE);
         assertThat(attempts).isEqualTo(1);
     }
 }
