@@ -3,7 +3,7 @@
 'use strict';
 const assert = require('node:assert');
 const { tour } = require('./tour.cjs');
-const { check, rest, eventually, expecting, go, heading, shot, told, tabTo } = require('./session.cjs');
+const { base, check, rest, eventually, expecting, go, heading, shot, told, tabTo } = require('./session.cjs');
 
 /** Plots say something only after a while. */
 const PLOT_POINTS = Number(process.env.SLUICE_PLOT_POINTS ?? 12);
@@ -193,9 +193,13 @@ async function settings(page) {
     await page.locator('main [name=replicas]').fill('1');
     await page.getByRole('button', { name: 'Set replicas' }).click();
     await page.getByText('greetings has 1 replica.').waitFor();
+    // The node only plans this change, because later checks need the replicas of the other topics.
+    const allTopics = `${base}/v1/topics`;
+    await page.route(allTopics, (route) => route.continue(route.request().method() === 'PATCH' ? { url: `${allTopics}?validate=true` } : {}));
     await page.getByRole('button', { name: 'Set for all topics' }).click();
     await page.getByRole('button', { name: 'Change all topics' }).click();
-    await page.getByText('Changing the replicas of 0 partitions.').waitFor();
+    await page.getByText(/Changing the replicas of [1-9]\d+ partitions\./).waitFor();
+    await page.unroute(allTopics);
     await page.locator('main [name=partitions]').fill('4');
     await page.getByRole('button', { name: 'Add partitions' }).click();
     await page.getByText('greetings now has 4 partitions.').waitFor();
