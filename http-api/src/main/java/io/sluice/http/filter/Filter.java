@@ -7,6 +7,7 @@ import io.sluice.http.record.DecodedHeaders;
 import io.sluice.http.record.Side;
 import io.sluice.log.batch.Record;
 import java.nio.ByteBuffer;
+import java.util.Map;
 
 /**
  * A filter, ready to be asked. The JSON of a value is parsed at most once a record, and only if the rest of the filter does not decide. Text is compared as bytes ({@link Phrase}).
@@ -28,11 +29,16 @@ public final class Filter implements RecordFilter {
 
     /** @throws FilterSyntaxException says what is wrong with it, and where */
     public static Filter parse(String text) throws FilterSyntaxException {
+        return parse(text, Map.of());
+    }
+
+    /** @param parameters for each {@code :name} a string, a number, a boolean, or a list of these */
+    public static Filter parse(String text, Map<String, ?> parameters) throws FilterSyntaxException {
         if (text.length() > MAX_LENGTH) {
             throw new FilterSyntaxException(MAX_LENGTH + 1, "longer than " + MAX_LENGTH + " characters");
         }
         JsonFields.Builder jsonFields = new JsonFields.Builder();
-        Expression expression = new FilterParser(text, jsonFields).parse();
+        Expression expression = new FilterParser(text, parameters, jsonFields).parse();
         return new Filter(text, expression, jsonFields.build());
     }
 

@@ -45,11 +45,12 @@ final class FilterLexer {
             number();
             return new Token(Token.Kind.NUMBER, text.substring(from, at), from + 1);
         }
-        if (isNameStart(c)) {
+        if (isNameStart(c) || (c == ':' && isNameStart(charAt(at + 1)))) {
+            at++;
             while (isNamePart(charAt(at))) {
                 at++;
             }
-            return new Token(Token.Kind.NAME, text.substring(from, at), from + 1);
+            return new Token(c == ':' ? Token.Kind.PARAMETER : Token.Kind.NAME, text.substring(from, at), from + 1);
         }
         for (String symbol : SYMBOLS) {
             if (text.startsWith(symbol, at)) {

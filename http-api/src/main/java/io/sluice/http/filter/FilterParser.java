@@ -6,7 +6,6 @@ import io.sluice.http.filter.Expression.Operator;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +24,8 @@ import java.util.function.Predicate;
  *  field      = "key" | "value" | "partition" | "headers" ( "." name | "[" string "]" ) | "$" { "." name | "[" string "]" | "[" index "]" }
  *  literal    = string | number | "true" | "false" | "null"
  * </pre>
+ *
+ * A {@linkplain Parameters parameter} may stand for any operand but the pattern of {@code glob}, also for a whole list.
  */
 final class FilterParser {
     /** Parentheses and negations within each other. */
@@ -42,12 +43,16 @@ final class FilterParser {
 
     private static final List<String> TEXT_OPERATORS = List.of("startsWith", "contains", "icontains", "glob");
 
+    private static final Expression NEVER = new Expression.Not(new Expression.Exists(Field.Partition.INSTANCE));
+
     private final List<Token> tokens;
     private final JsonFields.Builder jsonFields;
+    private final Parameters parameters;
     private int at;
     private int depth;
 
-    FilterParser(String text, JsonFields.Builder jsonFields) throws FilterSyntaxException {
+    FilterParser(String text, Map<String, ?> parameters, JsonFields.Builder jsonFields) throws FilterSyntaxException {
+        this.parameters = new Parameters(parameters);
         this.tokens = new FilterLexer(text).tokens();
         this.jsonFields = jsonFields;
     }
@@ -57,6 +62,7 @@ final class FilterParser {
         if (peek().kind() != Token.Kind.END) {
             throw wrong("expected &&, || or the end, got " + peek().described());
         }
+        parameters.requireAllUsed(peek());
         return expression;
     }
 
@@ -111,35 +117,37 @@ final class FilterParser {
     private Expression jsonTest(List<Object> path) throws FilterSyntaxException {
         if (accept("contains")) {
             return new Expression.Compare(
-                    new Field.Json(jsonFields.contains(path, literal())), Operator.EQUAL, Expression.Constant.TRUE);
+                    new Field.Json(jsonFields.contains(path, literal(part()))),
+                    Operator.EQUAL,
+                    Expression.Constant.TRUE);
         }
         Field.Json field = new Field.Json(jsonFields.slot(path));
         if (accept("startsWith")) {
-            String prefix = string("startsWith").text();
+            String prefix = textPart("startsWith").text();
             return new Expression.StringTest(field, string -> string.startsWith(prefix));
         }
         if (accept("icontains")) {
-            Predicate<ByteBuffer> test = ignoringCase(string("icontains"));
-            return new Expression.StringTest(field, string -> test.test(StandardCharsets.UTF_8.encode(string)));
+            Predicate<ByteBuffer> test = ignoringCase(textPart("icontains"));
+            return new Expression.StringTest(field, string -> test.test(Phrase.encoded(string)));
         }
         if (accept("glob")) {
-            return new Expression.StringTest(field, new Glob(string("glob").text())::matches);
+            return new Expression.StringTest(field, glob()::matches);
         }
         return compared(field);
     }
 
     private Expression textTest(Field.Text field) throws FilterSyntaxException {
         if (accept("contains")) {
-            return new Expression.TextTest(field, phrase(string("contains"))::isIn);
+            return new Expression.TextTest(field, phrase(textPart("contains"))::isIn);
         }
         if (accept("icontains")) {
-            return new Expression.TextTest(field, ignoringCase(string("icontains")));
+            return new Expression.TextTest(field, ignoringCase(textPart("icontains")));
         }
         if (accept("startsWith")) {
-            return new Expression.TextTest(field, phrase(string("startsWith"))::begins);
+            return new Expression.TextTest(field, phrase(textPart("startsWith"))::begins);
         }
         if (accept("glob")) {
-            Glob glob = new Glob(string("glob").text());
+            Glob glob = glob();
             return new Expression.TextTest(field, bytes -> glob.matches(Phrase.decoded(bytes)));
         }
         if (field == Field.Value.INSTANCE && (peek().is(".") || peek().is("["))) {
@@ -153,23 +161,37 @@ final class FilterParser {
         Operator operator = peek().kind() == Token.Kind.SYMBOL ? OPERATORS.get(peek().text()) : null;
         if (operator != null) {
             at++;
-            return compare(field, operator);
+            return compare(field, operator, operand());
         }
         if (!accept("in")) {
             return new Expression.Exists(field);
         }
+        if (peek().kind() == Token.Kind.PARAMETER) {
+            return anyOf(field, parameters.list(next()));
+        }
         expect("[");
-        Expression any = compare(field, Operator.EQUAL);
+        Expression any = compare(field, Operator.EQUAL, operand());
         while (accept(",")) {
-            any = new Expression.Or(any, compare(field, Operator.EQUAL));
+            any = new Expression.Or(any, compare(field, Operator.EQUAL, operand()));
         }
         expect("]");
         return any;
     }
 
-    private Expression compare(Field field, Operator operator) throws FilterSyntaxException {
-        Token token = peek();
-        Literal literal = literal(field);
+    /** The tree is balanced, so that a long list needs no deep stack. */
+    private Expression anyOf(Field field, List<Token> literals) throws FilterSyntaxException {
+        int size = literals.size();
+        return switch (size) {
+            case 0 -> NEVER;
+            case 1 -> compare(field, Operator.EQUAL, literals.get(0));
+            default ->
+                new Expression.Or(
+                        anyOf(field, literals.subList(0, size / 2)), anyOf(field, literals.subList(size / 2, size)));
+        };
+    }
+
+    private Expression compare(Field field, Operator operator, Token token) throws FilterSyntaxException {
+        Literal literal = literal(field, token);
         boolean ordered = operator != Operator.EQUAL && operator != Operator.NOT_EQUAL;
         if (ordered && literal instanceof Expression.Constant) {
             throw new FilterSyntaxException(
@@ -196,9 +218,8 @@ final class FilterParser {
     }
 
     /** Text and the partition are always of one type: a comparison with another one can never hold, and was not meant. */
-    private Literal literal(Field field) throws FilterSyntaxException {
-        Token token = peek();
-        Literal literal = literal();
+    private static Literal literal(Field field, Token token) throws FilterSyntaxException {
+        Literal literal = literal(token);
         boolean number = literal instanceof Expression.Number;
         if (field == Field.Partition.INSTANCE && !number) {
             throw new FilterSyntaxException(token.position(), "partition is a number, not " + token.described());
@@ -211,8 +232,7 @@ final class FilterParser {
         return literal;
     }
 
-    private Literal literal() throws FilterSyntaxException {
-        Token token = next();
+    private static Literal literal(Token token) throws FilterSyntaxException {
         if (token.kind() == Token.Kind.STRING) {
             return new Expression.Text(token.text());
         }
@@ -228,8 +248,8 @@ final class FilterParser {
         if (token.is("null")) {
             return Expression.Constant.NULL;
         }
-        at--;
-        throw wrong("expected a string, a number, true, false or null, got " + token.described());
+        throw new FilterSyntaxException(
+                token.position(), "expected a string, a number, true, false or null, got " + token.described());
     }
 
     private static Literal number(Token token) throws FilterSyntaxException {
@@ -240,11 +260,37 @@ final class FilterParser {
         }
     }
 
-    private Token string(String operator) throws FilterSyntaxException {
-        if (peek().kind() != Token.Kind.STRING) {
-            throw wrong("expected a string after " + operator + ", got " + peek().described());
+    private Token operand() throws FilterSyntaxException {
+        return parameters.bound(next());
+    }
+
+    /** What a field must contain or start with. */
+    private Token part() throws FilterSyntaxException {
+        Token written = peek();
+        Token part = operand();
+        if (written.kind() == Token.Kind.PARAMETER && part.text().isEmpty()) {
+            throw Parameters.wrong(written, "is empty, so any text would match");
         }
-        return next();
+        return part;
+    }
+
+    private Token textPart(String operator) throws FilterSyntaxException {
+        return string(operator, part());
+    }
+
+    private Glob glob() throws FilterSyntaxException {
+        if (peek().kind() == Token.Kind.PARAMETER) {
+            throw Parameters.wrong(peek(), "cannot be a pattern: use ==, startsWith or contains");
+        }
+        return new Glob(string("glob", next()).text());
+    }
+
+    private static Token string(String operator, Token token) throws FilterSyntaxException {
+        if (token.kind() != Token.Kind.STRING) {
+            throw new FilterSyntaxException(
+                    token.position(), "expected a string after " + operator + ", got " + token.described());
+        }
+        return token;
     }
 
     private static Phrase phrase(Token string) throws FilterSyntaxException {
@@ -281,7 +327,7 @@ final class FilterParser {
             return new Field.Header(name());
         }
         expect("[");
-        String name = string("[").text();
+        String name = string("[", next()).text();
         expect("]");
         return new Field.Header(name);
     }

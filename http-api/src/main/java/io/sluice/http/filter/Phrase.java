@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.filter;
 
+import io.sluice.http.record.Encoding;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -84,6 +85,12 @@ final class Phrase {
         StringBuilder folded = new StringBuilder(string.length());
         string.codePoints().forEach(c -> folded.appendCodePoint(Character.toLowerCase(Character.toUpperCase(c))));
         return folded.toString();
+    }
+
+    /** Half of a surrogate pair becomes U+FFFD. The JDK would make it a question mark, which a filter may look for. */
+    static ByteBuffer encoded(String string) {
+        byte[] exact = Encoding.utf8(string);
+        return ByteBuffer.wrap(exact != null ? exact : Encoding.utf8(string.replaceAll("\\p{Cs}", "\uFFFD")));
     }
 
     /** For what needs characters. Bytes that are not UTF-8 become U+FFFD. */

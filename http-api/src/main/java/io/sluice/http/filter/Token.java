@@ -15,6 +15,8 @@ record Token(Kind kind, String text, int position) {
         /** In single or double quotes. */
         STRING,
         NUMBER,
+        /** {@code :name}, with its colon. */
+        PARAMETER,
         /** {@code ==}, {@code &&}, {@code (}, {@code .}, ... */
         SYMBOL,
         /** {@code $}: the value. */

@@ -37,19 +37,34 @@ import java.util.regex.Pattern;
  */
 public final class ForwardProofs {
     private static final String PURPOSE = "http forward";
+    private static final String GRANT_PURPOSE = "http forward with grant";
     private static final Pattern SYNTAX = Pattern.compile("(\\d{1,10})(?:\\.(.+))?");
 
     /** The numbers for one receiver. A restarted sender begins a new series. */
     private record Series(UUID id, AtomicLong last) {}
 
+    private final String purpose;
     private final int self;
     private final Supplier<LinkKeys> keys;
     private final Map<Integer, Series> sent = new ConcurrentHashMap<>();
     private final Map<UUID, ReplayWindow> received = new ConcurrentHashMap<>();
 
     public ForwardProofs(int self, Supplier<LinkKeys> keys) {
+        this(PURPOSE, self, keys);
+    }
+
+    private ForwardProofs(String purpose, int self, Supplier<LinkKeys> keys) {
+        this.purpose = purpose;
         this.self = self;
         this.keys = keys;
+    }
+
+    /**
+     * For requests that carry a grant. A receiver that does not find the grant, or whose release knows none, cannot verify
+     * such a proof. So it never answers with all rights of the issuer.
+     */
+    public static ForwardProofs ofGrants(int self, Supplier<LinkKeys> keys) {
+        return new ForwardProofs(GRANT_PURPOSE, self, keys);
     }
 
     /**
@@ -61,8 +76,12 @@ public final class ForwardProofs {
         return keys.get()
                 .toward(broker)
                 .map(key -> self + "."
-                        + SignedText.write(claims(broker, client), data -> key.sign(PURPOSE, message(data, request))))
-                .or(() -> keys.get().predatesKeys(broker) ? Optional.of(Integer.toString(self)) : Optional.empty());
+                        + SignedText.write(claims(broker, client), data -> key.sign(purpose, message(data, request))))
+                .or(() -> needsNoProof(broker) ? Optional.of(Integer.toString(self)) : Optional.empty());
+    }
+
+    private boolean needsNoProof(int broker) {
+        return purpose.equals(PURPOSE) && keys.get().predatesKeys(broker);
     }
 
     private byte[] claims(int broker, Session client) {
@@ -90,14 +109,14 @@ public final class ForwardProofs {
         }
         int sender = (int) Long.parseLong(parts.group(1));
         String proof = parts.group(2);
-        if (proof == null && keys.get().predatesKeys(sender)) {
+        if (proof == null && needsNoProof(sender)) {
             return Optional.empty();
         }
         ByteReader in = keys.get()
                 .from(sender)
                 .filter(key -> proof != null)
                 .flatMap(key -> SignedText.read(
-                        proof, (data, signature) -> key.verifies(PURPOSE, message(data, request), signature)))
+                        proof, (data, signature) -> key.verifies(purpose, message(data, request), signature)))
                 .map(ByteReader::new)
                 .orElseThrow(ForwardProofs::invalid);
         if (!received.computeIfAbsent(in.uuid(), series -> new ReplayWindow()).accept(in.i64())) {
