@@ -105,7 +105,9 @@ public final class SavedMetadata {
     private static boolean isSecret(MetadataRecord record) {
         return record instanceof MetadataRecord.UserSet
                 || record instanceof MetadataRecord.ClusterSecretSet
-                || record instanceof MetadataRecord.LogoutsSet;
+                || record instanceof MetadataRecord.LogoutsSet
+                || record instanceof MetadataRecord.SubjectRevoked
+                || record instanceof MetadataRecord.RevocationsExpired;
     }
 
     /** The topic settings that decide which records are deleted, for a topic that sets none of them. */

@@ -9,6 +9,7 @@ import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.metadata.MetadataPublisher;
 import io.sluice.cluster.quota.QuotaChange;
 import io.sluice.cluster.security.Identity;
+import io.sluice.cluster.security.SubjectId;
 import io.sluice.cluster.security.acl.Acl;
 import io.sluice.cluster.security.acl.AclFilter;
 import io.sluice.log.ErrorCode;
@@ -125,6 +126,11 @@ public final class ControllerClient implements Controller {
     @Override
     public CompletionStage<Outcome> logOut(Identity session, long nowMs, int timeoutMs) {
         return askIfSupported(new ControllerRequest.LogOut(session, nowMs), timeoutMs);
+    }
+
+    @Override
+    public CompletionStage<Outcome> revoke(SubjectId subject, long nowMs, long lifetimeMs, int max, int timeoutMs) {
+        return askIfSupported(new ControllerRequest.Revoke(subject, nowMs, lifetimeMs, max), timeoutMs);
     }
 
     /** Below the level, the controller may run an older release, which would not answer. */

@@ -51,7 +51,7 @@ import java.util.UUID;
  *  16 ReduceSets           list of standingReport                                              i16 error
  *  17 SetTransactionVersion  i16 version, i8 allowDowngrade, i8 validateOnly                   outcome
  *  18 SetFeature           string feature, then as 17, which older nodes know                  outcome
- *  19 to 23                see {@link SecurityCodec}
+ *  19 to 23, and 29        see {@link SecurityCodec}
  *  24 SetTierStore         uuid id                                                             i16 error
  *  25 ForgetTiered         uuid topicId, i32 generation                                        i16 error
  *  26 Restore              as 1, then list of bytes (records of the metadata)                  i16 error
@@ -108,7 +108,8 @@ public final class ControllerCodec {
         FORGET_TIERED(25),
         RESTORE(26),
         FINISH_RESTORE(27),
-        CHANGE_VOTER(28);
+        CHANGE_VOTER(28),
+        REVOKE(29);
 
         private final byte number;
         private final byte version;
@@ -120,10 +121,6 @@ public final class ControllerCodec {
         Type(int number, int version) {
             this.number = (byte) number;
             this.version = (byte) version;
-        }
-
-        byte number() {
-            return number;
         }
 
         /** What is sent: controllers of metadata level 1 know no broker with endpoints, and are told of none. */
@@ -192,6 +189,8 @@ public final class ControllerCodec {
                 return ALTER_QUOTAS;
             } else if (request instanceof ControllerRequest.LogOut) {
                 return LOG_OUT;
+            } else if (request instanceof ControllerRequest.Revoke) {
+                return REVOKE;
             }
             return request instanceof ControllerRequest.ConfirmSet ? CONFIRM_SET : ALLOCATE_PRODUCER_IDS;
         }
@@ -201,7 +200,7 @@ public final class ControllerCodec {
 
     public static byte[] encode(ControllerRequest<?> request) {
         Type type = Type.of(request);
-        ByteWriter out = new ByteWriter().i8(type.number()).i8(type.versionOf(request));
+        ByteWriter out = new ByteWriter().i8(type.number).i8(type.versionOf(request));
         if (request instanceof ControllerRequest.Bootstrap bootstrap) {
             write(out, bootstrap);
         } else if (request instanceof ControllerRequest.Restore restore) {
@@ -325,6 +324,7 @@ public final class ControllerCodec {
             case ALTER_USERS -> new ControllerRequest.AlterUsers(in.list(SecurityCodec::userChange));
             case ALTER_QUOTAS -> new ControllerRequest.AlterQuotas(in.list(MetadataCodec::quota));
             case LOG_OUT -> SecurityCodec.logOut(in);
+            case REVOKE -> SecurityCodec.revoke(in);
             case SET_TIER_STORE -> new ControllerRequest.SetTierStore(in.uuid());
             case FORGET_TIERED -> new ControllerRequest.ForgetTiered(MetadataCodec.ended(in));
         };
@@ -334,7 +334,7 @@ public final class ControllerCodec {
     @SuppressWarnings("unchecked") // each request has its own answer type
     public static <R> byte[] encodeAnswer(ControllerRequest<R> request, R answer) {
         Type type = Type.of(request);
-        ByteWriter out = new ByteWriter().i8(type.number()).i8(VERSION);
+        ByteWriter out = new ByteWriter().i8(type.number).i8(VERSION);
         switch (type) {
             case BOOTSTRAP,
                     REGISTER_BROKER,
@@ -359,6 +359,7 @@ public final class ControllerCodec {
                     SET_FEATURE,
                     CREATE_ACLS,
                     ALTER_QUOTAS,
+                    REVOKE,
                     LOG_OUT -> write(out, (Outcome) answer);
             case DELETE_ACLS -> SecurityCodec.write(out, (AclsDeleted) answer);
             case ALTER_USERS -> out.list((List<Outcome>) answer, ControllerCodec::write);
@@ -373,7 +374,7 @@ public final class ControllerCodec {
         Type type = Type.of(request);
         return (R) ByteReader.readAll(bytes, in -> {
             byte number = begin(in);
-            if (number != type.number()) {
+            if (number != type.number) {
                 throw new MetadataFormatException("unexpected response of the controller to " + type + ": " + number);
             }
             return switch (type) {
@@ -399,6 +400,7 @@ public final class ControllerCodec {
                         SET_FEATURE,
                         CREATE_ACLS,
                         ALTER_QUOTAS,
+                        REVOKE,
                         LOG_OUT -> outcome(in);
                 case DELETE_ACLS -> SecurityCodec.aclsDeleted(in);
                 case ALTER_USERS -> in.list(ControllerCodec::outcome);

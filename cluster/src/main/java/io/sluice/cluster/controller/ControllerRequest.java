@@ -18,6 +18,7 @@ import io.sluice.cluster.metadata.MetadataRecord;
 import io.sluice.cluster.metadata.TierImage;
 import io.sluice.cluster.quota.QuotaChange;
 import io.sluice.cluster.security.Identity;
+import io.sluice.cluster.security.SubjectId;
 import io.sluice.cluster.security.acl.Acl;
 import io.sluice.cluster.security.acl.AclFilter;
 import io.sluice.log.ErrorCode;
@@ -337,6 +338,24 @@ public sealed interface ControllerRequest<R> {
         @Override
         public Outcome belowLevel() {
             return refused(ErrorCode.UNSUPPORTED_VERSION, MetadataLevels.required("Logouts", firstLevel()));
+        }
+
+        @Override
+        public Outcome refused(ErrorCode error, String message) {
+            return new Outcome(error, message);
+        }
+    }
+
+    /** The time and the limits are those of the node that asks. */
+    record Revoke(SubjectId subject, long nowMs, long lifetimeMs, int max) implements SecurityRequest<Outcome> {
+        @Override
+        public short firstLevel() {
+            return MetadataLevels.GRANTS;
+        }
+
+        @Override
+        public Outcome belowLevel() {
+            return refused(ErrorCode.UNSUPPORTED_VERSION, MetadataLevels.required("Grants", firstLevel()));
         }
 
         @Override

@@ -10,6 +10,7 @@ import io.sluice.cluster.metadata.MetadataRecord;
 import io.sluice.cluster.quota.QuotaChange;
 import io.sluice.cluster.security.Identity;
 import io.sluice.cluster.security.Logouts;
+import io.sluice.cluster.security.Revocations;
 import io.sluice.cluster.security.ScramCredential;
 import io.sluice.cluster.security.SecurityImage;
 import io.sluice.cluster.security.Users;
@@ -22,7 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Decides on changes of users, ACLs, quotas and sessions. */
+/** Decides on changes of users, ACLs, quotas, sessions and revocations. */
 final class SecurityChanges {
     /** Kafka's limit for one request. */
     static final int DELETIONS_MAX = 10_000;
@@ -44,6 +45,8 @@ final class SecurityChanges {
             return alterUsers(security.users(), alter.changes());
         } else if (request instanceof ControllerRequest.LogOut logOut) {
             return logOut(security, logOut.session(), logOut.nowMs());
+        } else if (request instanceof ControllerRequest.Revoke revoke) {
+            return revoke(security.revocations(), revoke);
         }
         List<QuotaChange> quotas = ((ControllerRequest.AlterQuotas) request).changes();
         return new Decision<>(
@@ -64,6 +67,39 @@ final class SecurityChanges {
         records.add(new MetadataRecord.LogoutsSet(
                 session.principal(), kept.with(session.sessionId(), session.expiresAtMs())));
         return new Decision<>(records, Outcome.DONE);
+    }
+
+    private static Decision<Outcome> revoke(Revocations before, ControllerRequest.Revoke request) {
+        Revocations kept = before.expiredUpTo(lastExpired(before, request));
+        // A restore takes the sequence back. The time lifts it above the stamps of grants from after the backup.
+        long sequence = Math.max(before.stamp() + 1, request.nowMs());
+        var revoked = new MetadataRecord.SubjectRevoked(request.subject(), sequence, request.nowMs());
+        int own = kept.countOf(request.subject().issuer());
+        // Any user can revoke its subjects, so one alone must not be able to take all the room.
+        if (kept.with(revoked).size() > kept.size() && own >= request.max() - kept.size()) {
+            return Decision.nothing(request.refused(
+                    ErrorCode.THROTTLING_QUOTA_EXCEEDED,
+                    "The subject is not revoked. Its issuer has " + own + " revocations, and may use only half of what"
+                            + " other issuers leave of " + request.max() + " (" + Revocations.MAX_SETTING
+                            + "). Retry when older ones have expired, or lower sluice.grants.lifetime.max.ms."));
+        }
+        return new Decision<>(
+                kept.expired() == before.expired()
+                        ? List.of(revoked)
+                        : List.of(new MetadataRecord.RevocationsExpired(kept.expired()), revoked),
+                Outcome.DONE);
+    }
+
+    private static long lastExpired(Revocations revocations, ControllerRequest.Revoke request) {
+        long last = revocations.expired();
+        for (MetadataRecord.SubjectRevoked revoked : revocations.oldestFirst()) {
+            // One from a clock that was far ahead must not keep all later ones.
+            if (Math.abs(request.nowMs() - revoked.atMs()) <= request.lifetimeMs()) {
+                break;
+            }
+            last = revoked.sequence();
+        }
+        return last;
     }
 
     private static Decision<Outcome> createAcls(AclIndex existing, List<Acl> acls) {

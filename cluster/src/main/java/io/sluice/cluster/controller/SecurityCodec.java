@@ -8,6 +8,7 @@ import io.sluice.cluster.metadata.Controller.UserChange;
 import io.sluice.cluster.metadata.MetadataCodec;
 import io.sluice.cluster.security.Identity;
 import io.sluice.cluster.security.ScramCredential;
+import io.sluice.cluster.security.SubjectId;
 import io.sluice.cluster.security.acl.Acl;
 import java.util.List;
 
@@ -21,6 +22,8 @@ import java.util.List;
  *  22 AlterQuotas   list of quota         outcome
  *  23 LogOut        {@link Identity},     outcome
  *                   i64 session id, i64 nowMs
+ *  29 Revoke        {@link SubjectId},    outcome
+ *                   i64 nowMs, i64 lifetimeMs, i32 max
  *
  *   userChange      string user, then i8 0 and i8 mechanism to delete, or i8 1 and the credential
  * </pre>
@@ -40,7 +43,14 @@ final class SecurityCodec {
         } else if (request instanceof ControllerRequest.LogOut logOut) {
             logOut.session().write(out);
             out.i64(logOut.session().sessionId()).i64(logOut.nowMs());
+        } else if (request instanceof ControllerRequest.Revoke revoke) {
+            revoke.subject().write(out);
+            out.i64(revoke.nowMs()).i64(revoke.lifetimeMs()).i32(revoke.max());
         }
+    }
+
+    static ControllerRequest.Revoke revoke(ByteReader in) {
+        return new ControllerRequest.Revoke(SubjectId.read(in), in.i64(), in.i64(), in.i32());
     }
 
     static ControllerRequest.LogOut logOut(ByteReader in) {

@@ -5,6 +5,7 @@ import io.sluice.cluster.quota.QuotaChange;
 import io.sluice.cluster.security.Identity;
 import io.sluice.cluster.security.ScramCredential;
 import io.sluice.cluster.security.ScramMechanism;
+import io.sluice.cluster.security.SubjectId;
 import io.sluice.cluster.security.acl.Acl;
 import io.sluice.cluster.security.acl.AclFilter;
 import io.sluice.log.ErrorCode;
@@ -84,6 +85,21 @@ public interface Controller {
     /** Ends the session of an identity on all nodes. Logouts that have expired by {@code nowMs} are forgotten. */
     default CompletionStage<Outcome> logOut(Identity session, long nowMs, int timeoutMs) {
         return unsupported("sessions");
+    }
+
+    /**
+     * Ends the grants that a subject has got so far, on all nodes.
+     *
+     * @param lifetimeMs the longest lifetime of a grant. Older revocations are removed
+     * @param max how many revocations the cluster may hold
+     */
+    default CompletionStage<Outcome> revoke(SubjectId subject, long nowMs, long lifetimeMs, int max, int timeoutMs) {
+        return unsupported("grants");
+    }
+
+    /** Completes when this node has the changes that the controller has confirmed so far, or after the timeout. It writes nothing. */
+    default CompletionStage<Outcome> awaitChanges(int timeoutMs) {
+        return alterQuotas(List.of(), timeoutMs);
     }
 
     /**

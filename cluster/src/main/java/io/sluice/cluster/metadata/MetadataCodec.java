@@ -10,6 +10,7 @@ import io.sluice.cluster.security.Logouts;
 import io.sluice.cluster.security.Principal;
 import io.sluice.cluster.security.ScramCredential;
 import io.sluice.cluster.security.Secret;
+import io.sluice.cluster.security.SubjectId;
 import io.sluice.cluster.security.acl.Acl;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -52,6 +53,8 @@ import java.util.List;
  *  22 TierForgotten         uuid topicId, i32 generation
  *  23 RestoringSet          i8 restoring
  *  24 VotersSet             i32 version, list of i32 voters
+ *  25 SubjectRevoked        {@link SubjectId}, i64 sequence, i64 atMs
+ *  26 RevocationsExpired    i64 sequence
  *
  *   string      i32 length in bytes (-1: null, where ? stands), UTF-8
  *   bytes       i32 length, then the bytes
@@ -92,7 +95,9 @@ public final class MetadataCodec {
         TIER_ENDED(21),
         TIER_FORGOTTEN(22),
         RESTORING_SET(23),
-        VOTERS_SET(24);
+        VOTERS_SET(24),
+        SUBJECT_REVOKED(25),
+        REVOCATIONS_EXPIRED(26);
 
         final short number;
 
@@ -216,6 +221,11 @@ public final class MetadataCodec {
             Principal principal = set.principal();
             begin(out, Type.LOGOUTS_SET).string(principal.type()).string(principal.name());
             set.logouts().write(out);
+        } else if (record instanceof MetadataRecord.SubjectRevoked revoked) {
+            revoked.subject().write(begin(out, Type.SUBJECT_REVOKED));
+            out.i64(revoked.sequence()).i64(revoked.atMs());
+        } else if (record instanceof MetadataRecord.RevocationsExpired expired) {
+            begin(out, Type.REVOCATIONS_EXPIRED).i64(expired.sequence());
         }
     }
 
@@ -280,6 +290,8 @@ public final class MetadataCodec {
             case TIER_FORGOTTEN -> new MetadataRecord.TierForgotten(ended(in));
             case RESTORING_SET -> new MetadataRecord.RestoringSet(in.i8() != 0);
             case VOTERS_SET -> new MetadataRecord.VotersSet(voters(in));
+            case SUBJECT_REVOKED -> new MetadataRecord.SubjectRevoked(SubjectId.read(in), in.i64(), in.i64());
+            case REVOCATIONS_EXPIRED -> new MetadataRecord.RevocationsExpired(in.i64());
         };
     }
 

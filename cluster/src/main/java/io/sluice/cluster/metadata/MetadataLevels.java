@@ -18,6 +18,7 @@ package io.sluice.cluster.metadata;
  *   level 9   SQL: its catalog, the logins of queries, and the names that belong to them
  *   level 10  tiered topics
  *   level 11  the voters are in the metadata, and can change
+ *   level 12  grants and their revocations; jobs that wait before their next delivery
  * </pre>
  *
  * @param min lowest that it can work at
@@ -31,7 +32,7 @@ public record MetadataLevels(short min, short max) {
     public static final MetadataLevels FIRST = new MetadataLevels(1, 1);
 
     /** Of this program. */
-    public static final MetadataLevels KNOWN = new MetadataLevels(1, 11);
+    public static final MetadataLevels KNOWN = new MetadataLevels(1, 12);
 
     /** From this level on a registered broker has an address for each of its listeners. */
     public static final short LISTENERS = 2;
@@ -65,6 +66,12 @@ public record MetadataLevels(short min, short max) {
 
     /** From this level on the voters can change. An older node would keep counting those of its configuration. */
     public static final short VOTERS = 11;
+
+    /** From this level on grants can be issued and revoked. An older node would refuse them. */
+    public static final short GRANTS = 12;
+
+    /** From this level on a released job can wait before its next delivery. */
+    public static final short DELAYED_JOBS = 12;
 
     public MetadataLevels {
         if (min < 1 || max < min) {

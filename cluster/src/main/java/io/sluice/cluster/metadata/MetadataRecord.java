@@ -7,6 +7,7 @@ import io.sluice.cluster.security.ClusterSecret;
 import io.sluice.cluster.security.Logouts;
 import io.sluice.cluster.security.Principal;
 import io.sluice.cluster.security.ScramCredential;
+import io.sluice.cluster.security.SubjectId;
 import io.sluice.cluster.security.acl.Acl;
 import java.util.List;
 import java.util.Map;
@@ -102,6 +103,12 @@ public sealed interface MetadataRecord {
 
     /** All logouts of a principal from now on. This belongs to level {@link MetadataLevels#LOGOUTS}. */
     record LogoutsSet(Principal principal, Logouts logouts) implements SecurityRecord {}
+
+    /** Ends the earlier grants of a subject. This belongs to level {@link MetadataLevels#GRANTS}. */
+    record SubjectRevoked(SubjectId subject, long sequence, long atMs) implements SecurityRecord {}
+
+    /** Removes the revocations up to this one, and ends all grants that were issued before it. */
+    record RevocationsExpired(long sequence) implements SecurityRecord {}
 
     /** A change of the {@linkplain MetadataImage#tier tier image}. These belong to level {@link MetadataLevels#TIERING}. */
     sealed interface TierRecord extends MetadataRecord {}

@@ -6,6 +6,7 @@ import io.sluice.cluster.quota.QuotaChange;
 import io.sluice.cluster.security.ClusterSecret;
 import io.sluice.cluster.security.Logouts;
 import io.sluice.cluster.security.Principal;
+import io.sluice.cluster.security.Revocations;
 import io.sluice.cluster.security.ScramCredential;
 import io.sluice.cluster.security.SecurityImage;
 import io.sluice.cluster.security.acl.Acl;
@@ -33,6 +34,7 @@ final class SecurityRecords {
         List<QuotaChange> quotas = new ArrayList<>();
         Map<Principal, Logouts> logouts = new HashMap<>();
         Optional<ClusterSecret> secret = base.secret();
+        Revocations revocations = base.revocations();
         for (SecurityRecord record : records) {
             if (record instanceof MetadataRecord.AclAdded added) {
                 acls.put(added.acl(), true);
@@ -46,6 +48,10 @@ final class SecurityRecords {
                 secret = Optional.of(set.secret());
             } else if (record instanceof MetadataRecord.LogoutsSet set) {
                 logouts.put(set.principal(), set.logouts());
+            } else if (record instanceof MetadataRecord.SubjectRevoked revoked) {
+                revocations = revocations.with(revoked);
+            } else if (record instanceof MetadataRecord.RevocationsExpired expired) {
+                revocations = revocations.expiredUpTo(expired.sequence());
             }
         }
         return new SecurityImage(
@@ -53,7 +59,8 @@ final class SecurityRecords {
                 users.isEmpty() ? base.users() : base.users().with(users),
                 quotas.isEmpty() ? base.quotas() : base.quotas().with(quotas),
                 secret,
-                logouts.isEmpty() ? base.logouts() : changed(base.logouts(), logouts));
+                logouts.isEmpty() ? base.logouts() : changed(base.logouts(), logouts),
+                revocations);
     }
 
     private static Map<Principal, Logouts> changed(Map<Principal, Logouts> base, Map<Principal, Logouts> set) {
@@ -87,6 +94,11 @@ final class SecurityRecords {
         image.logouts().keySet().stream()
                 .sorted(Comparator.comparing(Principal::toString))
                 .forEach(principal -> records.add(new MetadataRecord.LogoutsSet(principal, image.logouts(principal))));
+        if (image.revocations().expired() > 0) {
+            records.add(
+                    new MetadataRecord.RevocationsExpired(image.revocations().expired()));
+        }
+        image.revocations().oldestFirst().forEach(records::add);
         return records;
     }
 }

@@ -78,6 +78,14 @@ public final class Quotas {
         return record(type, user, clientId, 0);
     }
 
+    /** The amount that a client may use in a second, in the unit of {@link #record}. Infinite if it has no quota. */
+    public double rate(QuotaType type, String user, String clientId) {
+        Rule rule = limits(type) ? rules.get().find(type, client(user, clientId)) : null;
+        return rule == null
+                ? Double.POSITIVE_INFINITY
+                : rule.rate() * (type == QuotaType.REQUEST ? NANOS_PER_PERCENT : 1);
+    }
+
     /** The size of the largest response that a quiet consumer can get without a pause. */
     public int maxFetchBytes(String user, String clientId) {
         Rule rule = limits(QuotaType.FETCH) ? rules.get().find(QuotaType.FETCH, client(user, clientId)) : null;

@@ -2,13 +2,13 @@
 package io.sluice.cluster.quota;
 
 /** For work that comes in rare, large pieces: the bucket may be overdrawn, and the debt is paid off in full. */
-final class TokenBucket implements Usage {
+public final class TokenBucket implements Usage {
     private final long burstMs;
     private double taken;
     private double lastRate;
     private long lastMs;
 
-    TokenBucket(long burstMs) {
+    public TokenBucket(long burstMs) {
         this.burstMs = burstMs;
     }
 

@@ -17,9 +17,10 @@ public record SecurityImage(
         Users users,
         QuotaRules quotas,
         Optional<ClusterSecret> secret,
-        Map<Principal, Logouts> logouts) {
-    public static final SecurityImage EMPTY =
-            new SecurityImage(AclIndex.EMPTY, Users.EMPTY, QuotaRules.EMPTY, Optional.empty(), Map.of());
+        Map<Principal, Logouts> logouts,
+        Revocations revocations) {
+    public static final SecurityImage EMPTY = new SecurityImage(
+            AclIndex.EMPTY, Users.EMPTY, QuotaRules.EMPTY, Optional.empty(), Map.of(), Revocations.NONE);
 
     public Logouts logouts(Principal principal) {
         return logouts.getOrDefault(principal, Logouts.NONE);

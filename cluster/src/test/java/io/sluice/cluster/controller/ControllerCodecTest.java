@@ -24,6 +24,7 @@ import io.sluice.cluster.metadata.SecuritySamples;
 import io.sluice.cluster.metadata.TierImage;
 import io.sluice.cluster.security.Identity;
 import io.sluice.cluster.security.ScramMechanism;
+import io.sluice.cluster.security.SubjectId;
 import io.sluice.cluster.security.acl.AclFilter;
 import io.sluice.log.ErrorCode;
 import java.util.Arrays;
@@ -86,6 +87,7 @@ class ControllerCodecTest {
             new ControllerRequest.Restore(
                     new ControllerRequest.Bootstrap("c", 8, List.of(1)), List.of(new MetadataRecord.TierStoreSet(ID))),
             new ControllerRequest.FinishRestore(),
+            new ControllerRequest.Revoke(new SubjectId(1, 2, 3), 4, 5, 6),
             new ControllerRequest.ChangeVoter(3, true, 2, 77),
             new ControllerRequest.ConfirmSet(ID, 3, 4),
             new ControllerRequest.SetFeature(ClusterFeature.TRANSACTION, (short) 1, true, false),

@@ -9,6 +9,7 @@ import io.sluice.cluster.security.ClusterSecret;
 import io.sluice.cluster.security.Logouts;
 import io.sluice.cluster.security.Principal;
 import io.sluice.cluster.security.Secret;
+import io.sluice.cluster.security.SubjectId;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.List;
@@ -37,6 +38,8 @@ class MetadataCodecTest {
                 new MetadataRecord.TierEnded(new TierImage.Ended(ID, 2)),
                 new MetadataRecord.TierForgotten(new TierImage.Ended(ID, 1)),
                 new MetadataRecord.RestoringSet(true),
+                new MetadataRecord.SubjectRevoked(new SubjectId(1, 2, 3), 4, 5),
+                new MetadataRecord.RevocationsExpired(6),
                 new MetadataRecord.VotersSet(new ReplicaSet(4, List.of(3, 0, 1))),
                 new MetadataRecord.LogoutsSet(Principal.user("a"), new Logouts(List.of(1L, 2L), 3)),
                 new MetadataRecord.ClusterCreated("kXb2tV5oQzK0pJ7H1n6v9w", 64),

@@ -17,22 +17,24 @@ public final class MemoryBudget {
     /** Some of the budget, given back once: when its work is done, or at the latest when its connection is gone. */
     public final class Hold implements AutoCloseable {
         private final AtomicLong bytes;
+        private final Peer peer;
         private final Runnable forget;
 
         private Hold(long bytes, Peer peer) {
             this.bytes = new AtomicLong(bytes);
+            this.peer = peer;
             this.forget = peer.onClose(this::release);
         }
 
         private void release() {
-            used.addAndGet(-bytes.getAndSet(0));
+            add(-bytes.getAndSet(0), peer);
         }
 
         /** It turns out to be more, or less. Nothing any more stays nothing. */
         public void becomes(long other) {
             long before = bytes.getAndUpdate(held -> held == 0 ? 0 : other);
             if (before != 0) {
-                used.addAndGet(other - before);
+                add(other - before, peer);
             }
         }
 
@@ -44,9 +46,9 @@ public final class MemoryBudget {
         void grow(long to) {
             long more = to - bytes.get();
             if (more > 0) {
-                take(more);
+                take(more, peer);
                 if (bytes.getAndUpdate(held -> held == 0 ? 0 : held + more) == 0) {
-                    used.addAndGet(-more);
+                    add(-more, peer);
                 }
             }
         }
@@ -64,13 +66,19 @@ public final class MemoryBudget {
      * @throws ProblemException if there is too little left
      */
     public Hold hold(long bytes, Peer peer) {
-        take(bytes);
+        take(bytes, peer);
         return new Hold(bytes, peer);
     }
 
-    private void take(long bytes) {
+    private void add(long bytes, Peer peer) {
+        used.addAndGet(bytes);
+        peer.subject().ifPresent(subject -> subject.addMemory(bytes));
+    }
+
+    private void take(long bytes, Peer peer) {
+        peer.subject().ifPresent(subject -> subject.takeMemory(bytes));
         if (used.addAndGet(bytes) > bytesMax) {
-            used.addAndGet(-bytes);
+            add(-bytes, peer);
             throw refusal("all");
         }
     }

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.route;
 
+import java.util.Optional;
+
 /** The connection that a request came over. */
 public interface Peer {
     /**
@@ -12,4 +14,29 @@ public interface Peer {
 
     /** The whole request has arrived. Until it is answered the connection is not idle, because it waits for the node. */
     default void awaitsAnswer() {}
+
+    /** Whose limit applies to the memory that is held for this peer. */
+    default Optional<Subject> subject() {
+        return Optional.empty();
+    }
+
+    /** The same connection, while it serves a subject. */
+    default Peer serving(Subject subject) {
+        return new Peer() {
+            @Override
+            public Runnable onClose(Runnable action) {
+                return Peer.this.onClose(action);
+            }
+
+            @Override
+            public void awaitsAnswer() {
+                Peer.this.awaitsAnswer();
+            }
+
+            @Override
+            public Optional<Subject> subject() {
+                return Optional.of(subject);
+            }
+        };
+    }
 }

@@ -13,6 +13,7 @@ import io.sluice.http.auth.TicketRoutes;
 import io.sluice.http.cluster.ClusterRoutes;
 import io.sluice.http.cluster.NodeConfigRoutes;
 import io.sluice.http.forward.OtherNodes;
+import io.sluice.http.grant.RevocationRoutes;
 import io.sluice.http.group.GroupRoutes;
 import io.sluice.http.openapi.OpenApiRoutes;
 import io.sluice.http.operate.HealthRoutes;
@@ -95,6 +96,7 @@ final class AllRoutes {
                 new ProduceRoutes(producer, schemas, services.bodies(), services.memory(), services.blocking()),
                 new BatchRoutes(finder, producer, services.bodies()),
                 new ProducerRoutes(producer),
+                new RevocationRoutes(node, services.bodies(), services.clock()),
                 new TransactionRoutes(
                         node,
                         new Transactions(node, node.producer(), services.clock(), work -> services.system()

@@ -94,6 +94,8 @@ class RouteRightsIT {
             POST /v1/acls {'acls': [{'principal': 'User:@', 'operation': 'READ', 'resourceType': 'TOPIC', 'name': '@'}]} | 204 | ALTER CLUSTER
             DELETE /v1/acls?principal=User:@&operation=READ&resourceType=CLUSTER | 404 | ALTER CLUSTER
             GET /v1/acls/check?principal=User:@&operation=READ&resourceType=CLUSTER | 200 | ALTER CLUSTER
+            POST /v1/grants/revocations {'subject': 'ann'} | 204 | login
+            POST /v1/grants/revocations {'subject': 'ann', 'issuer': 'User:@'} | 204 | ALTER CLUSTER
             GET /v1/denials | 200 | ALTER CLUSTER
             GET /v1/quotas | 200 | DESCRIBE_CONFIGS CLUSTER
             PATCH /v1/quotas {'user': '@', 'rates': {'producer_byte_rate': 1}} | 204 | ALTER_CONFIGS CLUSTER

@@ -1,0 +1,163 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.http.grant;
+
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.sluice.cluster.Node;
+import io.sluice.cluster.metadata.MetadataLevels;
+import io.sluice.cluster.quota.QuotaType;
+import io.sluice.cluster.security.Principal;
+import io.sluice.cluster.security.Revocations;
+import io.sluice.cluster.security.SubjectId;
+import io.sluice.http.route.Problem;
+import io.sluice.http.route.ProblemKind;
+import io.sluice.http.route.Subject;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** Connects the subjects of grants with the cluster's revocations and this node's limits. A node has one. Thread-safe. */
+public final class Subjects {
+    public static final String LIFETIME_MAX = "sluice.grants.lifetime.max.ms";
+
+    private static final String READ_RATE = "sluice.grants.subject.read.bytes.per.second";
+    private static final String WRITE_RATE = "sluice.grants.subject.write.bytes.per.second";
+    private static final String QUOTA_PERCENT = "sluice.grants.subject.quota.percent";
+
+    /** A page that chose its client id could choose its quota. */
+    private static final String CLIENT_ID = "http";
+
+    private static final int CATCH_UP_TIMEOUT_MS = 2_000;
+
+    private final Node node;
+    private final SubjectUsage usage;
+    private final double readRate;
+    private final double writeRate;
+    private final double quotaShare;
+    private final long memoryMax;
+    private CompletableFuture<Void> lastCatchUp = CompletableFuture.completedFuture(null);
+    private boolean lastHasBegun = true;
+
+    public Subjects(Node node, MeterRegistry meters, InstantSource clock) {
+        this.node = node;
+        this.usage = new SubjectUsage(limit -> node.settings().intValue(limit.setting()), meters, clock);
+        this.readRate = node.settings().intValue(READ_RATE);
+        this.writeRate = node.settings().intValue(WRITE_RATE);
+        this.quotaShare = node.settings().intValue(QUOTA_PERCENT) / 100.0;
+        this.memoryMax = node.settings().longValue(SubjectUsage.MEMORY_SETTING);
+        Gauge.builder("sluice.grants.revocations", () -> revocations().size()).register(meters);
+    }
+
+    /**
+     * The stamp of a new grant, which places it after the revocations that any node has confirmed. Without a controller it
+     * may be too old. That can end a grant early, but never keeps one valid.
+     *
+     * @throws io.sluice.http.route.ProblemException below the metadata level for grants
+     */
+    public CompletionStage<Long> stamp() {
+        requireLevel(node);
+        return catchUp().thenApply(done -> revocations().stamp());
+    }
+
+    static void requireLevel(Node node) {
+        if (MetadataLevels.of(node.metadata()) < MetadataLevels.GRANTS) {
+            throw Problem.of(ProblemKind.NO_SECURITY, MetadataLevels.required("Grants", MetadataLevels.GRANTS))
+                    .asException();
+        }
+    }
+
+    /** All calls during one request to the controller share the next one, so that grants can't fill its queue. */
+    private synchronized CompletionStage<Void> catchUp() {
+        if (lastHasBegun) {
+            lastHasBegun = false;
+            lastCatchUp = lastCatchUp.thenCompose(done -> beginCatchUp()).exceptionally(failure -> null);
+        }
+        return lastCatchUp;
+    }
+
+    private synchronized CompletionStage<Void> beginCatchUp() {
+        lastHasBegun = true;
+        return node.controller().awaitChanges(CATCH_UP_TIMEOUT_MS).thenApply(outcome -> null);
+    }
+
+    public Subject of(Principal issuer, String name) {
+        return new LocalSubject(issuer.quotaUser(), SubjectId.of(issuer, name));
+    }
+
+    private Revocations revocations() {
+        return node.security().image().revocations();
+    }
+
+    private double configuredRate(QuotaType type) {
+        return switch (type) {
+            case FETCH -> readRate;
+            case PRODUCE -> writeRate;
+            default -> Double.POSITIVE_INFINITY;
+        };
+    }
+
+    private final class LocalSubject implements Subject {
+        private final String issuer;
+        private final SubjectId id;
+
+        LocalSubject(String issuer, SubjectId id) {
+            this.issuer = issuer;
+            this.id = id;
+        }
+
+        @Override
+        public boolean isRevoked(long stamp) {
+            return revocations().ends(id, stamp);
+        }
+
+        @Override
+        public int charge(QuotaType type, long amount) {
+            return Math.max(chargeOwn(type, amount), node.quotas().record(type, issuer, CLIENT_ID, amount));
+        }
+
+        private int chargeOwn(QuotaType type, long amount) {
+            double rate = Math.min(configuredRate(type), shareOfQuota(type));
+            return Double.isInfinite(rate) ? 0 : usage.charge(id, type, amount, rate);
+        }
+
+        private double shareOfQuota(QuotaType type) {
+            return quotaShare * node.quotas().rate(type, issuer, CLIENT_ID);
+        }
+
+        @Override
+        public void requireQuota(QuotaType type) {
+            int ownMs = chargeOwn(type, 0);
+            int pauseMs = Math.max(ownMs, node.quotas().pause(type, issuer, CLIENT_ID));
+            if (pauseMs > 0) {
+                String limit = ownMs > 0 ? ownLimit(type) : "The issuer's quota " + type.key();
+                throw new Problem(
+                                ProblemKind.OVER_QUOTA,
+                                limit + " is exceeded: retry in " + pauseMs + " ms.",
+                                Map.of(Problem.RETRY_AFTER_MS, pauseMs))
+                        .asException();
+            }
+        }
+
+        private String ownLimit(QuotaType type) {
+            return shareOfQuota(type) < configuredRate(type)
+                    ? "This subject's share of the quota " + type.key() + " (" + QUOTA_PERCENT + ")"
+                    : "This subject's rate (" + (type == QuotaType.FETCH ? READ_RATE : WRITE_RATE) + ")";
+        }
+
+        @Override
+        public void takeMemory(long bytes) {
+            usage.addMemory(id, bytes, memoryMax);
+        }
+
+        @Override
+        public void addMemory(long bytes) {
+            usage.addMemory(id, bytes, Long.MAX_VALUE);
+        }
+
+        @Override
+        public Runnable acquire(Limit limit) {
+            return usage.acquire(id, limit);
+        }
+    }
+}
