@@ -17,11 +17,22 @@ export function queue(url, options) {
   return new Queue(url, options);
 }
 
+/** @param {{ delay?: number }} [options] */
+function delayOf(options) {
+  if (typeof options === 'number') throw new TypeError('name the delay: release({ delay })');
+  const delay = options?.delay;
+  if (delay === undefined) return undefined;
+  if (typeof delay === 'number' && delay >= 0 && delay <= Number.MAX_SAFE_INTEGER) return Math.ceil(delay);
+  throw new RangeError('delay must be a number of milliseconds, 0 or more');
+}
+
 class Queue {
   #options; #link; #window; #left; #running = false; #over = false; #error;
   #ready = []; #waiting = []; #answers = []; #credit = 0;
   // the deliveries that count against the window, each with the timer of its lock
   #held = new Map();
+  // A delivery whose delay was refused may still be locked, so the worker can settle it in another way.
+  #refused = new WeakSet();
 
   /**
    * @param {Nodes} url
@@ -72,8 +83,9 @@ class Queue {
   #onFrame(frame) {
     const { type, code, message } = frame;
     if (type === 'records') frame.records.forEach((record) => this.#deliver(frame, record));
-    else if (type === 'acked') this.#answers.shift()?.();
-    else if (code === 'ACK_REFUSED') this.#answers.shift()?.(new SluiceError(code, message));
+    else if (type === 'acked') this.#answers.shift()?.settle();
+    else if (code === 'ACK_REFUSED') this.#answers.shift()?.settle(new SluiceError(code, message));
+    else if (code === 'MALFORMED_FRAME' && this.#answers.some((answer) => answer.delayed)) this.#refuseOldestDelay();
     else if (type === 'error') this.#link.error(new SluiceError(code, message), frame.fatal, this.#running);
     else if (type === 'subscribed') {
       this.#running = true;
@@ -82,10 +94,17 @@ class Queue {
     this.#advance();
   }
 
+  /** An older node takes a frame with a delay for malformed, and may say so before it answers earlier ones. */
+  #refuseOldestDelay() {
+    const [oldest] = this.#answers.splice(this.#answers.findIndex((answer) => answer.delayed), 1);
+    oldest.settle(new SluiceError('ACK_REFUSED', 'the node is too old for delays: upgrade it'));
+  }
+
   #deliver({ topic, partition, lock }, record) {
     const delivery = { ...toRecord(topic, partition, record, this.#options), count: record.n, lock };
     for (const outcome of ['accept', 'release', 'reject', 'renew']) {
-      delivery[outcome] = () => this.#ack(delivery, outcome);
+      delivery[outcome] = (options) =>
+        this.#ack(delivery, outcome, outcome === 'release' ? delayOf(options) : undefined);
     }
     this.#credit--;
     this.#ready.push(delivery);
@@ -100,22 +119,26 @@ class Queue {
     }, delivery.lock));
   }
 
-  #ack(delivery, outcome) {
+  #ack(delivery, outcome, delay) {
     const { topic, partition, offset } = delivery;
     const done = new Promise((resolve, reject) => {
-      if (!this.#held.has(delivery)) {
+      if (!this.#held.has(delivery) && !this.#refused.delete(delivery)) {
         const message = `offset ${offset} of ${topic}-${partition} is no longer locked for this worker`;
         throw new SluiceError('ACK_REFUSED', message);
       }
       clearTimeout(this.#held.get(delivery));
-      this.#link.send({ type: 'ack', id: 's', topic, partition, [outcome]: [[offset, offset]] });
-      // the node answers in order
-      this.#answers.push((error) => {
+      this.#link.send({ type: 'ack', id: 's', topic, partition, [outcome]: [[offset, offset]], delay });
+      const delayed = delay !== undefined;
+      const settle = (error) => {
         clearTimeout(this.#held.get(delivery));
-        if (this.#held.delete(delivery) && outcome === 'renew') this.#hold(delivery);
+        const locked = this.#held.delete(delivery) || !error;
+        if (locked && outcome === 'renew') this.#hold(delivery);
+        if (delayed && error?.code === 'ACK_REFUSED') this.#refused.add(delivery);
         if (error) reject(error);
         else resolve();
-      });
+      };
+      // the node answers in order
+      this.#answers.push({ settle, delayed });
     });
     done.catch((error) => this.#link.tell(error));
     return done;
@@ -128,8 +151,9 @@ class Queue {
     if (this.#options.ack !== 'auto') this.#ready = [];
     this.#held.forEach((timer) => clearTimeout(timer));
     this.#held.clear();
+    this.#refused = new WeakSet();
     this.#answers.splice(0)
-      .forEach((answer) => answer(new SluiceError('CONNECTION_LOST', 'the record may be delivered again')));
+      .forEach((answer) => answer.settle(new SluiceError('CONNECTION_LOST', 'the record may be delivered again')));
     if (this.#over || !this.#left) this.#link.close();
   }
 

@@ -43,9 +43,12 @@ final class ClientFrameWriter {
                     .text(query.id());
             query.fields().forEach((name, value) -> CborJson.write(out.text(name), value));
         } else if (frame instanceof ClientFrame.Ack ack) {
-            out.map(5).text("type").text("ack").text("id").text(ack.id());
+            out.map(ack.delayMs() == null ? 5 : 6).text("type").text("ack").text("id").text(ack.id());
             out.text("topic").text(ack.topic()).text("partition").number(ack.partition());
             out.text(ack.outcome()).array(1).array(2).number(ack.offset()).number(ack.offset());
+            if (ack.delayMs() != null) {
+                out.text("delay").number(ack.delayMs());
+            }
         } else if (frame instanceof ClientFrame.Authenticate authenticate) {
             out.map(2).text("type").text("authenticate").text("ticket").text(authenticate.ticket());
         } else {

@@ -12,6 +12,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * {@link SluiceException}: {@code ACK_REFUSED} if the lock was lost, or {@code CONNECTION_LOST} if the outcome is unknown.
  */
 public final class Delivery {
+    /** The largest number of a frame. It is far above the limit of any node. */
+    private static final Duration LONGEST_DELAY = Duration.ofMillis((1L << 53) - 1);
+
     private final Record record;
     private final int count;
     private final Duration lock;
@@ -41,30 +44,44 @@ public final class Delivery {
 
     /** The record was processed and is not delivered again. */
     public CompletableFuture<Void> accept() {
-        return settle("accept");
+        return settle("accept", null);
     }
 
-    /** Returns the record to the queue for another attempt. */
+    /** Returns the record to the queue for another attempt, after the backoff of the group if it has one. */
     public CompletableFuture<Void> release() {
-        return settle("release");
+        return settle("release", null);
+    }
+
+    /**
+     * Returns the record to the queue for another attempt after a delay, which replaces the backoff of the group. The
+     * result fails with {@code ACK_REFUSED} if the delay exceeds {@code sluice.share.delay.max.ms}, or if the cluster is
+     * too old for delays. The record then stays locked.
+     *
+     * @throws IllegalArgumentException if the delay is negative, or 2^53 milliseconds or more
+     */
+    public CompletableFuture<Void> release(Duration delay) {
+        if (delay.isNegative() || delay.compareTo(LONGEST_DELAY) > 0) {
+            throw new IllegalArgumentException("the delay is negative or too long: " + delay);
+        }
+        return settle("release", delay.toMillis());
     }
 
     /** The record cannot be processed. It goes to the group's dead-letter topic, if there is one. */
     public CompletableFuture<Void> reject() {
-        return settle("reject");
+        return settle("reject", null);
     }
 
     /** Restarts the lock. */
     public CompletableFuture<Void> renew() {
-        return channel.send(frame("renew"), false);
+        return channel.send(frame("renew", null), false);
     }
 
-    private CompletableFuture<Void> settle(String outcome) {
-        return channel.send(frame(outcome), settled.compareAndSet(false, true));
+    private CompletableFuture<Void> settle(String outcome, Long delayMs) {
+        return channel.send(frame(outcome, delayMs), settled.compareAndSet(false, true));
     }
 
-    private ClientFrame.Ack frame(String outcome) {
-        return new ClientFrame.Ack(SubscriptionCore.ID, record.topic(), record.partition(), record.offset(), outcome);
+    private ClientFrame.Ack frame(String outcome, Long delayMs) {
+        return new ClientFrame.Ack(SubscriptionCore.ID, record.topic(), record.partition(), record.offset(), outcome, delayMs);
     }
 
     AckChannel channel() {

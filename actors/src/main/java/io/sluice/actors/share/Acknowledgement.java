@@ -7,8 +7,16 @@ import java.util.List;
  * What an owner has decided about offsets that it acquired.
  *
  * @param last inclusive
+ * @param delayMs how long released records wait, or {@link #GROUP_BACKOFF}
  */
-public record Acknowledgement(long first, long last, Type type) {
+public record Acknowledgement(long first, long last, Type type, long delayMs) {
+    /** Leaves the delay to the {@link Backoff} of the group. */
+    public static final long GROUP_BACKOFF = -1;
+
+    public Acknowledgement(long first, long last, Type type) {
+        this(first, last, type, GROUP_BACKOFF);
+    }
+
     /** The decisions, with their codes in Kafka's protocol. */
     public enum Type {
         /** There is no record at the offset. */

@@ -17,7 +17,8 @@ public record ShareConfig(
         boolean readCommitted,
         String offsetReset,
         String deadLetterTopic,
-        boolean copyDeadLetters) {
+        boolean copyDeadLetters,
+        Backoff backoff) {
     public boolean hasDeadLetterTopic() {
         return !deadLetterTopic.isEmpty();
     }

@@ -16,11 +16,13 @@ public final class ShareMetrics {
     public final LongAdder deadLetterRetries = new LongAdder();
     public final LongAdder writeRetries = new LongAdder();
     public final LongAdder refusedPartitions = new LongAdder();
+    public final LongAdder refusedDelays = new LongAdder();
     public final LongAdder refusedWaits = new LongAdder();
     public final LongAdder refusedForMemory = new LongAdder();
     public final LongAdder waiting = new LongAdder();
     public final LongAdder memoryBytes = new LongAdder();
     public final LongAdder acquired = new LongAdder();
+    public final LongAdder delayed = new LongAdder();
     public final LongAdder fullWindows = new LongAdder();
     public final Coordinator state = new Coordinator(new LongAdder(), new LongAdder(), new LongAdder());
 

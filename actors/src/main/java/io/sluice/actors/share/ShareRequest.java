@@ -55,7 +55,16 @@ public sealed interface ShareRequest<R extends ShareResponse> {
      *
      * @param acknowledgements ascending, without overlap
      */
-    record Acknowledge(ShareKey key, UUID owner, List<Acknowledgement> acknowledgements) implements Plain {}
+    record Acknowledge(ShareKey key, UUID owner, List<Acknowledgement> acknowledgements) implements Plain {
+        /** {@link Acknowledgement#GROUP_BACKOFF} if the owner has chosen no delay. */
+        public long longestDelayMs() {
+            return acknowledgements.stream().mapToLong(Acknowledgement::delayMs).max().orElse(Acknowledgement.GROUP_BACKOFF);
+        }
+
+        public boolean hasDelay() {
+            return longestDelayMs() != Acknowledgement.GROUP_BACKOFF;
+        }
+    }
 
     /** Returns everything that the owner holds. These deliveries count, because a record may be why it has ended. */
     record Release(ShareKey key, UUID owner) implements Plain {}
@@ -70,7 +79,7 @@ public sealed interface ShareRequest<R extends ShareResponse> {
     record Describe(ShareKey key) implements ShareRequest<ShareResponse.Described> {
         @Override
         public ShareResponse.Described failed(ErrorCode error, String message) {
-            return new ShareResponse.Described(error, message, -1, -1, -1, 0, 0);
+            return new ShareResponse.Described(error, message, -1, -1, -1, 0, 0, ShareResponse.Delays.NONE);
         }
     }
 }

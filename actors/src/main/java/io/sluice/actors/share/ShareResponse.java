@@ -38,6 +38,19 @@ public sealed interface ShareResponse {
      * @param failed the records that wait for another delivery, or for the dead-letter topic
      */
     record Described(
-            ErrorCode error, String message, long startOffset, int leaderEpoch, long lag, long acquired, long failed)
+            ErrorCode error, String message, long startOffset, int leaderEpoch, long lag, long acquired, long failed, Delays delays)
             implements ShareResponse {}
+
+    /**
+     * The failed records that are not due yet. They hold back the start offset, so it no longer shows the progress.
+     *
+     * @param nextDueMs the time of day at which the first of them is due
+     * @param windowFull whether the partition has so many unfinished records that it delivers no new ones
+     * @param finished the finished records after the start offset
+     * @param firstAvailable the first offset that waits for a worker, or will once it is written
+     */
+    record Delays(long records, long nextDueMs, boolean windowFull, long finished, long firstAvailable) {
+        /** The partition has no due times. */
+        public static final Delays NONE = new Delays(0, -1, false, 0, -1);
+    }
 }

@@ -9,6 +9,12 @@ import java.util.Optional;
 
 /** The effective settings of groups: a group's own value within this broker's bounds, and otherwise the broker's value. */
 public final class GroupConfigs {
+    public static final String BACKOFF = "share.retry.backoff.ms";
+    public static final String MAX_BACKOFF = "share.retry.backoff.max.ms";
+
+    /** The broker's bound of both backoff settings, and of a delay that a worker chooses. */
+    public static final String MAX_DELAY = "sluice.share.delay.max.ms";
+
     private static final String DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
 
     /** Group keys whose broker key may be changed while the broker runs. */
@@ -76,6 +82,9 @@ public final class GroupConfigs {
                 return Optional.of(heartbeat + ": must be less than " + session);
             }
         }
+        if (effective.intValue(BACKOFF) > effective.intValue(MAX_BACKOFF)) {
+            return Optional.of(BACKOFF + ": must not be larger than " + MAX_BACKOFF + "=" + effective.string(MAX_BACKOFF));
+        }
         return effective.string(DEAD_LETTER_TOPIC).startsWith("__")
                 ? Optional.of(DEAD_LETTER_TOPIC + ": must not begin with __")
                 : Optional.empty();
@@ -83,6 +92,9 @@ public final class GroupConfigs {
 
     /** The bounds of {@code share.X} are the broker keys {@code group.share.min.X} and {@code group.share.max.X}. */
     private Optional<String> violatedBound(String key, String value) {
+        if (key.equals(BACKOFF) || key.equals(MAX_BACKOFF)) {
+            return Integer.parseInt(value) > settings.intValue(MAX_DELAY) ? Optional.of(MAX_DELAY) : Optional.empty();
+        }
         String min = "group." + key.replaceFirst("\\.", ".min.");
         String max = "group." + key.replaceFirst("\\.", ".max.");
         if (ConfigCatalog.BROKER.find(min).isEmpty()) {

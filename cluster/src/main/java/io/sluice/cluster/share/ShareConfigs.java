@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.share;
 
+import io.sluice.actors.share.Backoff;
 import io.sluice.actors.share.ShareConfig;
 import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.config.GroupConfig;
@@ -61,6 +62,6 @@ public final class ShareConfigs {
                 ClusterFeature.SHARE.of(image) >= DEAD_LETTERS_VERSION
                         ? config.string("errors.deadletterqueue.topic.name")
                         : "",
-                config.booleanValue("errors.deadletterqueue.copy.record.enable"));
+                config.booleanValue("errors.deadletterqueue.copy.record.enable"), new Backoff(config.intValue(GroupConfigs.BACKOFF), Math.min(config.intValue(GroupConfigs.MAX_BACKOFF), settings.intValue(GroupConfigs.MAX_DELAY))));
     }
 }

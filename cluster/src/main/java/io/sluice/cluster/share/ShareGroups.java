@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.share;
 
+import io.sluice.cluster.config.GroupConfigs;
 import akka.actor.typed.Behavior;
 import io.sluice.actors.BoundedExecutor;
 import io.sluice.actors.partition.PartitionHandle;
@@ -123,8 +124,8 @@ public final class ShareGroups implements Service.Instance, ShareStates, QueueSe
                         memoryFull,
                         metrics,
                         context.background(),
-                        clock));
-        this.access = new ShareRelay(partitions, context.leaderships(), context.images()::image, link("share"));
+                        clock, context.options().clock()));
+        this.access = new ShareRelay(partitions, context.leaderships(), context.images()::image, link("share"), settings.intValue(GroupConfigs.MAX_DELAY), metrics);
         this.states = new StateChanges(stored, access);
         this.queues = new Queues(node, access, context.options().metrics(), Timers.of(context.system()));
     }

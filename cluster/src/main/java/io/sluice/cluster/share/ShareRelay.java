@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.share;
 
+import io.sluice.cluster.config.GroupConfigs;
+import io.sluice.cluster.metadata.MetadataLevels;
+import io.sluice.actors.share.ShareMetrics;
 import io.sluice.actors.share.ShareAccess;
 import io.sluice.actors.share.ShareRequest;
 import io.sluice.actors.share.ShareResponse;
@@ -19,15 +22,19 @@ public final class ShareRelay implements ShareAccess {
     private final RequestRelay<ShareRequest<?>, ShareResponse> relay;
     private final Leaderships leaderships;
     private final Supplier<? extends MetadataImage> images;
+    private final int maxDelayMs;
+    private final ShareMetrics metrics;
 
     public ShareRelay(
             SharePartitions partitions,
             Leaderships leaderships,
             Supplier<? extends MetadataImage> images,
-            RelayLink link) {
+            RelayLink link, int maxDelayMs, ShareMetrics metrics) {
         this.relay = new RequestRelay<>(new ShareService(partitions), link);
         this.leaderships = leaderships;
         this.images = images;
+this.maxDelayMs = maxDelayMs;
+this.metrics = metrics;
     }
 
     @Override
@@ -37,9 +44,26 @@ public final class ShareRelay implements ShareAccess {
         if (disabled.isPresent()) {
             return CompletableFuture.completedFuture(request.failed(ErrorCode.UNSUPPORTED_VERSION, disabled.get()));
         }
+        Optional<String> refusal = whyNotDelayed(request);
+        if (refusal.isPresent()) {
+            metrics.refusedDelays.increment();
+            return CompletableFuture.completedFuture(request.failed(ErrorCode.INVALID_REQUEST, refusal.get()));
+        }
         int broker = leaderships
                 .leader(request.key().topicId(), request.key().partition())
                 .broker();
         return (CompletableFuture<R>) relay.ask(broker, request, timeoutMs);
+    }
+
+    private Optional<String> whyNotDelayed(ShareRequest<?> request) {
+        if (!(request instanceof ShareRequest.Acknowledge acknowledge) || !acknowledge.hasDelay()) {
+            return Optional.empty();
+        }
+        if (MetadataLevels.of(images.get()) < MetadataLevels.DELAYED_JOBS) {
+            return Optional.of(MetadataLevels.required("Delays", MetadataLevels.DELAYED_JOBS));
+        }
+        return acknowledge.longestDelayMs() > maxDelayMs
+                ? Optional.of("A delay must be at most " + maxDelayMs + " ms (" + GroupConfigs.MAX_DELAY + ").")
+                : Optional.empty();
     }
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.share;
 
+import io.sluice.actors.share.ShareResponse.Delays;
 import io.sluice.actors.share.Acknowledgement;
 import io.sluice.actors.share.ShareKey;
 import io.sluice.actors.share.ShareRequest;
@@ -25,9 +26,13 @@ import java.util.function.Consumer;
  *   4 Verify
  *   5 Describe                                                            i64 start, i32 leaderEpoch, i64 lag, i64 acquired, i64 failed
  *   6 Undo         uuid owner, list of range
+ *   7 Acknowledge  as 2, with an i64 delayMs after each type
  * </pre>
  *
  * <p>Earlier versions do not answer Undo, so nobody waits for it. Their Release counts no delivery.
+ *
+ * <p>Delays exist only from metadata level 12 on, where all nodes can read them. If the partition has due times, the response to
+ * Describe ends with i64 records, i64 nextDueMs, i8 windowFull, i64 finished and i64 firstAvailable.
  */
 record ShareService(SharePartitions partitions) implements RelayedService<ShareRequest<?>, ShareResponse> {
     private static final int ACQUIRE = 0;
@@ -37,6 +42,7 @@ record ShareService(SharePartitions partitions) implements RelayedService<ShareR
     private static final int VERIFY = 4;
     private static final int DESCRIBE = 5;
     private static final int UNDO = 6;
+    private static final int ACKNOWLEDGE_WITH_DELAY = 7;
 
     @Override
     public void submit(ShareRequest<?> request, Consumer<ShareResponse> reply) {
@@ -69,11 +75,13 @@ record ShareService(SharePartitions partitions) implements RelayedService<ShareR
                     .i32(acquire.lockMs())
                     .toBytes();
         } else if (request instanceof ShareRequest.Acknowledge acknowledge) {
-            return ShareFields.request(ACKNOWLEDGE, key)
+            boolean hasDelay = acknowledge.hasDelay();
+            return ShareFields.request(hasDelay ? ACKNOWLEDGE_WITH_DELAY : ACKNOWLEDGE, key)
                     .uuid(acknowledge.owner())
-                    .list(acknowledge.acknowledgements(), (out, each) -> out.i64(each.first())
-                            .i64(each.last())
-                            .i8(each.type().code()))
+                    .list(acknowledge.acknowledgements(), (out, each) -> {
+out.i64(each.first()).i64(each.last()).i8(each.type().code());
+if (hasDelay) { out.i64(each.delayMs()); }
+})
                     .toBytes();
         } else if (request instanceof ShareRequest.Release release) {
             return ShareFields.request(RELEASE, key).uuid(release.owner()).toBytes();
@@ -100,12 +108,12 @@ record ShareService(SharePartitions partitions) implements RelayedService<ShareR
         return switch (type) {
             case ACQUIRE -> new ShareRequest.Acquire(key, in.uuid(), in.i32(), in.i32(), in.i32());
             case AWAIT -> new ShareRequest.Await(key);
-            case ACKNOWLEDGE ->
+            case ACKNOWLEDGE, ACKNOWLEDGE_WITH_DELAY ->
                 new ShareRequest.Acknowledge(
                         key,
                         in.uuid(),
                         in.list(each ->
-                                new Acknowledgement(each.i64(), each.i64(), Acknowledgement.Type.of(each.i8()))));
+                                new Acknowledgement(each.i64(), each.i64(), Acknowledgement.Type.of(each.i8()), type == ACKNOWLEDGE ? Acknowledgement.GROUP_BACKOFF : each.i64())));
             case RELEASE -> new ShareRequest.Release(key, in.uuid());
             case VERIFY -> new ShareRequest.Verify(key);
             case DESCRIBE -> new ShareRequest.Describe(key);
@@ -122,6 +130,11 @@ record ShareService(SharePartitions partitions) implements RelayedService<ShareR
         } else if (response instanceof ShareResponse.Described described) {
             out.i64(described.startOffset()).i32(described.leaderEpoch());
             out.i64(described.lag()).i64(described.acquired()).i64(described.failed());
+            Delays delays = described.delays();
+            if (!delays.equals(Delays.NONE)) {
+                out.i64(delays.records()).i64(delays.nextDueMs()).i8(delays.windowFull() ? 1 : 0);
+out.i64(delays.finished()).i64(delays.firstAvailable());
+            }
         }
         return out.toBytes();
     }
@@ -135,8 +148,12 @@ record ShareService(SharePartitions partitions) implements RelayedService<ShareR
                 return new ShareResponse.Acquired(error, message, in.i32(), in.list(ShareFields::readRange));
             }
             return request instanceof ShareRequest.Describe
-                    ? new ShareResponse.Described(error, message, in.i64(), in.i32(), in.i64(), in.i64(), in.i64())
+                    ? new ShareResponse.Described(error, message, in.i64(), in.i32(), in.i64(), in.i64(), in.i64(), readDelays(in))
                     : new ShareResponse.Done(error, message);
         });
+    }
+
+    private static Delays readDelays(ByteReader in) {
+        return in.hasRemaining() ? new Delays(in.i64(), in.i64(), in.i8() != 0, in.i64(), in.i64()) : Delays.NONE;
     }
 }

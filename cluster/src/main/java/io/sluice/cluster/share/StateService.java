@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.share;
 
+import java.util.ArrayList;
+import java.util.List;
 import io.sluice.actors.share.CoordinatorTerm;
 import io.sluice.actors.share.ShareKey;
 import io.sluice.actors.share.core.DeliveryState;
@@ -29,6 +31,9 @@ import java.util.function.Consumer;
  *   term           i32 partition, i32 leaderEpoch
  *   ranges         list of (i64 first, i64 last, i8 state, i16 deliveryCount)
  * </pre>
+ *
+ * <p>Due times exist only from metadata level 12 on, where all nodes can read them. A Write that has some ends with an
+ * i64 dueMs for each range. The response of a state that has had some ends with the same, and an i64 lastDueMs.
  */
 public record StateService(StateCoordinators coordinators) implements RelayedService<StateRequest, StateResponse> {
     private static final int INITIALIZE = 0;
@@ -56,11 +61,14 @@ public record StateService(StateCoordinators coordinators) implements RelayedSer
     public byte[] encode(StateRequest request) {
         ShareKey key = request.key();
         if (request instanceof StateRequest.Write write) {
-            return ShareFields.request(WRITE, key)
+            ByteWriter out = ShareFields.request(WRITE, key)
                     .i32(write.leaderEpoch())
                     .i64(write.incarnation())
-                    .list(write.ranges(), StateService::writeRange)
-                    .toBytes();
+                    .list(write.ranges(), StateService::writeRange);
+            if (write.ranges().stream().anyMatch(StateRange::hasDueTime)) {
+                write.ranges().forEach(range -> out.i64(range.dueMs()));
+            }
+            return out.toBytes();
         } else if (request instanceof StateRequest.Read read) {
             return ShareFields.request(READ, key)
                     .i32(read.leaderEpoch())
@@ -96,7 +104,7 @@ public record StateService(StateCoordinators coordinators) implements RelayedSer
                     new StateRequest.Initialize(key, new CoordinatorTerm(in.i32(), in.i32()), in.i32(), in.i64());
                 case DELETE -> new StateRequest.Delete(key, new CoordinatorTerm(in.i32(), in.i32()), in.i32());
                 case READ -> new StateRequest.Read(key, in.i32(), in.i64(), in.i64());
-                case WRITE -> new StateRequest.Write(key, in.i32(), in.i64(), in.list(StateService::readRange));
+                case WRITE -> new StateRequest.Write(key, in.i32(), in.i64(), readRanges(in));
                 case SUMMARIZE -> new StateRequest.Summarize(key, in.i64());
                 default -> throw ShareFields.unknown(type);
             };
@@ -106,14 +114,18 @@ public record StateService(StateCoordinators coordinators) implements RelayedSer
     @Override
     public byte[] encodeResponse(StateRequest request, StateResponse response) {
         Progress.Summary summary = response.summary();
-        return new ByteWriter()
+        ByteWriter out = new ByteWriter()
                 .i16(response.error().code())
                 .i64(response.incarnation())
                 .i64(summary.startOffset())
                 .i64(summary.finished())
                 .i64(summary.failed())
-                .list(response.ranges(), StateService::writeRange)
-                .toBytes();
+                .list(response.ranges(), StateService::writeRange);
+        if (response.lastDueMs() != StateRange.NO_DELAY) {
+            response.ranges().forEach(range -> out.i64(range.dueMs()));
+            out.i64(response.lastDueMs());
+        }
+        return out.toBytes();
     }
 
     @Override
@@ -124,11 +136,19 @@ public record StateService(StateCoordinators coordinators) implements RelayedSer
                         ErrorCode.of(in.i16()),
                         in.i64(),
                         new Progress.Summary(in.i64(), in.i64(), in.i64()),
-                        in.list(StateService::readRange)));
+                        readRanges(in), in.hasRemaining() ? in.i64() : StateRange.NO_DELAY));
     }
 
     private static void writeRange(ByteWriter out, StateRange range) {
         out.i64(range.first()).i64(range.last()).i8(range.state().code()).i16(range.deliveryCount());
+    }
+
+    private static List<StateRange> readRanges(ByteReader in) {
+        List<StateRange> ranges = new ArrayList<>(in.list(StateService::readRange));
+        if (in.hasRemaining()) {
+            ranges.replaceAll(range -> new StateRange(range.first(), range.last(), range.state(), range.deliveryCount(), in.i64()));
+        }
+        return ranges;
     }
 
     private static StateRange readRange(ByteReader in) {

@@ -125,8 +125,12 @@ final class GroupReporter {
             return;
         }
         long waiting = Math.max(0, state.lag() - state.acquired());
-        Reading reading = new Reading(0, 1, 1, Math.max(0, state.startOffset()), waiting, state.acquired(), 0);
-        draft.add(partition, state.lag() == 0 ? -1 : state.startOffset(), reading);
+        ShareResponse.Delays delays = state.delays();
+        long position = Math.max(0, state.startOffset()) + delays.finished();
+        Reading reading = new Reading(0, 1, 1, position, waiting, state.acquired(), 0);
+        // A record that is not due does not make its queue late.
+        long oldest = delays.records() == 0 ? state.startOffset() : delays.firstAvailable();
+        draft.add(partition, state.lag() == delays.records() ? -1 : oldest, reading);
     }
 
     private CompletableFuture<ShareResponse.Described> ask(ShareKey key) {

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.queue;
 
+import io.sluice.cluster.config.GroupConfigs;
 import akka.http.javadsl.model.HttpResponse;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sluice.actors.group.GroupCoordinators;
@@ -80,7 +81,8 @@ final class QueueDescriptions {
                 .put("state", described.state())
                 .put("members", described.members().size())
                 .put("lockMs", config.intValue("share.record.lock.duration.ms"))
-                .put("deliveryLimit", config.intValue("share.delivery.count.limit"));
+                .put("deliveryLimit", config.intValue("share.delivery.count.limit"))
+.put("backoffMs", config.intValue(GroupConfigs.BACKOFF)).put("backoffMaxMs", config.intValue(GroupConfigs.MAX_BACKOFF));
         String deadLetters = config.string(Redrive.TOPIC_SETTING);
         if (deadLetters != null
                 && !deadLetters.isEmpty()
@@ -100,7 +102,7 @@ final class QueueDescriptions {
                         all -> {
                             List<ObjectNode> partitions = new ArrayList<>();
                             answers.forEach((name, answer) -> partitions.add(partition(name, answer.join())));
-                            for (String count : List.of("waiting", "inDelivery", "failed")) {
+                            for (String count : List.of("waiting", "inDelivery", "failed", "delayed")) {
                                 queue.put(
                                         count,
                                         partitions.stream()
@@ -141,11 +143,12 @@ final class QueueDescriptions {
         if (state.error() != ErrorCode.NONE) {
             return partition.put("error", state.error().name());
         }
-        return partition
-                .put("start", state.startOffset())
+        ShareResponse.Delays delays = state.delays();
+partition.put("start", state.startOffset())
                 .put("waiting", Math.max(0, state.lag() - state.acquired()))
                 .put("inDelivery", state.acquired())
-                .put("failed", state.failed());
+                .put("failed", state.failed()).put("delayed", delays.records());
+        return delays.records() == 0 ? partition : partition.put("nextDue", delays.nextDueMs()).put("windowFull", delays.windowFull());
     }
 
     private static ProblemException unknown(String group) {

@@ -139,8 +139,11 @@ export interface Delivery<V = string, K = string> extends SluiceRecord<V, K> {
   lock: number;
   /** The record was processed. */
   accept(): Promise<void>;
-  /** Returns the record to the queue for another attempt. */
-  release(): Promise<void>;
+  /**
+   * Returns the record to the queue for another attempt. It waits for `delay` milliseconds, or else for the backoff of
+   * the group. A delay above `sluice.share.delay.max.ms` is refused, and the record stays locked.
+   */
+  release(options?: { delay?: number }): Promise<void>;
   /** The record cannot be processed. It goes to the group's dead-letter topic, if there is one. */
   reject(): Promise<void>;
   /** Restarts the lock. */

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.share.core;
 
+import io.sluice.actors.share.ShareResponse.Delays;
+import java.time.InstantSource;
 import io.sluice.actors.share.Acknowledgement;
 import io.sluice.actors.share.AcquiredRange;
 import io.sluice.actors.share.ShareConfig;
@@ -9,7 +11,6 @@ import io.sluice.actors.share.ShareResponse.Done;
 import io.sluice.actors.share.core.Locks.Lock;
 import io.sluice.actors.share.core.Runs.Run;
 import io.sluice.log.ErrorCode;
-import io.sluice.log.OffsetJumps;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -24,6 +25,9 @@ import java.util.function.Consumer;
  *     |  +--- never sent ---+                                  | v | dead letter is written
  *     +--------------- commit, if it may be delivered again ---+ archiving
  * </pre>
+ *
+ * <p>A record with a due time is <em>delayed</em> between that commit and being available. Due times are times of day,
+ * because other nodes read them. Locks use the steady time that the caller passes.
  */
 public final class DeliveryWindow {
     /** No offset: above every real one. */
@@ -35,19 +39,22 @@ public final class DeliveryWindow {
     final Runs<Integer> available = new Runs<>();
 
     private final Runs<Integer> archiving = new Runs<>();
+    private final DelayedRecords delayed = new DelayedRecords();
     private final Locks locks = new Locks();
     private final StateWrites writes = new StateWrites(this::committed);
     private final Progress stored;
     private final ShareMetrics metrics;
+    private final InstantSource timeOfDay;
     private ShareConfig config;
-    private int maxSpan;
+    private int maxUnfinished;
 
     /** @param stored has a start offset, and belongs to the window from now on */
-    public DeliveryWindow(Progress stored, ShareConfig config, int maxSpan, ShareMetrics metrics) {
+    public DeliveryWindow(Progress stored, ShareConfig config, int maxUnfinished, ShareMetrics metrics, InstantSource timeOfDay) {
         this.stored = stored;
         this.config = config;
-        this.maxSpan = maxSpan;
+        this.maxUnfinished = maxUnfinished;
         this.metrics = metrics;
+        this.timeOfDay = timeOfDay;
         available.put(stored.startOffset(), LAST_OFFSET, 0);
         for (StateRange range : stored.ranges(0, Integer.MAX_VALUE)) {
             available.remove(range.first(), range.last());
@@ -55,10 +62,10 @@ public final class DeliveryWindow {
         }
     }
 
-    /** @param newMaxSpan how many offsets from the start offset on may be delivered */
-    public void configure(ShareConfig newConfig, int newMaxSpan) {
+    /** @param newMaxUnfinished how many unfinished records from the start offset on may be delivered */
+    public void configure(ShareConfig newConfig, int newMaxUnfinished) {
         config = newConfig;
-        maxSpan = newMaxSpan;
+        maxUnfinished = newMaxUnfinished;
     }
 
     public ShareConfig config() {
@@ -78,6 +85,16 @@ public final class DeliveryWindow {
         return locks.records();
     }
 
+    public Delays delays() {
+        return stored.lastDueMs() == StateRange.NO_DELAY ? Delays.NONE
+                : new Delays(delayed.records(), delayed.nextDueMs(), firstAvailable(0) == NONE, stored.finished(), available.atOrAfter(0).first());
+    }
+
+    /** How long it is until the next delayed record is due. */
+    public long untilDueMs() {
+        return delayed.nextDueMs() - timeOfDay.millis();
+    }
+
     /** The committed progress. A record that is in delivery again does not count as failed. */
     public Progress.Summary summary(long logStartOffset) {
         Progress.Summary all = stored.summary(logStartOffset);
@@ -85,13 +102,13 @@ public final class DeliveryWindow {
                 all.startOffset(), all.finished(), Math.max(0, all.failed() - locks.redeliveries()));
     }
 
-    /** Whether no record is acquired, being saved or waiting for the dead-letter topic. */
+    /** Whether no record is acquired, being saved, delayed or waiting for the dead-letter topic. */
     public boolean isIdle() {
-        return locks.records() + writes.records() + archiving.offsets() == 0;
+        return locks.records() + writes.records() + delayed.records() + archiving.offsets() == 0;
     }
 
     public long memoryBytes() {
-        return available.memoryBytes() + archiving.memoryBytes() + locks.memoryBytes() + stored.memoryBytes();
+        return available.memoryBytes() + archiving.memoryBytes() + delayed.memoryBytes() + locks.memoryBytes() + stored.memoryBytes();
     }
 
     /** When the next lock expires. */
@@ -99,13 +116,15 @@ public final class DeliveryWindow {
         return locks.nextDeadlineMs();
     }
 
-    /** Ends expired locks, and finishes the available records that the log has deleted. */
+    /** Ends expired locks and delays, and finishes the available records that the log has deleted. */
     public void advance(long nowMs, long logStartOffset) {
         for (Run<Lock> run : locks.unlockExpired(nowMs)) {
             metrics.expired.add(run.size());
             retry(run.first(), run.last(), run.value().range.deliveryCount());
         }
+        delayed.removeDue(timeOfDay.millis(), this::makeAvailable);
         if (logStartOffset > stored.startOffset()) {
+            delayed.removeBefore(logStartOffset, this::makeAvailable);
             skip(0, logStartOffset - 1);
         }
         writes.failUntil(nowMs, ErrorCode.REQUEST_TIMED_OUT);
@@ -120,7 +139,7 @@ public final class DeliveryWindow {
         }
         for (Acknowledgement acknowledgement : acknowledgements) {
             for (Run<Lock> run : locks.unlockRange(acknowledgement.first(), acknowledgement.last())) {
-                apply(acknowledgement.type(), run, nowMs);
+                apply(acknowledgement, run, nowMs);
             }
         }
         writes.whenCommitted(nowMs, error -> reply.accept(new Done(error, null)));
@@ -165,10 +184,9 @@ public final class DeliveryWindow {
         return config.maxLocks() - locks.records() - writes.records();
     }
 
-    /** The jump of a restore does not count, or one unfinished record before it would hold back all new ones. */
+    /** Finished offsets do not count, or one delayed record would hold back all that are far behind it. */
     long lastOffset() {
-        long jumped = stored.finished() - OffsetJumps.without(stored.finished());
-        return stored.startOffset() + Math.min(jumped + maxSpan - 1L, LAST_OFFSET - stored.startOffset());
+        return stored.startOffset() + Math.min(stored.finished() + maxUnfinished - 1L, LAST_OFFSET - stored.startOffset());
     }
 
     long firstAvailable(long from) {
@@ -189,11 +207,18 @@ public final class DeliveryWindow {
 
     /** A delivery has failed. */
     void retry(long first, long last, int count) {
-        boolean exhausted = count >= config.deliveryLimit();
-        if (exhausted) {
+        retry(first, last, count, Acknowledgement.GROUP_BACKOFF);
+    }
+
+    private void retry(long first, long last, int count, long requestedDelayMs) {
+        if (count >= config.deliveryLimit()) {
             metrics.exhausted.add(last - first + 1);
+            writes.add(new StateRange(first, last, failedState(), count));
+            return;
         }
-        writes.add(new StateRange(first, last, exhausted ? failedState() : DeliveryState.AVAILABLE, count));
+        long delayMs = requestedDelayMs == Acknowledgement.GROUP_BACKOFF ? config.backoff().delayMs(count) : requestedDelayMs;
+        long dueMs = delayMs == 0 ? StateRange.NO_DELAY : timeOfDay.millis() + delayMs;
+        writes.add(new StateRange(first, last, DeliveryState.AVAILABLE, count, dueMs));
     }
 
     private void archiveFrom(Runs<Integer> counts, long first, long last) {
@@ -226,17 +251,17 @@ public final class DeliveryWindow {
         return Done.OK;
     }
 
-    private void apply(Acknowledgement.Type type, Run<Lock> run, long nowMs) {
+    private void apply(Acknowledgement acknowledgement, Run<Lock> run, long nowMs) {
         Lock lock = run.value();
         int count = lock.range.deliveryCount();
-        switch (type) {
+        switch (acknowledgement.type()) {
             case ACCEPT -> {
                 metrics.accepted.add(run.size());
                 writes.add(new StateRange(run.first(), run.last(), DeliveryState.ACKNOWLEDGED, count));
             }
             case RELEASE -> {
                 metrics.released.add(run.size());
-                retry(run.first(), run.last(), count);
+                retry(run.first(), run.last(), count, acknowledgement.delayMs());
             }
             case REJECT -> {
                 metrics.rejected.add(run.size());
@@ -257,9 +282,15 @@ public final class DeliveryWindow {
         changes.forEach(this::place);
     }
 
+    private void makeAvailable(StateRange range) {
+        available.put(range.first(), range.last(), range.deliveryCount());
+    }
+
     private void place(StateRange range) {
-        if (range.state() == DeliveryState.AVAILABLE) {
-            available.put(range.first(), range.last(), range.deliveryCount());
+        if (range.hasDueTime()) {
+            delayed.add(range);
+        } else if (range.state() == DeliveryState.AVAILABLE) {
+            makeAvailable(range);
         } else if (range.state() == DeliveryState.ARCHIVING) {
             archiving.put(range.first(), range.last(), range.deliveryCount());
         }

@@ -10,9 +10,20 @@ import java.util.List;
  * record forward, so writes may be repeated or arrive in any order.
  */
 public final class Progress {
-    private record Mark(DeliveryState state, int count) {
+    /**
+     * With more ranges than this, finished records lose their outcome and count, so that neighbours share a range. Any
+     * number of records may finish behind a delayed one, and the state must not grow with them.
+     */
+    private static final int DETAILED_RANGES = 1_000;
+
+    private static final Mark FINISHED = new Mark(DeliveryState.ARCHIVED, 0, StateRange.NO_DELAY);
+
+    private record Mark(DeliveryState state, int count, long dueMs) {
         boolean isAfter(Mark other) {
-            return state == other.state ? count > other.count : state.compareTo(other.state) > 0;
+            if (state != other.state) {
+                return state.compareTo(other.state) > 0;
+            }
+            return count == other.count ? dueMs > other.dueMs : count > other.count;
         }
     }
 
@@ -32,6 +43,7 @@ public final class Progress {
     private final Runs<Mark> marks = new Runs<>();
     private long startOffset = -1;
     private long finished;
+    private long lastDueMs = StateRange.NO_DELAY;
 
     /** -1 if it has not been chosen. */
     public long startOffset() {
@@ -41,6 +53,11 @@ public final class Progress {
     /** The finished records after the start offset. */
     public long finished() {
         return finished;
+    }
+
+    /** No record is delayed beyond this time of day. */
+    public long lastDueMs() {
+        return lastDueMs;
     }
 
     /** Whether records wait for the dead-letter topic. */
@@ -60,7 +77,10 @@ public final class Progress {
     public void merge(long newStartOffset, List<StateRange> ranges) {
         advanceTo(newStartOffset);
         for (StateRange range : ranges) {
-            Mark mark = new Mark(range.state(), range.deliveryCount());
+            Mark mark = range.state().isFinished() && marks.count() > DETAILED_RANGES
+                    ? FINISHED
+                    : new Mark(range.state(), range.deliveryCount(), range.dueMs());
+            lastDueMs = Math.max(lastDueMs, range.dueMs());
             long from = Math.max(startOffset, range.first());
             for (Run<Mark> known : marks.within(from, range.last())) {
                 if (!mark.isAfter(known.value())) {
@@ -85,7 +105,7 @@ public final class Progress {
                         run.first(),
                         run.last(),
                         run.value().state(),
-                        run.value().count()))
+                        run.value().count(), run.value().dueMs()))
                 .toList();
     }
 

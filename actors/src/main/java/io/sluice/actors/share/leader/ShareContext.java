@@ -16,6 +16,8 @@ import java.util.function.Function;
  * @param configs the current settings of a group
  * @param memoryFull whether groups have reached their memory limit
  * @param background may wait for the disk
+ * @param clock never jumps
+ * @param timeOfDay is for the due times of records, which other nodes read too
  */
 public record ShareContext(
         Limits limits,
@@ -25,7 +27,7 @@ public record ShareContext(
         BooleanSupplier memoryFull,
         ShareMetrics metrics,
         Executor background,
-        InstantSource clock) {
+        InstantSource clock, InstantSource timeOfDay) {
     /**
      * @param windowRecords {@code sluice.share.window.records.max}
      * @param partitions {@code sluice.share.partitions.max}

@@ -203,7 +203,7 @@ final class SharePartition extends AbstractOnMessageBehavior<SharePartition.Comm
 
     void describe(Consumer<ShareResponse> reply) {
         Progress.Summary summary = window.summary(partition.view().logStartOffset());
-        reply.accept(SharePartitions.described(partition, window.config(), summary, window.acquired()));
+        reply.accept(SharePartitions.described(partition, window.config(), summary, window.acquired(), window.delays()));
     }
 
     /** A fetch that follows the reply must see the records that the request has made available. */
@@ -260,7 +260,7 @@ final class SharePartition extends AbstractOnMessageBehavior<SharePartition.Comm
             write();
         }
         gauges.update(window);
-        long dueMs = Math.min(window.nextDeadlineMs(), nowMs + TICK_MS);
+        long dueMs = Math.min(window.nextDeadlineMs(), nowMs + Math.min(window.untilDueMs(), TICK_MS));
         if (dueMs < tickAtMs) {
             tickAtMs = dueMs;
             timers.startSingleTimer(Task.TICK, Duration.ofMillis(Math.max(1, dueMs - nowMs)));
@@ -379,7 +379,7 @@ final class SharePartition extends AbstractOnMessageBehavior<SharePartition.Comm
         incarnation = page.incarnation();
         loaded.merge(page.summary().startOffset(), page.ranges());
         if (page.ranges().size() < StateRange.MAX_PER_MESSAGE) {
-            window = new DeliveryWindow(loaded, config(), node.limits().windowRecords(), node.metrics());
+            window = new DeliveryWindow(loaded, config(), node.limits().windowRecords(), node.metrics(), node.timeOfDay());
         } else {
             readOffset = page.ranges().get(page.ranges().size() - 1).last() + 1;
             read();

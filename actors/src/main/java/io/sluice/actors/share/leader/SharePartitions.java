@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.share.leader;
 
+import io.sluice.actors.share.ShareResponse.Delays;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
 import io.sluice.actors.DispatcherNames;
@@ -167,7 +168,7 @@ public final class SharePartitions {
         }
     }
 
-    /** Does not start the share partition, because that would choose its start offset. */
+    /** Starts the share partition only to count delayed records. For an unused one, that would choose its start offset. */
     private void describeStored(ShareRequest.Describe request, Consumer<ShareResponse> reply) {
         ShareKey key = request.key();
         PartitionHandle partition = leaders.apply(key.topicId(), key.partition());
@@ -177,16 +178,21 @@ public final class SharePartitions {
         }
         context.states()
                 .ask(new StateRequest.Summarize(key, partition.view().logStartOffset()))
-                .thenAccept(stored -> reply.accept(
-                        stored.error() == ErrorCode.NONE || stored.error() == ErrorCode.UNKNOWN_TOPIC_OR_PARTITION
-                                ? described(partition, config(key.group()), stored.summary(), 0)
-                                : request.failed(ErrorCode.COORDINATOR_NOT_AVAILABLE, null)));
+                .thenAccept(stored -> {
+                    if (stored.error() != ErrorCode.NONE && stored.error() != ErrorCode.UNKNOWN_TOPIC_OR_PARTITION) {
+                        reply.accept(request.failed(ErrorCode.COORDINATOR_NOT_AVAILABLE, null));
+                    } else if (stored.summary().failed() > 0 && stored.lastDueMs() > context.timeOfDay().millis()) {
+                        open(key).submit(new ShareHandle.Call(share -> share.describe(reply), (error, message) -> reply.accept(request.failed(error, message))));
+                    } else {
+                        reply.accept(described(partition, config(key.group()), stored.summary(), 0, Delays.NONE));
+                    }
+                });
     }
 
     static ShareResponse.Described described(
-            PartitionHandle partition, ShareConfig config, Progress.Summary summary, long acquired) {
+            PartitionHandle partition, ShareConfig config, Progress.Summary summary, long acquired, Delays delays) {
         long lag = summary.lag(config.endOf(partition.view()));
         return new ShareResponse.Described(
-                ErrorCode.NONE, null, summary.startOffset(), partition.leaderEpoch(), lag, acquired, summary.failed());
+                ErrorCode.NONE, null, summary.startOffset(), partition.leaderEpoch(), lag, acquired, summary.failed(), delays);
     }
 }

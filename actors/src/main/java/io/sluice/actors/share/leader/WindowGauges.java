@@ -9,6 +9,7 @@ final class WindowGauges {
     private final ShareMetrics metrics;
     private long memoryBytes;
     private long acquired;
+    private long delayed;
     private long full;
 
     WindowGauges(ShareMetrics metrics) {
@@ -16,19 +17,21 @@ final class WindowGauges {
     }
 
     void update(DeliveryWindow window) {
-        set(window.memoryBytes(), window.acquired(), window.nextOffset() == DeliveryWindow.NONE ? 1 : 0);
+        set(window.memoryBytes(), window.acquired(), window.delays().records(), window.nextOffset() == DeliveryWindow.NONE ? 1 : 0);
     }
 
     void clear() {
-        set(0, 0, 0);
+        set(0, 0, 0, 0);
     }
 
-    private void set(long newMemoryBytes, long newAcquired, long newFull) {
+    private void set(long newMemoryBytes, long newAcquired, long newDelayed, long newFull) {
         metrics.memoryBytes.add(newMemoryBytes - memoryBytes);
         metrics.acquired.add(newAcquired - acquired);
+        metrics.delayed.add(newDelayed - delayed);
         metrics.fullWindows.add(newFull - full);
         memoryBytes = newMemoryBytes;
         acquired = newAcquired;
+        delayed = newDelayed;
         full = newFull;
     }
 }

@@ -23,7 +23,7 @@ import java.util.Map;
  *             | int64 created ms | int64 written ms | ranges | tags: 0 = int32 finished records, 1000 = int64 incarnation,
  *             1001 = int32 partition and int32 leader epoch of the group's coordinator
  *  update     int16 version (0) | int32 snapshot epoch | int32 leader epoch | int64 start offset | ranges | tags: 0 as above
- *  ranges     compact array of (int64 first | int64 last | int8 state | int16 delivery count | tags)
+ *  ranges     compact array of (int64 first | int64 last | int8 state | int16 delivery count | tags: 1000 = int64 due ms)
  * </pre>
  *
  * <p>A null value deletes the state. Tags 1000 and 1001 are Sluice's own, and Kafka's tools skip them.
@@ -35,6 +35,7 @@ public final class StateRecords implements EventFormat<StateEvent> {
     private static final int FINISHED_TAG = 0;
     private static final int INCARNATION_TAG = 1000;
     private static final int TERM_TAG = 1001;
+    private static final int DUE_TAG = 1000;
 
     @Override
     public byte[] key(StateEvent event) {
@@ -81,7 +82,12 @@ public final class StateRecords implements EventFormat<StateEvent> {
         out.unsignedVarint(content.ranges().size() + 1);
         for (StateRange range : content.ranges()) {
             out.int64(range.first()).int64(range.last());
-            out.int8(range.state().code()).int16(range.deliveryCount()).unsignedVarint(0);
+            out.int8(range.state().code()).int16(range.deliveryCount());
+            if (range.hasDueTime()) {
+                out.unsignedVarint(1).tagged(DUE_TAG, new FieldWriter().int64(range.dueMs()).toByteArray());
+            } else {
+                out.unsignedVarint(0);
+            }
         }
         return out.unsignedVarint(tags)
                 .tagged(
@@ -130,8 +136,11 @@ public final class StateRecords implements EventFormat<StateEvent> {
     }
 
     private static StateRange readRange(FieldReader in) {
-        StateRange range = new StateRange(in.int64(), in.int64(), DeliveryState.of(in.int8()), in.int16());
-        in.tags();
-        return range;
+        return new StateRange(in.int64(), in.int64(), DeliveryState.of(in.int8()), in.int16(), readDueMs(in));
+    }
+
+    private static long readDueMs(FieldReader in) {
+        FieldReader due = in.tags().get(DUE_TAG);
+        return due == null ? StateRange.NO_DELAY : due.int64();
     }
 }

@@ -13,11 +13,12 @@ import java.util.List;
  * @param error {@code UNKNOWN_TOPIC_OR_PARTITION} if there is no state
  * @param incarnation a random number for each initialization. Epochs can't serve for this, because they start again when a group is recreated
  * @param ranges more may follow if there are {@link StateRange#MAX_PER_MESSAGE}
+ * @param lastDueMs see {@link Progress#lastDueMs}
  */
-public record StateResponse(ErrorCode error, long incarnation, Progress.Summary summary, List<StateRange> ranges)
+public record StateResponse(ErrorCode error, long incarnation, Progress.Summary summary, List<StateRange> ranges, long lastDueMs)
         implements Response {
     public static StateResponse of(ErrorCode error) {
-        return new StateResponse(error, 0, new Progress.Summary(-1, 0, 0), List.of());
+        return new StateResponse(error, 0, new Progress.Summary(-1, 0, 0), List.of(), StateRange.NO_DELAY);
     }
 
     @Override

@@ -44,4 +44,16 @@ public record Ack(PartitionName partition, List<Acknowledgement> ranges) {
             previous = range.last();
         }
     }
+
+    /** Gives the released records a delay. Throws an {@link IllegalArgumentException} if there are none. */
+    public Ack withDelay(long delayMs) {
+        if (ranges.stream().noneMatch(range -> range.type() == Acknowledgement.Type.RELEASE)) {
+            throw new IllegalArgumentException("a delay needs a range in release");
+        }
+        return new Ack(partition, ranges.stream()
+                .map(range -> range.type() == Acknowledgement.Type.RELEASE
+                        ? new Acknowledgement(range.first(), range.last(), range.type(), delayMs)
+                        : range)
+                .toList());
+    }
 }

@@ -4,7 +4,7 @@ import { get, queuePath } from './api.js';
 import { RECORDS } from './axis.js';
 import { deadLetters } from './dead-letters.js';
 import { h, link, renew, say, Table } from './dom.js';
-import { count, plural, seconds } from './format.js';
+import { count, moment, plural, seconds } from './format.js';
 import { deleteGroup } from './group-forms.js';
 import { memberTable } from './groups.js';
 import { mapLink } from './navigation.js';
@@ -17,8 +17,11 @@ const FIGURES = [
   ['waiting', 'Waiting', 'Records that no worker holds'],
   ['inDelivery', 'In delivery', 'Records that a worker holds and has not acknowledged'],
   ['failed', 'Failed', 'Waiting records that were delivered before'],
+  ['delayed', 'Delayed', 'Failed records whose next delivery is not due yet'],
 ];
-const IMPORTANT = ['share.auto.offset.reset', 'share.delivery.count.limit', 'share.record.lock.duration.ms', 'errors.deadletterqueue.topic.name', 'errors.deadletterqueue.copy.record.enable'];
+const IMPORTANT = ['share.auto.offset.reset', 'share.delivery.count.limit', 'share.record.lock.duration.ms',
+  'share.retry.backoff.ms', 'share.retry.backoff.max.ms',
+  'errors.deadletterqueue.topic.name', 'errors.deadletterqueue.copy.record.enable'];
 
 function partitionTable() {
   return new Table([
@@ -26,12 +29,17 @@ function partitionTable() {
     { title: 'Partition', sort: (row) => row.partition, cell: (row) => `${row.partition}${row.error ? ' (no answer)' : ''}` },
     { title: 'Start', hint: 'All records before this offset are done', kind: 'number wide', sort: (row) => row.start, cell: (row) => count(row.start < 0 ? null : row.start) },
     ...FIGURES.map(([key, title, hint]) => ({ title, hint, kind: 'number', sort: (row) => row[key], cell: (row) => count(row[key]) })),
+    {
+      title: 'Next due', hint: 'When the first delayed record can be delivered again', kind: 'number wide',
+      sort: (row) => row.nextDue ?? Infinity, cell: (row) => (row.nextDue ? moment(row.nextDue) : count(null)),
+    },
   ], { key: (row) => `${row.topic} ${row.partition}`, caption: 'Partitions of the queue', empty: 'The queue gets its partitions when the first worker connects.' });
 }
 
 export function queue(/** @type {string} */ name) {
   const about = h('p', { class: 'note' });
   const problem = h('p', { class: 'info', hidden: true });
+  const full = h('p', { class: 'info', hidden: true });
   const facts = h('dl', { class: 'facts' });
   const plotted = FIGURES.slice(0, 2).map(([key, title]) => ({ key, title, series: samples.series(`${key} ${name}`) }));
   const plots = plotted.map(({ title, series }) => new Plot(title, series, RECORDS));
@@ -40,7 +48,7 @@ export function queue(/** @type {string} */ name) {
   const letters = deadLetters(name);
   const remove = h('button', { type: 'button', class: 'danger', onclick: () => deleteGroup(name) }, 'Delete group…');
   const configs = h('section', { hidden: true });
-  const inside = h('div', { hidden: true }, facts, h('div', { class: 'plots' }, plots.map((plot) => plot.element)), h('section', null, h('h2', null, 'Partitions'), partitions.element), letters.element,
+  const inside = h('div', { hidden: true }, full, facts, h('div', { class: 'plots' }, plots.map((plot) => plot.element)), h('section', null, h('h2', null, 'Partitions'), partitions.element), letters.element,
     h('section', null, h('div', { class: 'line' }, h('h2', null, 'Members'), remove), members.element, h('p', { class: 'note' }, 'The HTTP and WebSocket workers of a node count as one member.')), configs);
   let asking = false;
 
@@ -48,7 +56,12 @@ export function queue(/** @type {string} */ name) {
     const state = await get(queuePath(name));
     const atLeast = state.partitions.some((/** @type {{ error?: string }} */ row) => row.error) ? '≥ ' : '';
     inside.hidden = false;
-    say(about, ['share group', state.state, plural(state.members, 'member'), `lock ${seconds(state.lockMs / 1000)}`, `at most ${plural(state.deliveryLimit, 'delivery', 'deliveries')}`].join(' · '));
+    const backoff = `backoff ${seconds(state.backoffMs / 1000)} to ${seconds(state.backoffMaxMs / 1000)}`;
+    const stopped = state.partitions.filter((/** @type {{ windowFull?: boolean }} */ row) => row.windowFull).length;
+    say(full, `New records wait in ${plural(stopped, 'partition')}, because too many records are delayed `
+      + '(sluice.share.window.records.max).').hidden = !stopped;
+    say(about, ['share group', state.state, plural(state.members, 'member'), `lock ${seconds(state.lockMs / 1000)}`, `at most ${plural(state.deliveryLimit, 'delivery', 'deliveries')}`,
+      ...(state.backoffMs ? [backoff] : [])].join(' · '));
     renew(facts, FIGURES.map(([key, title]) => [title, atLeast + count(state[key]), key === 'failed' && state.failed > 0 && 'warn']), ([title, value, kind]) => h('div', null, h('dt', null, title), h('dd', { class: kind }, value)));
     plotted.forEach(({ key, series }) => series.add(Date.now(), atLeast ? null : state[key]));
     plots.forEach((plot) => plot.update());

@@ -39,7 +39,7 @@ final class ClientFrameReader {
             "commit",
             Set.of("positions"),
             "ack",
-            Set.of("topic", "partition", "accept", "release", "reject", "renew"),
+            Set.of("topic", "partition", "accept", "release", "reject", "renew", "delay"),
             "seek",
             Set.of("positions"),
             "pause",
@@ -80,6 +80,7 @@ final class ClientFrameReader {
     private Positions positions;
     private String topic;
     private int partition;
+    private long delayMs;
     private final List<Acknowledgement> ranges = new ArrayList<>();
 
     ClientFrameReader(JsonParser in) {
@@ -128,6 +129,7 @@ final class ClientFrameReader {
             case "topic" -> topic = TopicsReader.topic(name, tokens.string(name, 1, Integer.MAX_VALUE), tokens);
             case "partition" -> partition = (int) tokens.number(name, Integer.MAX_VALUE);
             case "accept", "release", "reject", "renew" -> ranges(name);
+            case "delay" -> delayMs = tokens.number(name, FrameTokens.MAX_NUMBER);
             case "positions" -> positions = TopicsReader.positions(in, tokens, name);
             case "sql", "parameters", "settings", "variables", "run", "position", "delivered" -> {
                 query = query == null ? new QueryReader(in, tokens) : query;
@@ -156,7 +158,8 @@ final class ClientFrameReader {
         require("topic");
         require("partition");
         try {
-            return new ClientFrame.Acknowledge(id, new Ack(new PartitionName(topic, partition), ranges));
+            Ack ack = new Ack(new PartitionName(topic, partition), ranges);
+            return new ClientFrame.Acknowledge(id, seen.contains("delay") ? ack.withDelay(delayMs) : ack);
         } catch (IllegalArgumentException e) {
             throw tokens.wrong("", e.getMessage());
         }
