@@ -98,16 +98,17 @@ async function work(/** @type {any} */ page) {
     assert.strictEqual(leased.length, 6);
     return leased;
   });
-  await rest(page, 'POST', '/v1/queues/billing/acks', { lease: records[0].lease, topic: 'invoices', partition: 0, reject: [[0, 0], [3, 3]], release: [[1, 2]] });
+  await rest(page, 'POST', '/v1/queues/billing/acks', { lease: records[0].lease, topic: 'invoices', partition: 0, reject: [[0, 0], [3, 3]], release: [[1, 2]],
+    delay: 3_600_000 });
 }
 
 async function queue(/** @type {any} */ page) {
   const figures = page.locator('.facts').first().locator('dd');
-  await check('a share group opens as a queue, with what waits, is in delivery and has failed', async () => {
+  await check('a share group opens as a queue, with what waits, is in delivery, has failed and is delayed', async () => {
     await work(page);
     await go(page, '#/groups');
     await page.locator('tr', { hasText: 'share' }).getByRole('link', { name: 'billing' }).click();
-    await shows(figures, ['8', '2', '2']);
+    await shows(figures, ['8', '2', '2', '2']);
   });
   await check('a dead letter can be inspected; those of other groups are not listed', async () => {
     await rest(page, 'POST', '/v1/topics/dlq.billing/records', [{ value: 'foreign', headers: { '__dlq.errors.group': 'other' } }]);
@@ -126,7 +127,7 @@ async function queue(/** @type {any} */ page) {
     await page.locator('dialog').getByRole('button', { name: 'Send back' }).click();
     await shows(page.locator('dialog :is([role=status], .problem)'), ['1 of 2 sent.', 'Not now.']);
     await page.locator('dialog').getByRole('button', { name: 'Send back' }).click();
-    await shows(figures, ['10', '2', '2']);
+    await shows(figures, ['10', '2', '2', '2']);
     expecting(UNKNOWN_USER);
     const { records } = await rest(page, 'GET', '/v1/topics/invoices/partitions/0/records?offset=12');
     assert.deepStrictEqual(records.map((/** @type {any} */ record) => record.key).sort(), ['eu-0', 'eu-3']);

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.client;
 
-import java.util.Optional;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -68,8 +68,11 @@ final class AckChannel {
      * @return whether such a frame was waiting for its answer
      */
     synchronized boolean refuseOldestDelay() {
-        Optional<Pending> delayed = unanswered.stream().filter(each -> each.ack().delayMs() != null).findFirst();
-        delayed.ifPresent(oldest -> answer(oldest, new SluiceException(SluiceException.ACK_REFUSED, "the node is too old for delays: upgrade it")));
+        Optional<Pending> delayed =
+                unanswered.stream().filter(each -> each.ack().delayMs() != null).findFirst();
+        delayed.ifPresent(oldest -> answer(
+                oldest,
+                new SluiceException(SluiceException.ACK_REFUSED, "the node is too old for delays: upgrade it")));
         return delayed.isPresent();
     }
 

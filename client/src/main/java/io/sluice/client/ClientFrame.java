@@ -18,7 +18,8 @@ sealed interface ClientFrame {
     record Query(String id, Map<String, Object> fields) implements ClientFrame {}
 
     /** Accepts, releases, rejects or renews one record of a queue. Only a release may have a delay; otherwise it is null. */
-    record Ack(String id, String topic, int partition, long offset, String outcome, Long delayMs) implements ClientFrame {}
+    record Ack(String id, String topic, int partition, long offset, String outcome, Long delayMs)
+            implements ClientFrame {}
 
     /** Extends the session of the socket. */
     record Authenticate(String ticket) implements ClientFrame {}

@@ -43,7 +43,11 @@ final class ClientFrameWriter {
                     .text(query.id());
             query.fields().forEach((name, value) -> CborJson.write(out.text(name), value));
         } else if (frame instanceof ClientFrame.Ack ack) {
-            out.map(ack.delayMs() == null ? 5 : 6).text("type").text("ack").text("id").text(ack.id());
+            out.map(ack.delayMs() == null ? 5 : 6)
+                    .text("type")
+                    .text("ack")
+                    .text("id")
+                    .text(ack.id());
             out.text("topic").text(ack.topic()).text("partition").number(ack.partition());
             out.text(ack.outcome()).array(1).array(2).number(ack.offset()).number(ack.offset());
             if (ack.delayMs() != null) {

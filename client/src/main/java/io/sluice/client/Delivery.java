@@ -81,7 +81,8 @@ public final class Delivery {
     }
 
     private ClientFrame.Ack frame(String outcome, Long delayMs) {
-        return new ClientFrame.Ack(SubscriptionCore.ID, record.topic(), record.partition(), record.offset(), outcome, delayMs);
+        return new ClientFrame.Ack(
+                SubscriptionCore.ID, record.topic(), record.partition(), record.offset(), outcome, delayMs);
     }
 
     AckChannel channel() {

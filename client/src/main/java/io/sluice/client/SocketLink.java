@@ -192,7 +192,9 @@ final class SocketLink implements WebSocket.Listener {
             acks.answered(null);
         } else if (frame instanceof ServerFrame.Error error && error.code().equals(SluiceException.ACK_REFUSED)) {
             acks.answered(new SluiceException(error.code(), error.message()));
-        } else if (frame instanceof ServerFrame.Error error && error.code().equals("MALFORMED_FRAME") && !error.fatal()) {
+        } else if (frame instanceof ServerFrame.Error error
+                && error.code().equals("MALFORMED_FRAME")
+                && !error.fatal()) {
             return acks.refuseOldestDelay();
         } else if (frame instanceof ServerFrame.Error error) {
             if (error.fatal()) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -15,13 +16,15 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Deliveries and sessions against a scripted node. It confirms accept and release, refuses reject, and drops the connection at a renewal. */
+/** Deliveries and sessions against a scripted node. It confirms accept and release, refuses reject, knows no delays, and drops the connection at a renewal. */
 @Timeout(300)
 class QueueIT {
     private final FakeTopics topics = new FakeTopics(Map.of("orders", 1), 3, null);
     private final FakeServer server = new FakeServer((connection, frame) -> {
         topics.onFrame(connection, frame);
-        if (frame.has("accept") || frame.has("release")) {
+        if (frame.has("delay")) {
+            connection.send(FakeTopics.error("MALFORMED_FRAME", false));
+        } else if (frame.has("accept") || frame.has("release")) {
             connection.send(FakeTopics.frame("acked"));
         } else if (frame.has("reject")) {
             connection.send(FakeTopics.error("ACK_REFUSED", false));
@@ -67,6 +70,18 @@ class QueueIT {
 
         assertThatThrownBy(refused::get).hasMessageContaining(SluiceException.ACK_REFUSED);
         assertThatThrownBy(held.get(2).renew()::get).hasMessageContaining(SluiceException.CONNECTION_LOST);
+    }
+
+    @Test
+    void aDelayThatAnOlderNodeDoesNotKnowIsRefused() throws Exception {
+        List<Delivery> held = new CopyOnWriteArrayList<>();
+        work(2, held::add).get();
+
+        var delayed = held.get(0).release(Duration.ofSeconds(2));
+        held.get(1).accept().get();
+
+        assertThatThrownBy(delayed::get).hasMessageContaining("too old for delays");
+        assertThat(topics.received).anyMatch(frame -> frame.path("delay").asInt() == 2000);
     }
 
     @Test

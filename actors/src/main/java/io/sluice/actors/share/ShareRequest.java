@@ -58,7 +58,10 @@ public sealed interface ShareRequest<R extends ShareResponse> {
     record Acknowledge(ShareKey key, UUID owner, List<Acknowledgement> acknowledgements) implements Plain {
         /** {@link Acknowledgement#GROUP_BACKOFF} if the owner has chosen no delay. */
         public long longestDelayMs() {
-            return acknowledgements.stream().mapToLong(Acknowledgement::delayMs).max().orElse(Acknowledgement.GROUP_BACKOFF);
+            return acknowledgements.stream()
+                    .mapToLong(Acknowledgement::delayMs)
+                    .max()
+                    .orElse(Acknowledgement.GROUP_BACKOFF);
         }
 
         public boolean hasDelay() {

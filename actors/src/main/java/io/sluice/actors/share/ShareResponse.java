@@ -38,7 +38,14 @@ public sealed interface ShareResponse {
      * @param failed the records that wait for another delivery, or for the dead-letter topic
      */
     record Described(
-            ErrorCode error, String message, long startOffset, int leaderEpoch, long lag, long acquired, long failed, Delays delays)
+            ErrorCode error,
+            String message,
+            long startOffset,
+            int leaderEpoch,
+            long lag,
+            long acquired,
+            long failed,
+            Delays delays)
             implements ShareResponse {}
 
     /**

@@ -83,7 +83,8 @@ public final class GroupConfigs {
             }
         }
         if (effective.intValue(BACKOFF) > effective.intValue(MAX_BACKOFF)) {
-            return Optional.of(BACKOFF + ": must not be larger than " + MAX_BACKOFF + "=" + effective.string(MAX_BACKOFF));
+            return Optional.of(
+                    BACKOFF + ": must not be larger than " + MAX_BACKOFF + "=" + effective.string(MAX_BACKOFF));
         }
         return effective.string(DEAD_LETTER_TOPIC).startsWith("__")
                 ? Optional.of(DEAD_LETTER_TOPIC + ": must not begin with __")

@@ -62,6 +62,10 @@ public final class ShareConfigs {
                 ClusterFeature.SHARE.of(image) >= DEAD_LETTERS_VERSION
                         ? config.string("errors.deadletterqueue.topic.name")
                         : "",
-                config.booleanValue("errors.deadletterqueue.copy.record.enable"), new Backoff(config.intValue(GroupConfigs.BACKOFF), Math.min(config.intValue(GroupConfigs.MAX_BACKOFF), settings.intValue(GroupConfigs.MAX_DELAY))));
+                config.booleanValue("errors.deadletterqueue.copy.record.enable"),
+                new Backoff(
+                        config.intValue(GroupConfigs.BACKOFF),
+                        Math.min(
+                                config.intValue(GroupConfigs.MAX_BACKOFF), settings.intValue(GroupConfigs.MAX_DELAY))));
     }
 }

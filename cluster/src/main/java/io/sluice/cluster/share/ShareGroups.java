@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.share;
 
-import io.sluice.cluster.config.GroupConfigs;
 import akka.actor.typed.Behavior;
 import io.sluice.actors.BoundedExecutor;
 import io.sluice.actors.partition.PartitionHandle;
@@ -22,6 +21,7 @@ import io.sluice.actors.share.state.StateSettings;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.config.ConfigResolver;
+import io.sluice.cluster.config.GroupConfigs;
 import io.sluice.cluster.group.GroupLags;
 import io.sluice.cluster.membership.RelayMeters;
 import io.sluice.cluster.metadata.InternalTopic;
@@ -124,8 +124,15 @@ public final class ShareGroups implements Service.Instance, ShareStates, QueueSe
                         memoryFull,
                         metrics,
                         context.background(),
-                        clock, context.options().clock()));
-        this.access = new ShareRelay(partitions, context.leaderships(), context.images()::image, link("share"), settings.intValue(GroupConfigs.MAX_DELAY), metrics);
+                        clock,
+                        context.options().clock()));
+        this.access = new ShareRelay(
+                partitions,
+                context.leaderships(),
+                context.images()::image,
+                link("share"),
+                settings.intValue(GroupConfigs.MAX_DELAY),
+                metrics);
         this.states = new StateChanges(stored, access);
         this.queues = new Queues(node, access, context.options().metrics(), Timers.of(context.system()));
     }

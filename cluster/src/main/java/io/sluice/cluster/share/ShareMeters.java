@@ -22,7 +22,8 @@ final class ShareMeters {
         metrics.counter("share.records.expired", "deliveries whose lock expired", counted.expired);
         metrics.counter("share.records.exhausted", "records that reached the delivery limit", counted.exhausted);
         metrics.gauge("share.records.acquired", "records in delivery", counted.acquired::sum);
-        metrics.gauge("share.records.delayed", "records that wait until their next delivery is due", counted.delayed::sum);
+        metrics.gauge(
+                "share.records.delayed", "records that wait until their next delivery is due", counted.delayed::sum);
         metrics.counter("share.dead.letters", "dead letters written by this broker", counted.deadLetters);
         metrics.counter(
                 "share.dead.letter.retries", "failed attempts to write dead letters", counted.deadLetterRetries);
@@ -49,7 +50,8 @@ final class ShareMeters {
                 "share.waiting.refused",
                 "fetches that could not wait because too many were waiting",
                 counted.refusedWaits);
-        metrics.counter("share.delays.refused", "acknowledgements refused because of their delay", counted.refusedDelays);
+        metrics.counter(
+                "share.delays.refused", "acknowledgements refused because of their delay", counted.refusedDelays);
         metrics.gauge(
                 "share.memory.bytes",
                 "approximate memory used by delivery windows and share state",

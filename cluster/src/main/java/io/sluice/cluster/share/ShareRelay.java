@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.share;
 
-import io.sluice.cluster.config.GroupConfigs;
-import io.sluice.cluster.metadata.MetadataLevels;
-import io.sluice.actors.share.ShareMetrics;
 import io.sluice.actors.share.ShareAccess;
+import io.sluice.actors.share.ShareMetrics;
 import io.sluice.actors.share.ShareRequest;
 import io.sluice.actors.share.ShareResponse;
 import io.sluice.actors.share.leader.SharePartitions;
+import io.sluice.cluster.config.GroupConfigs;
 import io.sluice.cluster.membership.Leaderships;
 import io.sluice.cluster.metadata.MetadataImage;
+import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.relay.RelayLink;
 import io.sluice.cluster.relay.RequestRelay;
 import io.sluice.log.ErrorCode;
@@ -29,12 +29,14 @@ public final class ShareRelay implements ShareAccess {
             SharePartitions partitions,
             Leaderships leaderships,
             Supplier<? extends MetadataImage> images,
-            RelayLink link, int maxDelayMs, ShareMetrics metrics) {
+            RelayLink link,
+            int maxDelayMs,
+            ShareMetrics metrics) {
         this.relay = new RequestRelay<>(new ShareService(partitions), link);
         this.leaderships = leaderships;
         this.images = images;
-this.maxDelayMs = maxDelayMs;
-this.metrics = metrics;
+        this.maxDelayMs = maxDelayMs;
+        this.metrics = metrics;
     }
 
     @Override

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.share;
 
-import io.sluice.actors.share.ShareResponse.Delays;
 import io.sluice.actors.share.Acknowledgement;
 import io.sluice.actors.share.ShareKey;
 import io.sluice.actors.share.ShareRequest;
 import io.sluice.actors.share.ShareResponse;
+import io.sluice.actors.share.ShareResponse.Delays;
 import io.sluice.actors.share.leader.SharePartitions;
 import io.sluice.cluster.metadata.ByteReader;
 import io.sluice.cluster.metadata.ByteWriter;
@@ -79,9 +79,11 @@ record ShareService(SharePartitions partitions) implements RelayedService<ShareR
             return ShareFields.request(hasDelay ? ACKNOWLEDGE_WITH_DELAY : ACKNOWLEDGE, key)
                     .uuid(acknowledge.owner())
                     .list(acknowledge.acknowledgements(), (out, each) -> {
-out.i64(each.first()).i64(each.last()).i8(each.type().code());
-if (hasDelay) { out.i64(each.delayMs()); }
-})
+                        out.i64(each.first()).i64(each.last()).i8(each.type().code());
+                        if (hasDelay) {
+                            out.i64(each.delayMs());
+                        }
+                    })
                     .toBytes();
         } else if (request instanceof ShareRequest.Release release) {
             return ShareFields.request(RELEASE, key).uuid(release.owner()).toBytes();
@@ -112,8 +114,11 @@ if (hasDelay) { out.i64(each.delayMs()); }
                 new ShareRequest.Acknowledge(
                         key,
                         in.uuid(),
-                        in.list(each ->
-                                new Acknowledgement(each.i64(), each.i64(), Acknowledgement.Type.of(each.i8()), type == ACKNOWLEDGE ? Acknowledgement.GROUP_BACKOFF : each.i64())));
+                        in.list(each -> new Acknowledgement(
+                                each.i64(),
+                                each.i64(),
+                                Acknowledgement.Type.of(each.i8()),
+                                type == ACKNOWLEDGE ? Acknowledgement.GROUP_BACKOFF : each.i64())));
             case RELEASE -> new ShareRequest.Release(key, in.uuid());
             case VERIFY -> new ShareRequest.Verify(key);
             case DESCRIBE -> new ShareRequest.Describe(key);
@@ -133,7 +138,7 @@ if (hasDelay) { out.i64(each.delayMs()); }
             Delays delays = described.delays();
             if (!delays.equals(Delays.NONE)) {
                 out.i64(delays.records()).i64(delays.nextDueMs()).i8(delays.windowFull() ? 1 : 0);
-out.i64(delays.finished()).i64(delays.firstAvailable());
+                out.i64(delays.finished()).i64(delays.firstAvailable());
             }
         }
         return out.toBytes();
@@ -148,7 +153,8 @@ out.i64(delays.finished()).i64(delays.firstAvailable());
                 return new ShareResponse.Acquired(error, message, in.i32(), in.list(ShareFields::readRange));
             }
             return request instanceof ShareRequest.Describe
-                    ? new ShareResponse.Described(error, message, in.i64(), in.i32(), in.i64(), in.i64(), in.i64(), readDelays(in))
+                    ? new ShareResponse.Described(
+                            error, message, in.i64(), in.i32(), in.i64(), in.i64(), in.i64(), readDelays(in))
                     : new ShareResponse.Done(error, message);
         });
     }

@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.share;
 
-import java.util.ArrayList;
-import java.util.List;
 import io.sluice.actors.share.CoordinatorTerm;
 import io.sluice.actors.share.ShareKey;
 import io.sluice.actors.share.core.DeliveryState;
@@ -15,6 +13,8 @@ import io.sluice.cluster.metadata.ByteReader;
 import io.sluice.cluster.metadata.ByteWriter;
 import io.sluice.cluster.relay.RelayedService;
 import io.sluice.log.ErrorCode;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -136,7 +136,8 @@ public record StateService(StateCoordinators coordinators) implements RelayedSer
                         ErrorCode.of(in.i16()),
                         in.i64(),
                         new Progress.Summary(in.i64(), in.i64(), in.i64()),
-                        readRanges(in), in.hasRemaining() ? in.i64() : StateRange.NO_DELAY));
+                        readRanges(in),
+                        in.hasRemaining() ? in.i64() : StateRange.NO_DELAY));
     }
 
     private static void writeRange(ByteWriter out, StateRange range) {
@@ -146,7 +147,8 @@ public record StateService(StateCoordinators coordinators) implements RelayedSer
     private static List<StateRange> readRanges(ByteReader in) {
         List<StateRange> ranges = new ArrayList<>(in.list(StateService::readRange));
         if (in.hasRemaining()) {
-            ranges.replaceAll(range -> new StateRange(range.first(), range.last(), range.state(), range.deliveryCount(), in.i64()));
+            ranges.replaceAll(range ->
+                    new StateRange(range.first(), range.last(), range.state(), range.deliveryCount(), in.i64()));
         }
         return ranges;
     }

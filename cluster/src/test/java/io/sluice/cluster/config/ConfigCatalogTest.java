@@ -50,8 +50,8 @@ class ConfigCatalogTest {
                 ConfigCatalog.TOPIC.all().stream().filter(key -> !key.hidden()).count();
         assertThat(told).as("Kafka 4.3 answers this many").isEqualTo(33);
         assertThat(ConfigCatalog.GROUP.all())
-                .as("17 of Kafka 4.3, and two for dead letters")
-                .hasSize(19);
+                .as("17 of Kafka 4.3, two for dead letters, and two for the backoff")
+                .hasSize(21);
         assertThat(ConfigCatalog.BROKER.all().stream()
                         .filter(key -> !key.name().startsWith("sluice.")
                                 && !key.hidden()

@@ -43,6 +43,8 @@ class GroupConfigsTest {
         "consumer.session.timeout.ms, 44999, group.consumer.min.session.timeout.ms=45000",
         "share.delivery.count.limit, 11, group.share.max.delivery.count.limit=10",
         "share.session.timeout.ms, 5000, must be less than",
+        "share.retry.backoff.ms, 3600001, must not be larger than share.retry.backoff.max.ms=3600000",
+        "share.retry.backoff.max.ms, 604800001, sluice.share.delay.max.ms=604800000",
         "errors.deadletterqueue.topic.name, __x, must not begin"
     })
     void anInvalidValueIsRefused(String key, String value, String message) {

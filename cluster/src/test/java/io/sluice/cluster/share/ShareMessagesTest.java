@@ -59,7 +59,7 @@ class ShareMessagesTest {
         response(
                 service,
                 new ShareRequest.Describe(KEY),
-                new ShareResponse.Described(ErrorCode.NONE, null, 1, 2, 3, 4, 5),
+                new ShareResponse.Described(ErrorCode.NONE, null, 1, 2, 3, 4, 5, ShareResponse.Delays.NONE),
                 "0000 ffffffff 0000000000000001 00000002 0000000000000003 0000000000000004 0000000000000005");
     }
 
@@ -89,8 +89,42 @@ class ShareMessagesTest {
         response(
                 service,
                 read,
-                new StateResponse(ErrorCode.NONE, 1, new Progress.Summary(2, 3, 4), ranges),
+                new StateResponse(ErrorCode.NONE, 1, new Progress.Summary(2, 3, 4), ranges, StateRange.NO_DELAY),
                 "0000 0000000000000001 0000000000000002 0000000000000003 0000000000000004" + ONE_RANGE + "03 0002");
+    }
+
+    @Test
+    void delays() {
+        ShareService service = new ShareService(null);
+        var released = List.of(new Acknowledgement(8, 9, Acknowledgement.Type.RELEASE, 0));
+
+        request(
+                service,
+                new ShareRequest.Acknowledge(KEY, OWNER, released),
+                "07",
+                OWNER_BYTES + ONE_RANGE + "02 0000000000000000");
+        response(
+                service,
+                new ShareRequest.Describe(KEY),
+                new ShareResponse.Described(
+                        ErrorCode.NONE, null, 1, 2, 3, 4, 5, new ShareResponse.Delays(6, 7, true, 8, 9)),
+                "0000 ffffffff 0000000000000001 00000002 0000000000000003 0000000000000004 0000000000000005"
+                        + " 0000000000000006 0000000000000007 01 0000000000000008 0000000000000009");
+    }
+
+    @Test
+    void dueTimes() {
+        StateService service = new StateService(null);
+        List<StateRange> ranges = List.of(new StateRange(8, 9, DeliveryState.AVAILABLE, 2, 6));
+        StateRequest write = new StateRequest.Write(KEY, 1, 2, ranges);
+
+        request(service, write, "03", "00000001 0000000000000002" + ONE_RANGE + "00 0002 0000000000000006");
+        response(
+                service,
+                write,
+                new StateResponse(ErrorCode.NONE, 1, new Progress.Summary(2, 3, 4), ranges, 7),
+                "0000 0000000000000001 0000000000000002 0000000000000003 0000000000000004" + ONE_RANGE
+                        + "00 0002 0000000000000006 0000000000000007");
     }
 
     @Test

@@ -43,8 +43,8 @@ final class AckRequests {
     }
 
     CompletionStage<HttpResponse> acknowledge(Exchange exchange, ByteString bytes) {
-        JsonBody body =
-                JsonBody.parse(exchange, bytes, "lease", "topic", "partition", "accept", "release", "reject", "renew", "delay");
+        JsonBody body = JsonBody.parse(
+                exchange, bytes, "lease", "topic", "partition", "accept", "release", "reject", "renew", "delay");
         LeaseId lease = LeaseId.parse(body.text("lease"));
         Ack ack = ack(body);
         PartitionName partition = ack.partition();
@@ -64,8 +64,8 @@ final class AckRequests {
                 .thenApplyAsync(
                         answer -> {
                             if (answer.error() == ErrorCode.INVALID_REQUEST) {
-throw JsonBody.bad(Queues.explain(answer));
-} else if (answer.error() != ErrorCode.NONE) {
+                                throw JsonBody.bad(Queues.explain(answer));
+                            } else if (answer.error() != ErrorCode.NONE) {
                                 throw Problem.of(
                                                 answer.isRetriable() ? ProblemKind.TIMED_OUT : ProblemKind.ACK_REFUSED,
                                                 ErrorProblems.sentence(Queues.explain(answer)))
@@ -100,7 +100,9 @@ throw JsonBody.bad(Queues.explain(answer));
         int partition = (int) QueueRoutes.natural(body.node("partition"), "member partition", Integer.MAX_VALUE);
         try {
             Ack ack = new Ack(new PartitionName(body.text("topic"), partition), ranges);
-            return body.has("delay") ? ack.withDelay(QueueRoutes.natural(body.node("delay"), "member delay", Long.MAX_VALUE)) : ack;
+            return body.has("delay")
+                    ? ack.withDelay(QueueRoutes.natural(body.node("delay"), "member delay", Long.MAX_VALUE))
+                    : ack;
         } catch (IllegalArgumentException e) {
             throw JsonBody.bad(ErrorProblems.sentence(e.getMessage()));
         }

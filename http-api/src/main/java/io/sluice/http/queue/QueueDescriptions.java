@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.queue;
 
-import io.sluice.cluster.config.GroupConfigs;
 import akka.http.javadsl.model.HttpResponse;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sluice.actors.group.GroupCoordinators;
@@ -15,6 +14,7 @@ import io.sluice.actors.subscription.PartitionName;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.config.ConfigResolver;
 import io.sluice.cluster.config.GroupConfig;
+import io.sluice.cluster.config.GroupConfigs;
 import io.sluice.cluster.security.acl.Operation;
 import io.sluice.cluster.security.acl.Resource;
 import io.sluice.cluster.share.queue.Queues;
@@ -82,7 +82,8 @@ final class QueueDescriptions {
                 .put("members", described.members().size())
                 .put("lockMs", config.intValue("share.record.lock.duration.ms"))
                 .put("deliveryLimit", config.intValue("share.delivery.count.limit"))
-.put("backoffMs", config.intValue(GroupConfigs.BACKOFF)).put("backoffMaxMs", config.intValue(GroupConfigs.MAX_BACKOFF));
+                .put("backoffMs", config.intValue(GroupConfigs.BACKOFF))
+                .put("backoffMaxMs", config.intValue(GroupConfigs.MAX_BACKOFF));
         String deadLetters = config.string(Redrive.TOPIC_SETTING);
         if (deadLetters != null
                 && !deadLetters.isEmpty()
@@ -144,11 +145,15 @@ final class QueueDescriptions {
             return partition.put("error", state.error().name());
         }
         ShareResponse.Delays delays = state.delays();
-partition.put("start", state.startOffset())
+        partition
+                .put("start", state.startOffset())
                 .put("waiting", Math.max(0, state.lag() - state.acquired()))
                 .put("inDelivery", state.acquired())
-                .put("failed", state.failed()).put("delayed", delays.records());
-        return delays.records() == 0 ? partition : partition.put("nextDue", delays.nextDueMs()).put("windowFull", delays.windowFull());
+                .put("failed", state.failed())
+                .put("delayed", delays.records());
+        return delays.records() == 0
+                ? partition
+                : partition.put("nextDue", delays.nextDueMs()).put("windowFull", delays.windowFull());
     }
 
     private static ProblemException unknown(String group) {

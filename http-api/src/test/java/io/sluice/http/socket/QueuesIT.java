@@ -212,6 +212,8 @@ class QueuesIT {
                     "'accept':[[1]]",
                     "'accept':[[1,2,3]]",
                     "'accept':[[2,1]]",
+                    "'accept':[[1,1]],'delay':5",
+                    "'release':[[1,1]],'delay':-1",
                     "'accept':[[1,2]],'renew':[[2,2]]")) {
                 ack(socket, "frames", ranges);
                 socket.expectError("MALFORMED_FRAME");
@@ -267,6 +269,62 @@ class QueuesIT {
                         .get("records"))
                 .isEmpty();
         NODE.awaitCounts("leased", 0, 0, 0);
+    }
+
+    @Test
+    void aDelayedRecordIsDescribedAndHoldsUpNoOther() throws Exception {
+        NODE.queue("delayed", 2);
+        String path = "/v1/queues/delayed/acks";
+        String ack = "{'lease':" + NODE.lease("delayed", 1).at("/0/lease")
+                + ",'topic':'delayed','partition':0,'release':[[0,0]],'delay':";
+        Web.problem(NODE.post("root", path, ack + "'1s'}"), 400, "bad-body");
+        assertThat(Web.problem(NODE.post("root", path, ack + Long.MAX_VALUE + "}"), 400, "bad-body")
+                        .toString())
+                .contains("sluice.share.delay.max.ms");
+        long beforeMs = System.currentTimeMillis();
+
+        NODE.post(path, ack + "3600000}");
+
+        assertThat(NODE.lease("delayed", 2).findValuesAsText("value")).containsExactly("job 1");
+        JsonNode queue = NODE.get("/v1/queues/delayed");
+        assertThat(queue.get("delayed").asInt()).isOne();
+        assertThat(queue.at("/partitions/0/nextDue").asLong() - 3_600_000)
+                .isBetween(beforeMs, System.currentTimeMillis());
+    }
+
+    @Test
+    void sluiceJsReleasesWithADelay() throws Exception {
+        NODE.queue("js-delay", 1);
+
+        List<String> output = NODE.script("root", """
+    const jobs = queue(url, { group: 'js-delay', topic: 'js-delay', credentials });
+    const job = (await jobs.next()).value;
+    try { job.release({ delay: NaN }); } catch (error) { console.log(error.name); }
+    await job.release({ delay: 1e12 }).catch((error) => console.log(error.code));
+    const released = Date.now();
+    await job.release({ delay: 299.5 });
+    console.log(`${(await jobs.next()).value.count} ${Date.now() - released >= 300}`);
+    jobs.close();
+    """);
+
+        assertThat(output).containsExactly("RangeError", "ACK_REFUSED", "2 true");
+    }
+
+    @Test
+    void sluiceJsReportsANodeThatDoesNotKnowDelays() throws Exception {
+        NODE.queue("js-older", 2);
+
+        List<String> output = NODE.script("root", """
+    class Older extends WebSocket { send(text) { super.send(text.replace('"delay"', '"unknown"')); } }
+    const options = { group: 'js-older', topic: 'js-older', credentials, window: { records: 2 } };
+    const jobs = queue(url, { ...options, WebSocket: Older });
+    const first = (await jobs.next()).value, second = (await jobs.next()).value;
+    const results = await Promise.allSettled([first.accept(), second.release({ delay: 5 })]);
+    results.forEach((result) => console.log(result.reason?.code ?? 'confirmed'));
+    jobs.close();
+    """);
+
+        assertThat(output).containsExactly("confirmed", "ACK_REFUSED");
     }
 
     @Test

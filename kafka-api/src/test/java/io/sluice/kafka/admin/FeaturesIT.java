@@ -4,10 +4,15 @@ package io.sluice.kafka.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sluice.actors.share.Acknowledgement;
+import io.sluice.actors.share.ShareKey;
+import io.sluice.actors.share.ShareRequest;
 import io.sluice.actors.transaction.TransactionCoordinators;
 import io.sluice.actors.transaction.TransactionRequest;
+import io.sluice.cluster.metadata.Controller;
 import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.metadata.TransactionVersion;
+import io.sluice.cluster.share.ShareGroups;
 import io.sluice.kafka.testing.Cluster;
 import io.sluice.log.ErrorCode;
 import io.sluice.testing.node.Nodes;
@@ -15,6 +20,7 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
@@ -108,6 +114,24 @@ class FeaturesIT {
                             .all()
                             .get())
                     .hasCauseInstanceOf(InvalidPartitionsException.class);
+        }
+    }
+
+    @Test
+    void delaysAreRefusedWhileOlderNodesMayRun() throws Exception {
+        var backoff = new Controller.ConfigOp("share.retry.backoff.ms", Controller.Operation.SET, "1000");
+        var change = new Controller.ConfigChange(Controller.ResourceType.GROUP, "g", false, List.of(backoff));
+        UUID id = new UUID(1, 1);
+        var release = new ShareRequest.Acknowledge(
+                new ShareKey("g", id, 0), id, List.of(new Acknowledgement(0, 0, Acknowledgement.Type.RELEASE, 1000)));
+
+        try (Cluster cluster = start(new MetadataLevels(1, MetadataLevels.DELAYED_JOBS - 1))) {
+            var node = cluster.member(1).node();
+            var altered = node.controller().alterConfigs(List.of(change), false).toCompletableFuture();
+            var released = node.service(ShareGroups.class).access().ask(release, 90_000);
+
+            assertThat(altered.get().get(0).message()).contains("need metadata level 12");
+            assertThat(released.get().message()).contains("need metadata level 12");
         }
     }
 

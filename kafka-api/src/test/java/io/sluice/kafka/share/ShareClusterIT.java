@@ -98,16 +98,23 @@ class ShareClusterIT {
 
     @Test
     @Order(Integer.MAX_VALUE)
-    void aNewLeaderReadsAStateOfSeveralPages() throws Exception {
+    void aNewLeaderReadsAStateOfSeveralPagesWithItsDueTimes() throws Exception {
         int ranges = StateRange.MAX_PER_MESSAGE + 500;
         queue.with("share.partition.max.record.locks", "100000").produce(0, 2 * ranges);
         acquire(2 * ranges);
         acknowledge(LongStream.range(0, ranges)
-                .mapToObj(i -> new Acknowledgement(2 * i + 1, 2 * i + 1, Acknowledgement.Type.ACCEPT))
+                .mapToObj(i -> i % 2 == 0
+                        ? new Acknowledgement(2 * i + 1, 2 * i + 1, Acknowledgement.Type.RELEASE, 3_600_000 - i)
+                        : new Acknowledgement(2 * i + 1, 2 * i + 1, Acknowledgement.Type.ACCEPT))
                 .toList());
+        ShareResponse.Delays before =
+                ask(new ShareRequest.Describe(queue.key())).delays();
 
         queue.leader().stop();
 
+        assertThat(ask(new ShareRequest.Describe(queue.key())).delays())
+                .extracting(ShareResponse.Delays::records, ShareResponse.Delays::nextDueMs)
+                .containsExactly(ranges / 2L, before.nextDueMs());
         List<AcquiredRange> again = new ArrayList<>(acquire(2 * ranges));
         again.addAll(acquire(2 * ranges));
         assertThat(again)

@@ -127,6 +127,23 @@ class ShareConsumerIT {
     }
 
     @Test
+    void aReleasedRecordWaitsForTheBackoffOfItsGroup() throws Exception {
+        queue.from(0).with("share.retry.backoff.ms", "200").produce(0, 1);
+
+        try (var consumer = queue.consumer(EXPLICIT)) {
+            var record = poll(consumer, 1).get(0);
+            for (long backoffMs : List.of(200L, 400L)) {
+                long releasedMs = System.currentTimeMillis();
+                consumer.acknowledge(record, AcknowledgeType.RELEASE);
+                record = poll(consumer, 1).get(0);
+
+                assertThat(System.currentTimeMillis() - releasedMs).isGreaterThanOrEqualTo(backoffMs);
+            }
+            assertThat(record.deliveryCount()).contains((short) 3);
+        }
+    }
+
+    @Test
     void aRenewedRecordStaysWithItsConsumer() throws Exception {
         queue.from(0).produce(0, 1);
 

@@ -13,6 +13,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -69,9 +70,26 @@ class QueueClusterIT {
             assertThat(REST.get(brokers.get(2), "/v1/queues/g").findValuesAsText("start"))
                     .hasSize(6)
                     .containsOnly("20");
+            assertThatADelayIsKept(brokers.get(1));
         } finally {
             ThreeBrokers.stop(brokers);
         }
+    }
+
+    private static void assertThatADelayIsKept(SluiceBroker broker) throws Exception {
+        REST.ask(broker, "POST", "/v1/topics/jobs/records", "[{\"value\":\"later\"}]", 200);
+        List<Long> deliveredMs = new CopyOnWriteArrayList<>();
+
+        try (SluiceClient client = client(broker)) {
+            client.queue("g", Subscribe.to("jobs").limit(2))
+                    .forEach(job -> {
+                        deliveredMs.add(System.currentTimeMillis());
+                        job.release(Duration.ofMillis(300)).join();
+                    })
+                    .get();
+        }
+
+        assertThat(deliveredMs.get(1) - deliveredMs.get(0)).isGreaterThanOrEqualTo(300);
     }
 
     private static void startAtEarliest(List<SluiceBroker> brokers) {

@@ -2,13 +2,18 @@
 package io.sluice.deploy.stored;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.sluice.actors.replication.ReplicaSet;
+import io.sluice.actors.share.ShareKey;
+import io.sluice.actors.share.ShareRequest;
+import io.sluice.actors.share.ShareResponse;
 import io.sluice.cluster.metadata.ClusterImage;
 import io.sluice.cluster.security.DerivedLogins;
 import io.sluice.cluster.security.EngineResources;
 import io.sluice.cluster.security.Principal;
 import io.sluice.cluster.security.Security;
+import io.sluice.cluster.share.queue.QueueService;
 import io.sluice.deploy.testing.SluiceBroker;
 import io.sluice.schemas.client.RegistryClient;
 import io.sluice.schemas.lookup.SchemaSource;
@@ -20,6 +25,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -96,6 +102,25 @@ class StoredDataIT {
 
         try (SluiceBroker broker = start(data)) {
             assertThat(SampleGroups.work(broker.bootstrap())).isEqualTo(Map.of(SampleGroups.RELEASED, (short) 2));
+        }
+    }
+
+    @Test
+    void aStoredDelayKeepsItsDueTime(@TempDir Path data) throws Exception {
+        StoredVersion.unpack("version-1-level-12-delays", data);
+
+        try (SluiceBroker broker = start(data)) {
+            var node = broker.broker().node();
+            var key = new ShareKey(
+                    "workers", node.metadata().topic("jobs").orElseThrow().id(), 0);
+            var queues = node.service(QueueService.class).queues();
+            var described = await().until(
+                            () -> queues.ask(new ShareRequest.Describe(key)).get(), answer -> !answer.isRetriable());
+
+            long dueMs = Instant.parse("2100-01-01T00:01:00Z").toEpochMilli();
+            assertThat(described.delays()).isEqualTo(new ShareResponse.Delays(1, dueMs, false, 1, 2));
+            assertThat(queues.config("workers").intValue("share.retry.backoff.ms"))
+                    .isEqualTo(60_000);
         }
     }
 

@@ -1,16 +1,16 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.share.core;
 
-import io.sluice.actors.share.ShareResponse.Delays;
-import java.time.InstantSource;
 import io.sluice.actors.share.Acknowledgement;
 import io.sluice.actors.share.AcquiredRange;
 import io.sluice.actors.share.ShareConfig;
 import io.sluice.actors.share.ShareMetrics;
+import io.sluice.actors.share.ShareResponse.Delays;
 import io.sluice.actors.share.ShareResponse.Done;
 import io.sluice.actors.share.core.Locks.Lock;
 import io.sluice.actors.share.core.Runs.Run;
 import io.sluice.log.ErrorCode;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -49,7 +49,8 @@ public final class DeliveryWindow {
     private int maxUnfinished;
 
     /** @param stored has a start offset, and belongs to the window from now on */
-    public DeliveryWindow(Progress stored, ShareConfig config, int maxUnfinished, ShareMetrics metrics, InstantSource timeOfDay) {
+    public DeliveryWindow(
+            Progress stored, ShareConfig config, int maxUnfinished, ShareMetrics metrics, InstantSource timeOfDay) {
         this.stored = stored;
         this.config = config;
         this.maxUnfinished = maxUnfinished;
@@ -86,8 +87,14 @@ public final class DeliveryWindow {
     }
 
     public Delays delays() {
-        return stored.lastDueMs() == StateRange.NO_DELAY ? Delays.NONE
-                : new Delays(delayed.records(), delayed.nextDueMs(), firstAvailable(0) == NONE, stored.finished(), available.atOrAfter(0).first());
+        return stored.lastDueMs() == StateRange.NO_DELAY
+                ? Delays.NONE
+                : new Delays(
+                        delayed.records(),
+                        delayed.nextDueMs(),
+                        firstAvailable(0) == NONE,
+                        stored.finished(),
+                        available.atOrAfter(0).first());
     }
 
     /** How long it is until the next delayed record is due. */
@@ -108,7 +115,11 @@ public final class DeliveryWindow {
     }
 
     public long memoryBytes() {
-        return available.memoryBytes() + archiving.memoryBytes() + delayed.memoryBytes() + locks.memoryBytes() + stored.memoryBytes();
+        return available.memoryBytes()
+                + archiving.memoryBytes()
+                + delayed.memoryBytes()
+                + locks.memoryBytes()
+                + stored.memoryBytes();
     }
 
     /** When the next lock expires. */
@@ -186,7 +197,8 @@ public final class DeliveryWindow {
 
     /** Finished offsets do not count, or one delayed record would hold back all that are far behind it. */
     long lastOffset() {
-        return stored.startOffset() + Math.min(stored.finished() + maxUnfinished - 1L, LAST_OFFSET - stored.startOffset());
+        return stored.startOffset()
+                + Math.min(stored.finished() + maxUnfinished - 1L, LAST_OFFSET - stored.startOffset());
     }
 
     long firstAvailable(long from) {
@@ -216,7 +228,9 @@ public final class DeliveryWindow {
             writes.add(new StateRange(first, last, failedState(), count));
             return;
         }
-        long delayMs = requestedDelayMs == Acknowledgement.GROUP_BACKOFF ? config.backoff().delayMs(count) : requestedDelayMs;
+        long delayMs = requestedDelayMs == Acknowledgement.GROUP_BACKOFF
+                ? config.backoff().delayMs(count)
+                : requestedDelayMs;
         long dueMs = delayMs == 0 ? StateRange.NO_DELAY : timeOfDay.millis() + delayMs;
         writes.add(new StateRange(first, last, DeliveryState.AVAILABLE, count, dueMs));
     }

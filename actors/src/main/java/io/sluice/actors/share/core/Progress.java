@@ -105,7 +105,8 @@ public final class Progress {
                         run.first(),
                         run.last(),
                         run.value().state(),
-                        run.value().count(), run.value().dueMs()))
+                        run.value().count(),
+                        run.value().dueMs()))
                 .toList();
     }
 

@@ -27,7 +27,8 @@ public record ShareContext(
         BooleanSupplier memoryFull,
         ShareMetrics metrics,
         Executor background,
-        InstantSource clock, InstantSource timeOfDay) {
+        InstantSource clock,
+        InstantSource timeOfDay) {
     /**
      * @param windowRecords {@code sluice.share.window.records.max}
      * @param partitions {@code sluice.share.partitions.max}

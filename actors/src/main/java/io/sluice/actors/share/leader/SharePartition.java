@@ -203,7 +203,8 @@ final class SharePartition extends AbstractOnMessageBehavior<SharePartition.Comm
 
     void describe(Consumer<ShareResponse> reply) {
         Progress.Summary summary = window.summary(partition.view().logStartOffset());
-        reply.accept(SharePartitions.described(partition, window.config(), summary, window.acquired(), window.delays()));
+        reply.accept(
+                SharePartitions.described(partition, window.config(), summary, window.acquired(), window.delays()));
     }
 
     /** A fetch that follows the reply must see the records that the request has made available. */
@@ -379,7 +380,8 @@ final class SharePartition extends AbstractOnMessageBehavior<SharePartition.Comm
         incarnation = page.incarnation();
         loaded.merge(page.summary().startOffset(), page.ranges());
         if (page.ranges().size() < StateRange.MAX_PER_MESSAGE) {
-            window = new DeliveryWindow(loaded, config(), node.limits().windowRecords(), node.metrics(), node.timeOfDay());
+            window = new DeliveryWindow(
+                    loaded, config(), node.limits().windowRecords(), node.metrics(), node.timeOfDay());
         } else {
             readOffset = page.ranges().get(page.ranges().size() - 1).last() + 1;
             read();

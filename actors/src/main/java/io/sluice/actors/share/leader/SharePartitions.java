@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.share.leader;
 
-import io.sluice.actors.share.ShareResponse.Delays;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
 import io.sluice.actors.DispatcherNames;
@@ -10,6 +9,7 @@ import io.sluice.actors.share.ShareConfig;
 import io.sluice.actors.share.ShareKey;
 import io.sluice.actors.share.ShareRequest;
 import io.sluice.actors.share.ShareResponse;
+import io.sluice.actors.share.ShareResponse.Delays;
 import io.sluice.actors.share.core.Demand;
 import io.sluice.actors.share.core.Progress;
 import io.sluice.actors.share.state.StateRequest;
@@ -181,8 +181,12 @@ public final class SharePartitions {
                 .thenAccept(stored -> {
                     if (stored.error() != ErrorCode.NONE && stored.error() != ErrorCode.UNKNOWN_TOPIC_OR_PARTITION) {
                         reply.accept(request.failed(ErrorCode.COORDINATOR_NOT_AVAILABLE, null));
-                    } else if (stored.summary().failed() > 0 && stored.lastDueMs() > context.timeOfDay().millis()) {
-                        open(key).submit(new ShareHandle.Call(share -> share.describe(reply), (error, message) -> reply.accept(request.failed(error, message))));
+                    } else if (stored.summary().failed() > 0
+                            && stored.lastDueMs() > context.timeOfDay().millis()) {
+                        open(key)
+                                .submit(new ShareHandle.Call(
+                                        share -> share.describe(reply),
+                                        (error, message) -> reply.accept(request.failed(error, message))));
                     } else {
                         reply.accept(described(partition, config(key.group()), stored.summary(), 0, Delays.NONE));
                     }
@@ -193,6 +197,13 @@ public final class SharePartitions {
             PartitionHandle partition, ShareConfig config, Progress.Summary summary, long acquired, Delays delays) {
         long lag = summary.lag(config.endOf(partition.view()));
         return new ShareResponse.Described(
-                ErrorCode.NONE, null, summary.startOffset(), partition.leaderEpoch(), lag, acquired, summary.failed(), delays);
+                ErrorCode.NONE,
+                null,
+                summary.startOffset(),
+                partition.leaderEpoch(),
+                lag,
+                acquired,
+                summary.failed(),
+                delays);
     }
 }

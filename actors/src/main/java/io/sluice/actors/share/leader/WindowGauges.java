@@ -17,7 +17,11 @@ final class WindowGauges {
     }
 
     void update(DeliveryWindow window) {
-        set(window.memoryBytes(), window.acquired(), window.delays().records(), window.nextOffset() == DeliveryWindow.NONE ? 1 : 0);
+        set(
+                window.memoryBytes(),
+                window.acquired(),
+                window.delays().records(),
+                window.nextOffset() == DeliveryWindow.NONE ? 1 : 0);
     }
 
     void clear() {

@@ -84,7 +84,8 @@ public final class StateRecords implements EventFormat<StateEvent> {
             out.int64(range.first()).int64(range.last());
             out.int8(range.state().code()).int16(range.deliveryCount());
             if (range.hasDueTime()) {
-                out.unsignedVarint(1).tagged(DUE_TAG, new FieldWriter().int64(range.dueMs()).toByteArray());
+                out.unsignedVarint(1)
+                        .tagged(DUE_TAG, new FieldWriter().int64(range.dueMs()).toByteArray());
             } else {
                 out.unsignedVarint(0);
             }

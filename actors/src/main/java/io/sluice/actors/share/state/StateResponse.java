@@ -15,7 +15,8 @@ import java.util.List;
  * @param ranges more may follow if there are {@link StateRange#MAX_PER_MESSAGE}
  * @param lastDueMs see {@link Progress#lastDueMs}
  */
-public record StateResponse(ErrorCode error, long incarnation, Progress.Summary summary, List<StateRange> ranges, long lastDueMs)
+public record StateResponse(
+        ErrorCode error, long incarnation, Progress.Summary summary, List<StateRange> ranges, long lastDueMs)
         implements Response {
     public static StateResponse of(ErrorCode error) {
         return new StateResponse(error, 0, new Progress.Summary(-1, 0, 0), List.of(), StateRange.NO_DELAY);

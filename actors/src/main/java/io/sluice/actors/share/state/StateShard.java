@@ -154,7 +154,11 @@ public final class StateShard implements Shard<StateEvent> {
 
     private static StateResponse found(StoredState state, long logStartOffset, List<StateRange> ranges) {
         return new StateResponse(
-                ErrorCode.NONE, state.origin.incarnation(), state.progress.summary(logStartOffset), ranges, state.progress.lastDueMs());
+                ErrorCode.NONE,
+                state.origin.incarnation(),
+                state.progress.summary(logStartOffset),
+                ranges,
+                state.progress.lastDueMs());
     }
 
     private void change(StoredState state, int leaderEpoch, long startOffset, List<StateRange> ranges, long nowMs) {

@@ -10,9 +10,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.actors.share.Acknowledgement;
 import io.sluice.actors.share.AcquiredRange;
+import io.sluice.actors.share.Backoff;
 import io.sluice.actors.share.ShareConfig;
 import io.sluice.actors.share.ShareMetrics;
+import io.sluice.actors.share.ShareResponse.Delays;
 import io.sluice.log.ErrorCode;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -25,16 +29,20 @@ class DeliveryWindowTest {
     private static final int LOCK_MS = 30_000;
     private static final int BATCH = 10;
     private static final int SPAN = 100_000;
+    private static final long BEGIN_MS = 1_700_000_000_000L;
+    private static final ShareConfig WITH_BACKOFF =
+            new ShareConfig(LOCK_MS, 5, 100, true, false, "earliest", "", false, new Backoff(100, 500));
 
     private final Progress stored = new Progress();
     private final List<ErrorCode> replies = new ArrayList<>();
     private DeliveryWindow window;
     private long nowMs;
+    private final InstantSource timeOfDay = () -> Instant.ofEpochMilli(BEGIN_MS + nowMs);
 
     @BeforeEach
     void startAtZero() {
         stored.merge(0, List.of());
-        window = new DeliveryWindow(stored, config(5, 100, ""), SPAN, new ShareMetrics());
+        window = new DeliveryWindow(stored, config(5, 100, ""), SPAN, new ShareMetrics(), timeOfDay);
     }
 
     @Test
@@ -209,7 +217,7 @@ class DeliveryWindowTest {
     }
 
     @Test
-    void aSlowRecordStopsThePartitionOnlyAtTheEndOfTheWindow() {
+    void aSlowRecordTakesOneLockAndOnePlaceInTheWindow() {
         window.configure(config(5, 100, ""), 150);
         assertThat(acquire(ANN, 500)).containsExactly(new AcquiredRange(0, 99, 1));
         assertThat(window.nextOffset()).isEqualTo(DeliveryWindow.NONE);
@@ -217,8 +225,84 @@ class DeliveryWindowTest {
         acknowledge(ANN, new Acknowledgement(1, 99, ACCEPT));
         commit();
 
-        assertThat(acquire(BOB, 500)).containsExactly(new AcquiredRange(100, 149, 1));
+        assertThat(acquire(BOB, 500)).containsExactly(new AcquiredRange(100, 198, 1));
         assertThat(window.summary(0).lag(200)).isEqualTo(101);
+    }
+
+    @Test
+    void theBackoffDoublesUpToItsMaximumHoweverADeliveryFails() {
+        window.configure(WITH_BACKOFF, SPAN);
+        Runnable release = () -> acknowledge(ANN, new Acknowledgement(0, 0, RELEASE));
+        List<Long> waited = new ArrayList<>();
+
+        for (Runnable failure : List.of(release, () -> pass(LOCK_MS), () -> window.release(ANN), release)) {
+            acquire(ANN, 1);
+            failure.run();
+            commit();
+            long failedMs = nowMs;
+            while (window.nextOffset() != 0 && nowMs - failedMs < LOCK_MS) {
+                pass(1);
+            }
+            waited.add(nowMs - failedMs);
+        }
+
+        assertThat(waited).containsExactly(100L, 200L, 400L, 500L);
+    }
+
+    @Test
+    void aChosenDelayReplacesTheBackoff() {
+        window.configure(WITH_BACKOFF, SPAN);
+        acquire(ANN, 2);
+
+        acknowledge(ANN, new Acknowledgement(0, 0, RELEASE, 9_000), new Acknowledgement(1, 1, RELEASE, 0));
+        commit();
+
+        assertThat(window.untilDueMs()).isEqualTo(9_000);
+        assertThat(acquire(BOB, 1)).containsExactly(new AcquiredRange(1, 1, 2));
+    }
+
+    @Test
+    void thousandsOfDelayedRecordsHoldUpNoOthersAndTheStateDoesNotGrowBehindThem() {
+        window.configure(config(5, 100, ""), 3_001);
+
+        for (long offset = 0; offset < 30_000; offset++) {
+            assertThat(acquire(ANN, 1)).containsExactly(new AcquiredRange(offset, offset, 1));
+            acknowledge(
+                    ANN,
+                    offset < 3_000
+                            ? new Acknowledgement(offset, offset, RELEASE, 1 + offset)
+                            : new Acknowledgement(offset, offset, offset % 2 == 0 ? ACCEPT : REJECT));
+            commit();
+        }
+
+        assertThat(window.delays()).isEqualTo(new Delays(3_000, BEGIN_MS + 1, false, 27_000, 30_000));
+        assertThat(stored.rangeCount()).isEqualTo(3_001);
+    }
+
+    @Test
+    void aWindowFullOfDelayedRecordsSaysSoAndDeliversThoseThatAreDue() {
+        window.configure(config(5, 100, ""), 10);
+        acquire(ANN, 10);
+        acknowledge(ANN, new Acknowledgement(0, 8, RELEASE, 900), new Acknowledgement(9, 9, RELEASE, 5));
+        commit();
+        assertThat(window.delays().windowFull()).isTrue();
+
+        pass(5);
+
+        assertThat(acquire(BOB, 10)).containsExactly(new AcquiredRange(9, 9, 2));
+    }
+
+    @Test
+    void delayedRecordsThatTheLogHasDeletedAreFinished() {
+        acquire(ANN, 5);
+        acknowledge(ANN, new Acknowledgement(0, 4, RELEASE, 900));
+        commit();
+
+        window.advance(nowMs, 3);
+        commit();
+
+        assertThat(stored.startOffset()).isEqualTo(3);
+        assertThat(window.delays()).isEqualTo(new Delays(2, BEGIN_MS + 900, false, 0, 5));
     }
 
     @Test
@@ -241,7 +325,7 @@ class DeliveryWindowTest {
         acquire(ANN, 3);
         acknowledge(ANN, new Acknowledgement(0, 2, REJECT));
         commit();
-        window = new DeliveryWindow(stored, window.config(), SPAN, new ShareMetrics());
+        window = new DeliveryWindow(stored, window.config(), SPAN, new ShareMetrics(), timeOfDay);
 
         window.archive(window.deadLetters(), 2);
         commit();
@@ -270,7 +354,7 @@ class DeliveryWindowTest {
     }
 
     private static ShareConfig config(int limit, int locks, String deadLetters) {
-        return new ShareConfig(LOCK_MS, limit, locks, true, false, "earliest", deadLetters, false);
+        return new ShareConfig(LOCK_MS, limit, locks, true, false, "earliest", deadLetters, false, Backoff.NONE);
     }
 
     private List<AcquiredRange> acquire(UUID owner, int records) {

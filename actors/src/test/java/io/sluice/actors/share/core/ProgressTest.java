@@ -22,14 +22,19 @@ class ProgressTest {
         Random random = new Random(seed);
         Progress progress = new Progress();
         NavigableMap<Long, StateRange> model = new TreeMap<>();
-        Comparator<StateRange> order =
-                Comparator.comparing(StateRange::state).thenComparingInt(StateRange::deliveryCount);
+        Comparator<StateRange> order = Comparator.comparing(StateRange::state)
+                .thenComparingInt(StateRange::deliveryCount)
+                .thenComparingLong(StateRange::dueMs);
         long start = 0;
 
         for (int i = 0; i < 25; i++) {
             int first = random.nextInt(OFFSETS);
             StateRange range = new StateRange(
-                    first, first + random.nextInt(8), DeliveryState.of(random.nextInt(5)), random.nextInt(3));
+                    first,
+                    first + random.nextInt(8),
+                    DeliveryState.of(random.nextInt(5)),
+                    random.nextInt(3),
+                    random.nextInt(3));
             progress.merge(0, List.of(range));
             singles(range).forEach(one -> model.merge(one.first(), one, (a, b) -> order.compare(a, b) < 0 ? b : a));
         }
@@ -49,6 +54,7 @@ class ProgressTest {
 
     private static Stream<StateRange> singles(StateRange range) {
         return LongStream.rangeClosed(range.first(), range.last())
-                .mapToObj(offset -> new StateRange(offset, offset, range.state(), range.deliveryCount()));
+                .mapToObj(
+                        offset -> new StateRange(offset, offset, range.state(), range.deliveryCount(), range.dueMs()));
     }
 }

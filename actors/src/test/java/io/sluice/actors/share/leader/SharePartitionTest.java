@@ -11,6 +11,7 @@ import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.actors.partition.TopicPartition;
 import io.sluice.actors.share.Acknowledgement;
 import io.sluice.actors.share.AcquiredRange;
+import io.sluice.actors.share.Backoff;
 import io.sluice.actors.share.CoordinatorTerm;
 import io.sluice.actors.share.ShareConfig;
 import io.sluice.actors.share.ShareKey;
@@ -98,12 +99,13 @@ class SharePartitionTest {
         resetOffsets(1);
         context = new ShareContext(
                 new ShareContext.Limits(1_000, 10, 10, 1, 60_000),
-                group -> new ShareConfig(60_000, 5, 100, true, false, offsetReset, "", false),
+                group -> new ShareConfig(60_000, 5, 100, true, false, offsetReset, "", false, Backoff.NONE),
                 this::answer,
                 letters -> new CompletableFuture<>(),
                 () -> false,
                 metrics,
                 task -> background.execute(task),
+                clock,
                 clock);
         shares =
                 new SharePartitions(KIT.system(), (topic, index) -> Stubs.stub(PartitionHandle.class, leader), context);
@@ -185,6 +187,24 @@ class SharePartitionTest {
 
         assertThat(waiting.join().error()).isEqualTo(ErrorCode.NOT_LEADER_OR_FOLLOWER);
         assertThat(acquire().ranges()).containsExactly(ALL);
+    }
+
+    @Test
+    void aStoredDelayIsDescribedAndWakesAWaitingFetchWhenItEnds() {
+        store(List.of(new StateRange(0, 2, DeliveryState.AVAILABLE, 1, nowMs.get() + 20)));
+        var described =
+                (ShareResponse.Described) submit(new ShareRequest.Describe(KEY)).join();
+        assertThat(described.delays().records()).isEqualTo(3);
+        CompletableFuture<ShareResponse> waiting = submit(new ShareRequest.Await(KEY));
+        assertThat(acquire().ranges()).isEmpty();
+        assertThat(waiting).isNotDone();
+        await().until(() -> metrics.delayed.sum() == 3);
+
+        nowMs.addAndGet(20);
+
+        assertThat(waiting.join()).isEqualTo(ShareResponse.Done.OK);
+        assertThat(acquire().ranges()).containsExactly(new AcquiredRange(0, 2, 2));
+        await().until(() -> metrics.delayed.sum() == 0);
     }
 
     @Test

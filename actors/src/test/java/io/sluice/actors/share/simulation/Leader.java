@@ -8,10 +8,12 @@ import io.sluice.actors.share.core.Acquisition;
 import io.sluice.actors.share.core.DeliveryWindow;
 import io.sluice.actors.share.core.Demand;
 import io.sluice.actors.share.core.Progress;
+import io.sluice.actors.share.core.StateRange;
 import io.sluice.actors.share.state.StateRequest;
 import io.sluice.actors.share.state.StateResponse;
 import io.sluice.actors.simulation.Violation;
 import io.sluice.log.ErrorCode;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -108,10 +110,11 @@ final class Leader {
                     owner(session), List.of(new AcquiredRange(each.offset(), each.offset(), each.count()))));
         }
         window.release(owner(session));
+        long endedMs = world.nowMs;
         window.writes().whenCommitted(world.nowMs, error -> {
             if (error == ErrorCode.NONE) {
-                received.forEach(
-                        each -> oracle.confirmed(epoch, each.offset(), each.count(), Acknowledgement.Type.RELEASE));
+                received.forEach(each -> oracle.confirmed(
+                        epoch, each.offset(), each.count(), Acknowledgement.Type.RELEASE, endedMs + backoffMs(each)));
             }
         });
     }
@@ -138,7 +141,7 @@ final class Leader {
                         undone == null || undone == range.deliveryCount(),
                         "a delivery of offset %d was never sent, and has counted",
                         offset);
-                oracle.delivered(epoch, offset, range.deliveryCount());
+                oracle.delivered(epoch, offset, range.deliveryCount(), world.nowMs);
                 held.removeIf(
                         each -> each.offset() == offset && owner(each.session()).equals(demand.owner()));
                 held.add(new Held(session, offset, range.deliveryCount(), world.nowMs + lockMs));
@@ -160,16 +163,23 @@ final class Leader {
         } else if (one.untilMs() > world.nowMs && type == Acknowledgement.Type.RENEW) {
             held.add(new Held(one.session(), one.offset(), one.count(), world.nowMs + Simulation.CONFIG.lockMs()));
         }
+        boolean chosen = type == Acknowledgement.Type.RELEASE && world.random.nextBoolean();
+        long delayMs = chosen ? 200L * world.random.nextInt(5) : Acknowledgement.GROUP_BACKOFF;
+        long dueMs = world.nowMs + (chosen ? delayMs : backoffMs(one));
         window.acknowledge(
                 owner(one.session()),
-                List.of(new Acknowledgement(one.offset(), one.offset(), type)),
+                List.of(new Acknowledgement(one.offset(), one.offset(), type, delayMs)),
                 world.nowMs,
                 done -> {
                     world.note("epoch " + epoch + ": " + type + " " + one.offset() + ": " + done.error());
                     if (done.error() == ErrorCode.NONE && type != Acknowledgement.Type.RENEW) {
-                        oracle.confirmed(epoch, one.offset(), one.count(), type);
+                        oracle.confirmed(epoch, one.offset(), one.count(), type, dueMs);
                     }
                 });
+    }
+
+    private static long backoffMs(Held failed) {
+        return List.of(40, 80, 100, 100).get(failed.count() - 1);
     }
 
     private void writeDeadLetters() {
@@ -204,8 +214,18 @@ final class Leader {
             window.writes().committed();
         } else {
             Progress progress = new Progress();
-            progress.merge(response.summary().startOffset(), response.ranges());
-            window = new DeliveryWindow(progress, Simulation.CONFIG, Simulation.RECORDS / 2, new ShareMetrics());
+            List<StateRange> ranges = new ArrayList<>(response.ranges());
+            if (world.mistake == Mistake.FORGOTTEN_DELAY) {
+                ranges.replaceAll(
+                        each -> new StateRange(each.first(), each.last(), each.state(), each.deliveryCount()));
+            }
+            progress.merge(response.summary().startOffset(), ranges);
+            window = new DeliveryWindow(
+                    progress,
+                    Simulation.CONFIG,
+                    Simulation.RECORDS / 2,
+                    new ShareMetrics(),
+                    () -> Instant.ofEpochMilli(world.nowMs));
             incarnation = response.incarnation();
             oracle = life;
         }

@@ -14,6 +14,8 @@ enum Mistake {
     UNCOUNTED_END("did not rise"),
     /** The end of a session also counts the records that were still on their way to it. */
     COUNTED_UNSENT("never sent"),
+    /** A new leader reads the state without its due times. */
+    FORGOTTEN_DELAY("before it is due"),
     NO_LEADER_EPOCH("was accepted"),
     NO_INCARNATION("is lost");
 

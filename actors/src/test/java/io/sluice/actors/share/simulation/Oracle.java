@@ -10,12 +10,12 @@ import java.util.Set;
 
 /** What the consumers have seen during one life of the group. A deposed leader may still deliver, so promises bind only the same or a later leader epoch. */
 final class Oracle {
-    private record Promise(int leaderEpoch, long offset, int count, Acknowledgement.Type type) {}
+    private record Promise(int leaderEpoch, long offset, int count, Acknowledgement.Type type, long dueMs) {}
 
     private final List<Promise> promises = new ArrayList<>();
     private final Set<Long> handled = new HashSet<>();
 
-    void delivered(int leaderEpoch, long offset, int count) {
+    void delivered(int leaderEpoch, long offset, int count, long nowMs) {
         Violation.unless(count <= Simulation.CONFIG.deliveryLimit(), "offset %d has delivery count %d", offset, count);
         for (Promise promise : promises) {
             if (promise.offset() == offset && promise.leaderEpoch() <= leaderEpoch) {
@@ -24,12 +24,13 @@ final class Oracle {
                         "offset %d was accepted or rejected, and is delivered again",
                         offset);
                 Violation.unless(count > promise.count(), "the delivery count of offset %d did not rise", offset);
+                Violation.unless(nowMs >= promise.dueMs(), "offset %d is delivered before it is due", offset);
             }
         }
     }
 
-    void confirmed(int leaderEpoch, long offset, int count, Acknowledgement.Type type) {
-        promises.add(new Promise(leaderEpoch, offset, count, type));
+    void confirmed(int leaderEpoch, long offset, int count, Acknowledgement.Type type, long dueMs) {
+        promises.add(new Promise(leaderEpoch, offset, count, type, dueMs));
     }
 
     /** A consumer has processed the record, or it is in the dead-letter topic. */

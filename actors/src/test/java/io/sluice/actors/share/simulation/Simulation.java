@@ -2,6 +2,7 @@
 package io.sluice.actors.share.simulation;
 
 import io.sluice.actors.coordinator.Answer;
+import io.sluice.actors.share.Backoff;
 import io.sluice.actors.share.CoordinatorTerm;
 import io.sluice.actors.share.ShareConfig;
 import io.sluice.actors.share.ShareKey;
@@ -22,7 +23,8 @@ import java.util.function.BiConsumer;
  */
 final class Simulation {
     static final ShareKey KEY = new ShareKey("workers", new UUID(1, 1), 0);
-    static final ShareConfig CONFIG = new ShareConfig(600, 4, 10, true, false, "earliest", "dlq.jobs", false);
+    static final ShareConfig CONFIG =
+            new ShareConfig(600, 4, 10, true, false, "earliest", "dlq.jobs", false, new Backoff(40, 100));
     static final int RECORDS = 40;
 
     private static final int STEPS_WITH_FAULTS = 1_000;

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.UUID;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.MessageUtil;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
 import org.apache.kafka.common.utils.Utils;
@@ -74,6 +75,24 @@ class StateRecordsTest {
                 new StateEvent.Update(KEY, CONTENT),
                 new ShareUpdateKey().setGroupId("workers").setTopicId(TOPIC).setPartition(3),
                 value);
+    }
+
+    @Test
+    void aDueTimeIsATagThatKafkaSkips() {
+        var batch = new ShareUpdateValue.StateBatch().setLastOffset(1).setDeliveryCount((short) 2);
+        batch.unknownTaggedFields().add(new RawTaggedField(1000, new byte[] {0, 0, 0, 0, 0, 0, 0, 42}));
+        var value = new ShareUpdateValue().setDeliveryCompleteCount(0).setStateBatches(List.of(batch));
+        var content = new StateEvent.Content(0, 0, 0, 0, List.of(new StateRange(0, 1, DeliveryState.AVAILABLE, 2, 42)));
+        StateEvent update = new StateEvent.Update(KEY, content);
+
+        assertSame(
+                update,
+                new ShareUpdateKey().setGroupId("workers").setTopicId(TOPIC).setPartition(3),
+                value);
+        ByteBuffer written = ByteBuffer.wrap(format.value(update));
+        short version = written.getShort();
+        assertThat(new ShareUpdateValue(new ByteBufferAccessor(written), version))
+                .isEqualTo(value);
     }
 
     @Test

@@ -50,10 +50,12 @@ public record Ack(PartitionName partition, List<Acknowledgement> ranges) {
         if (ranges.stream().noneMatch(range -> range.type() == Acknowledgement.Type.RELEASE)) {
             throw new IllegalArgumentException("a delay needs a range in release");
         }
-        return new Ack(partition, ranges.stream()
-                .map(range -> range.type() == Acknowledgement.Type.RELEASE
-                        ? new Acknowledgement(range.first(), range.last(), range.type(), delayMs)
-                        : range)
-                .toList());
+        return new Ack(
+                partition,
+                ranges.stream()
+                        .map(range -> range.type() == Acknowledgement.Type.RELEASE
+                                ? new Acknowledgement(range.first(), range.last(), range.type(), delayMs)
+                                : range)
+                        .toList());
     }
 }
