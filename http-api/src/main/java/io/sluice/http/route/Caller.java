@@ -6,7 +6,9 @@ import io.sluice.cluster.security.Identity;
 import io.sluice.cluster.security.acl.Access;
 import io.sluice.cluster.security.acl.Operation;
 import io.sluice.cluster.security.acl.Resource;
+import io.sluice.http.grant.Grant;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 
@@ -15,7 +17,13 @@ import java.util.stream.Stream;
  * Thread-safe; all checks are cheap enough for each batch.
  */
 public interface Caller {
+    /** With a {@link #grant}, these are the rights of its issuer, and the handler must apply the grant as well. */
     Access access();
+
+    /** The grant that the client has shown. Only endpoints with {@link Right#orGrant} get such a client. */
+    default Optional<Grant> grant() {
+        return Optional.empty();
+    }
 
     /** The route, as the audit log names it. */
     String action();
@@ -47,7 +55,8 @@ public interface Caller {
 
     /** Whether nothing can end the session or reduce its rights, so that a stream needs no further checks. */
     default boolean isPermanent() {
-        return access().isUnrestricted()
+        return grant().isEmpty()
+                && access().isUnrestricted()
                 && !identity().stored()
                 && identity().expiresAtMs() == Identity.NEVER
                 && identity().sessionId() == Identity.NO_SESSION;
@@ -64,6 +73,11 @@ public interface Caller {
             throw Problem.of(ProblemKind.FORBIDDEN, access().denial(operation, resource))
                     .asException();
         }
+    }
+
+    /** Writes a refusal that no ACL decided to the audit log, and returns its 403 problem. */
+    default ProblemException forbidden(String detail) {
+        return Problem.of(ProblemKind.FORBIDDEN, detail).asException();
     }
 
     /** Like {@link #require}, but the same right on the cluster is also sufficient. */

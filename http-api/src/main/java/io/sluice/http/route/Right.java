@@ -10,12 +10,13 @@ import java.util.function.Function;
  * What a client needs to use an endpoint. The router enforces it before the handler runs, and the table in {@code docs/reference/rights.md} is generated from it.
  *
  * @param needsLogin whether the request is authenticated
+ * @param acceptsGrant whether the holder of a grant gets as far as the handler
  * @param description for the table
  * @param check throws a {@link ProblemException} if the right is missing
  */
-public record Right(boolean needsLogin, String description, Consumer<Exchange> check) {
+public record Right(boolean needsLogin, boolean acceptsGrant, String description, Consumer<Exchange> check) {
     /** For endpoints that reveal no data. */
-    public static final Right OPEN = new Right(false, "nothing", exchange -> {});
+    public static final Right OPEN = new Right(false, false, "nothing", exchange -> {});
 
     public static final Right LOGIN = inHandler("a login");
 
@@ -35,16 +36,24 @@ public record Right(boolean needsLogin, String description, Consumer<Exchange> c
 
     /** The handler asks the {@link Caller}, because the resources are named in the body or the result is filtered. */
     public static Right inHandler(String description) {
-        return new Right(true, description, exchange -> {});
+        return new Right(true, false, description, exchange -> {});
     }
 
     private static Right on(Operation operation, String noun, Function<Exchange, Resource> resource) {
-        return new Right(true, operation + " on the " + noun, exchange -> exchange.caller()
+        return new Right(true, false, operation + " on the " + noun, exchange -> exchange.caller()
                 .require(operation, resource.apply(exchange)));
+    }
+
+    /** Also lets grants in. The check then applies to the issuer, and the handler must enforce {@link Caller#grant}. */
+    public Right orGrant() {
+        return new Right(needsLogin, true, description, check);
     }
 
     public Right and(Right other) {
         return new Right(
-                needsLogin || other.needsLogin, description + "; " + other.description, check.andThen(other.check));
+                needsLogin || other.needsLogin,
+                acceptsGrant && other.acceptsGrant,
+                description + "; " + other.description,
+                check.andThen(other.check));
     }
 }

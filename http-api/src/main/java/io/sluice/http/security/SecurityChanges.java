@@ -27,7 +27,7 @@ record SecurityChanges(Node node) {
      */
     Right right(Operation operation) {
         Right onCluster = Right.onCluster(operation);
-        return new Right(true, onCluster.description(), onCluster.check().andThen(this::requireTrust));
+        return new Right(true, false, onCluster.description(), onCluster.check().andThen(this::requireTrust));
     }
 
     private void requireTrust(Exchange exchange) {

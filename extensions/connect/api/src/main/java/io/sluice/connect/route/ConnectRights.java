@@ -31,7 +31,7 @@ record ConnectRights(BrokerSettings settings, Security security) {
 
     /** For the requests of workers. It holds even without an authorizer. */
     Right ofEngine() {
-        return new Right(true, "the login of a worker", exchange -> {
+        return new Right(true, false, "the login of a worker", exchange -> {
             if (!exchange.caller().identity().principal().equals(EngineResources.CONNECT.principal())) {
                 throw refused(exchange, "This path is only for Sluice's own workers: put /connect before it.");
             }
@@ -39,7 +39,7 @@ record ConnectRights(BrokerSettings settings, Security security) {
     }
 
     private static Right after(Consumer<Exchange> check, Right right) {
-        return new Right(true, right.description(), check.andThen(right.check()));
+        return new Right(true, false, right.description(), check.andThen(right.check()));
     }
 
     private void requireOwnPage(Exchange exchange) {
