@@ -15,6 +15,7 @@ import io.sluice.cluster.security.acl.Access;
 import io.sluice.cluster.security.acl.Authorizer;
 import io.sluice.http.forward.ForwardProofs;
 import io.sluice.http.forward.OtherNodes;
+import io.sluice.http.grant.Subjects;
 import io.sluice.http.route.Caller;
 import io.sluice.http.route.Endpoint;
 import io.sluice.http.route.ErrorProblems;
@@ -36,6 +37,8 @@ import java.util.concurrent.CompletionStage;
  * Authenticates requests. A request from another node carries a proof. Any other may have a password or token, a ticket, a cookie and a client certificate; all that it has must
  * name the same principal. The token of a derived login is always accepted, even if the node asks for no login.
  *
+ * <p>A request with a grant has only that grant, whatever else it carries, and also if the node asks for no login.
+ *
  * <p>A browser adds cookies and certificates to requests from any page. They count only for pages that the node knows, which prevents cross-site request forgery.
  */
 public final class Logins implements Authenticator {
@@ -53,8 +56,10 @@ public final class Logins implements Authenticator {
     private final Tickets tickets;
     private final SessionCookie cookie;
     private final ForwardProofs proofs;
+    private final ForwardProofs grantProofs;
+    private final GrantLogins grants;
 
-    public Logins(Node node, OriginRule origins, Proxies proxies, Tickets tickets, InstantSource clock) {
+    public Logins(Node node, OriginRule origins, Proxies proxies, Tickets tickets, Subjects subjects, InstantSource clock) {
         this.node = node;
         this.security = node.security();
         this.methods = LoginMethod.enabled(node.settings());
@@ -64,6 +69,8 @@ public final class Logins implements Authenticator {
         this.cookie = new SessionCookie(
                 security, node::metadata, proxies, clock, node.settings().longValue("sluice.http.session.lifetime.ms"));
         this.proofs = new ForwardProofs(node.id(), node::linkKeys);
+        this.grantProofs = ForwardProofs.ofGrants(node.id(), node::linkKeys);
+        this.grants = new GrantLogins(node, subjects, isRequired());
         if (methods.contains(LoginMethod.BEARER)) {
             // This starts loading the issuer's keys, so that the first login does not wait for them.
             security.checksTokens(SecuritySettings.HTTP);
@@ -73,10 +80,16 @@ public final class Logins implements Authenticator {
     @Override
     public CompletionStage<Caller> authenticate(Endpoint endpoint, Exchange exchange) {
         Session peer = peer(exchange);
-        if (isRequired() || security.settings().authorizes()) {
+        Optional<String> grant = GrantLogins.find(exchange);
+        if (grant.isPresent() || isRequired() || security.settings().authorizes()) {
             requireMetadata();
         }
-        Optional<Session> proven = forwarded(endpoint, exchange, peer).or(() -> derived(exchange, peer));
+        if (grant.isPresent()) {
+            Session holder = forwarded(grantProofs, endpoint, exchange, peer).orElse(peer);
+            return CompletableFuture.completedFuture(
+                    grants.logIn(grant.get(), holder, endpoint.name(), proxies.isProxied(exchange.request())));
+        }
+        Optional<Session> proven = forwarded(proofs, endpoint, exchange, peer).or(() -> derived(exchange, peer));
         if (proven.isPresent()) {
             return CompletableFuture.completedFuture(caller(endpoint, exchange, proven.get()));
         }
@@ -122,10 +135,10 @@ public final class Logins implements Authenticator {
         }
     }
 
-    private Optional<Session> forwarded(Endpoint endpoint, Exchange exchange, Session peer) {
+    private Optional<Session> forwarded(ForwardProofs expected, Endpoint endpoint, Exchange exchange, Session peer) {
         try {
             return exchange.header(OtherNodes.HEADER)
-                    .flatMap(header -> proofs.verify(header, exchange.request(), peer));
+                    .flatMap(header -> expected.verify(header, exchange.request(), peer));
         } catch (ProblemException invalid) {
             security.audit().refused(peer, endpoint.name(), invalid.problem().detail());
             throw invalid;

@@ -7,8 +7,10 @@ import io.sluice.cluster.security.Identity;
 import io.sluice.cluster.security.Principal;
 import io.sluice.cluster.security.Session;
 import io.sluice.cluster.security.acl.Access;
+import io.sluice.http.grant.GrantTokens;
 import io.sluice.http.route.Caller;
 import io.sluice.http.route.Problem;
+import io.sluice.http.route.ProblemException;
 import io.sluice.http.route.ProblemKind;
 import java.util.concurrent.Executor;
 
@@ -27,6 +29,9 @@ record SessionCaller(Node node, Tickets tickets, Access access, String action, S
 
     @Override
     public Caller renew(String ticket) {
+        if (GrantTokens.isGrant(ticket)) {
+            throw forbidden("A grant can only renew a connection that was opened with a grant.");
+        }
         Session old = access.session();
         Identity renewed = tickets.redeem(ticket, old);
         if (!renewed.principal().equals(old.principal())) {
@@ -46,6 +51,12 @@ record SessionCaller(Node node, Tickets tickets, Access access, String action, S
     }
 
     @Override
+    public ProblemException forbidden(String detail) {
+        node.security().audit().refused(access.session(), action, detail);
+        return Caller.super.forbidden(detail);
+    }
+
+    @Override
     public int charge(QuotaType type, long amount) {
         Principal principal = identity().principal();
         return principal.isNode() ? 0 : node.quotas().record(type, principal.quotaUser(), clientId, amount);
@@ -53,13 +64,17 @@ record SessionCaller(Node node, Tickets tickets, Access access, String action, S
 
     @Override
     public Executor timed(Executor executor) {
+        return timed(node, this, executor);
+    }
+
+    static Executor timed(Node node, Caller caller, Executor executor) {
         if (!node.quotas().limits(QuotaType.REQUEST)) {
             return executor;
         }
         return task -> executor.execute(() -> {
             long start = System.nanoTime();
             task.run();
-            charge(QuotaType.REQUEST, System.nanoTime() - start);
+            caller.charge(QuotaType.REQUEST, System.nanoTime() - start);
         });
     }
 }

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /**
@@ -71,13 +72,17 @@ public final class Tickets {
 
     /** The ticket in the query or among the offered subprotocols. */
     public static Optional<String> find(Exchange exchange) {
-        return exchange.query(PARAMETER)
-                .or(() -> exchange.request().getAttribute(AttributeKeys.webSocketUpgrade).stream()
+        return offered(exchange).findFirst();
+    }
+
+    static Stream<String> offered(Exchange exchange) {
+        return Stream.concat(
+                exchange.query(PARAMETER).stream(),
+                exchange.request().getAttribute(AttributeKeys.webSocketUpgrade).stream()
                         .flatMap(upgrade -> StreamSupport.stream(
                                 upgrade.getRequestedProtocols().spliterator(), false))
                         .filter(protocol -> protocol.startsWith(SUBPROTOCOL))
-                        .map(protocol -> protocol.substring(SUBPROTOCOL.length()))
-                        .findFirst());
+                        .map(protocol -> protocol.substring(SUBPROTOCOL.length())));
     }
 
     /**

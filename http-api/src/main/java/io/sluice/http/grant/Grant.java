@@ -17,6 +17,8 @@ public record Grant(String subject, List<Read> reads, List<Write> writes, Option
     /** The record header in which the node names the subject that wrote a record. */
     public static final String SUBJECT_HEADER = "sluice.subject";
 
+    static final int SUBJECT_LENGTH_MAX = 256;
+
     public Grant {
         reads = List.copyOf(reads);
         writes = List.copyOf(writes);
@@ -34,7 +36,7 @@ public record Grant(String subject, List<Read> reads, List<Write> writes, Option
      * The records of a topic that may be read.
      *
      * @param filter empty for all records
-     * @param parameters the filter's values: each a String, a BigDecimal or a Boolean
+     * @param parameters the filter's values: each a String, a BigDecimal, a Boolean or a List of these
      * @param key {@code SCHEMA} if the filter sees decoded keys, and {@code UTF8} if it sees the stored bytes
      * @param value the same for values
      */

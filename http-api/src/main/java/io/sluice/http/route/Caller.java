@@ -7,6 +7,7 @@ import io.sluice.cluster.security.acl.Access;
 import io.sluice.cluster.security.acl.Operation;
 import io.sluice.cluster.security.acl.Resource;
 import io.sluice.http.grant.Grant;
+import java.net.InetAddress;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -25,6 +26,16 @@ public interface Caller {
         return Optional.empty();
     }
 
+    /** The customer behind the {@link #grant}. */
+    default Optional<Subject> subject() {
+        return Optional.empty();
+    }
+
+    /** Where the client is. With a grant, the session of {@link #access} has the address of the issuer instead. */
+    default InetAddress address() {
+        return access().session().address();
+    }
+
     /** The route, as the audit log names it. */
     String action();
 
@@ -35,9 +46,9 @@ public interface Caller {
     boolean isRevoked();
 
     /**
-     * The same client with the session of a new ticket.
+     * The same client with the session of a new ticket or grant.
      *
-     * @throws ProblemException if the ticket is invalid or belongs to another principal
+     * @throws ProblemException if the ticket is invalid or belongs to another principal or subject
      */
     Caller renew(String ticket);
 

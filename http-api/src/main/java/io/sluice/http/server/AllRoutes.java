@@ -14,6 +14,7 @@ import io.sluice.http.cluster.ClusterRoutes;
 import io.sluice.http.cluster.NodeConfigRoutes;
 import io.sluice.http.forward.OtherNodes;
 import io.sluice.http.grant.RevocationRoutes;
+import io.sluice.http.grant.GrantRoutes;
 import io.sluice.http.group.GroupRoutes;
 import io.sluice.http.openapi.OpenApiRoutes;
 import io.sluice.http.operate.HealthRoutes;
@@ -96,7 +97,6 @@ final class AllRoutes {
                 new ProduceRoutes(producer, schemas, services.bodies(), services.memory(), services.blocking()),
                 new BatchRoutes(finder, producer, services.bodies()),
                 new ProducerRoutes(producer),
-                new RevocationRoutes(node, services.bodies(), services.clock()),
                 new TransactionRoutes(
                         node,
                         new Transactions(node, node.producer(), services.clock(), work -> services.system()
@@ -113,6 +113,8 @@ final class AllRoutes {
                 new NodeConfigRoutes(node, others),
                 overview,
                 new OpenTransactionRoutes(services),
+                new GrantRoutes(node, services.subjects(), services.bodies(), services.clock()),
+                new RevocationRoutes(node, services.bodies(), services.clock()),
                 new UserRoutes(services),
                 new AclRoutes(services),
                 new QuotaRoutes(services),

@@ -26,6 +26,7 @@ import io.sluice.http.auth.OriginRule;
 import io.sluice.http.auth.Proxies;
 import io.sluice.http.auth.Tickets;
 import io.sluice.http.forward.OtherNodes;
+import io.sluice.http.grant.Subjects;
 import io.sluice.http.overview.OverviewRoutes;
 import io.sluice.http.record.OlderLeaders;
 import io.sluice.http.record.Waits;
@@ -155,7 +156,8 @@ public final class HttpServer implements Protocol.Server {
         ForeignPages pages = new ForeignPages(origins);
         Proxies proxies = new Proxies(node.settings());
         Tickets tickets = new Tickets(node.security(), limits.ticketsMax(), limits.ticketLifetime(), options.clock());
-        Logins logins = new Logins(node, origins, proxies, tickets, options.clock());
+        Subjects subjects = new Subjects(node, options.meters(), options.clock());
+        Logins logins = new Logins(node, origins, proxies, tickets, subjects, options.clock());
         ThreadPoolExecutor blocking = pool("blocking", BLOCKING_THREADS, BLOCKING_QUEUE_MAX);
         try {
             HttpServices services = new HttpServices(
@@ -168,6 +170,7 @@ public final class HttpServer implements Protocol.Server {
                     origins,
                     logins,
                     tickets,
+                    subjects,
                     waits,
                     new OtherNodes(node, system, options.meters()),
                     streams,

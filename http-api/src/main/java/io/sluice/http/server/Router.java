@@ -147,6 +147,9 @@ final class Router {
     }
 
     private static CompletionStage<HttpResponse> authorized(Endpoint endpoint, Exchange exchange) {
+        if (exchange.caller().grant().isPresent() && !endpoint.right().acceptsGrant()) {
+            throw exchange.caller().forbidden("A grant does not allow " + endpoint.name() + ".");
+        }
         endpoint.right().check().accept(exchange);
         exchange.caller().requireQuota(QuotaType.REQUEST);
         return CompletableFuture.completedFuture(exchange)

@@ -10,6 +10,7 @@ import io.sluice.http.auth.Logins;
 import io.sluice.http.auth.OriginRule;
 import io.sluice.http.auth.Tickets;
 import io.sluice.http.forward.OtherNodes;
+import io.sluice.http.grant.Subjects;
 import io.sluice.http.record.Waits;
 import io.sluice.http.route.Bodies;
 import io.sluice.http.route.MemoryBudget;
@@ -37,6 +38,7 @@ public record HttpServices(
         OriginRule origins,
         Logins logins,
         Tickets tickets,
+        Subjects subjects,
         Waits waits,
         OtherNodes others,
         SharedKillSwitch streams,

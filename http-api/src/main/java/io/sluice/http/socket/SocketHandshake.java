@@ -92,7 +92,7 @@ public final class SocketHandshake {
         }
         FrameFormat format = choose(offered);
         String subprotocol = offered.isEmpty() ? named : format.subprotocol();
-        admit(exchange.caller().access().session().address());
+        admit(exchange.caller().address());
         return CompletableFuture.completedFuture(
                 accept(upgrade, subprotocol, to.connection(FrameCodec.of(format), exchange.caller())));
     }

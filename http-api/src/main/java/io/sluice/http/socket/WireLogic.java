@@ -86,7 +86,7 @@ abstract class WireLogic extends TimerGraphStageLogic {
         this.format = format;
         this.text = format == FrameFormat.JSON;
         this.reader = new WireReader(maxMessageBytes, new Heard());
-        this.membership = new Membership(caller.access().session().address(), caller.isProxied());
+        this.membership = new Membership(caller.address(), caller.isProxied());
         setHandler(in, new Incoming());
         setHandler(out, new Outgoing());
     }

@@ -68,6 +68,7 @@ class OpenApiTest {
                 null,
                 null,
                 null,
+                null,
                 Runnable::run,
                 InstantSource.system(),
                 new PrometheusMeterRegistry(PrometheusConfig.DEFAULT));

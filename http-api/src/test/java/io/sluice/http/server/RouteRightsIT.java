@@ -87,6 +87,7 @@ class RouteRightsIT {
             POST /v1/backups/verify {'name': '@'} | 409 | ALTER CLUSTER
             DELETE /v1/backups/@ | 409 | ALTER CLUSTER
             GET /v1/backups/jobs/@ | 404 | ALTER CLUSTER
+            POST /v1/grants {'subject': 'ann', 'read': [{'topic': '@', 'all': true}], 'write': [{'topic': '@', 'key': 'ann'}]} | 201 | READ TOPIC, WRITE TOPIC
             GET /v1/users | 200 | DESCRIBE CLUSTER
             PUT /v1/users/@ {'password': 'p'} | 204 | ALTER CLUSTER
             DELETE /v1/users/@ | 404 | ALTER CLUSTER

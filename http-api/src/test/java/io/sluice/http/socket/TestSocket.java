@@ -33,8 +33,12 @@ final class TestSocket implements WebSocket.Listener, AutoCloseable {
     final WebSocket socket;
 
     TestSocket(URI uri, FrameFormat format) {
+        this(CLIENT, uri, format);
+    }
+
+    TestSocket(HttpClient client, URI uri, FrameFormat format) {
         this.format = format;
-        this.socket = CLIENT.newWebSocketBuilder()
+        this.socket = client.newWebSocketBuilder()
                 .subprotocols(format.subprotocol())
                 .buildAsync(uri, this)
                 .join();

@@ -92,7 +92,7 @@ class ConnectRightsTest {
     void theDocumentationListsTheRightOfEveryRoute() throws Exception {
         Node node = Stubs.stub(Node.class, Map.of("settings", BrokerSettings.defaults()));
         HttpServices http = new HttpServices(
-                node, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null);
+                node, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null);
 
         String table = new ConnectApi()
                 .routes(http).endpoints().stream()
