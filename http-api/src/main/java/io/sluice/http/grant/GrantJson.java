@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
@@ -40,6 +41,10 @@ final class GrantJson {
             .with(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .with(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
             .without(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES);
+
+    /** A quoted text, a comment, or the name of a parameter. SQL's own parser runs in another process. */
+    private static final Pattern SQL_TOKEN =
+            Pattern.compile("(?s)(['\"`]).*?\\1|--[^\\r\\n]*|/\\*.*?\\*/|:([\\p{L}\\p{N}_@]+)");
 
     private GrantJson() {}
 
@@ -143,10 +148,14 @@ final class GrantJson {
 
     private static Grant.Query query(Member query) {
         query.allowOnly("sql", "parameters", "settings");
-        ObjectNode request =
-                Json.MAPPER.createObjectNode().put("sql", query.get("sql").text());
+        String sql = query.get("sql").text();
+        List<String> used = SQL_TOKEN.matcher(sql).results().map(token -> token.group(2)).toList();
+        ObjectNode request = Json.MAPPER.createObjectNode().put("sql", sql);
         query.get("parameters").members().forEach((name, value) -> {
             parameter(value);
+            if (!used.contains(name)) {
+                throw value.wrong("is not used by the query");
+            }
             request.withObjectProperty("parameters").set(name, value.json());
         });
         query.get("settings").members().forEach((name, value) -> request.withObjectProperty("settings")

@@ -82,7 +82,8 @@ class GrantJsonTest {
             'write':[{'topic':'t','key':'\\ud800'}] | surrogate
             'query':{} | query.sql
             'query':{'sql':'s','variables':{}} | is unknown
-            'query':{'sql':'s','parameters':{'a':null}} | parameters.a
+            'query':{'sql':':a','parameters':{'a':null}} | must be a string
+            'query':{'sql':':ab /* :a */ -- :a','parameters':{'a':1}} | is not used
             'query':{'sql':'s','parameters':{'a':1e99999999999}} | The body
             """)
     void aMistakeIsRefused(String members, String reason) {
