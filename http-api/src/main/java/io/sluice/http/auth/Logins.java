@@ -59,7 +59,8 @@ public final class Logins implements Authenticator {
     private final ForwardProofs grantProofs;
     private final GrantLogins grants;
 
-    public Logins(Node node, OriginRule origins, Proxies proxies, Tickets tickets, Subjects subjects, InstantSource clock) {
+    public Logins(
+            Node node, OriginRule origins, Proxies proxies, Tickets tickets, Subjects subjects, InstantSource clock) {
         this.node = node;
         this.security = node.security();
         this.methods = LoginMethod.enabled(node.settings());

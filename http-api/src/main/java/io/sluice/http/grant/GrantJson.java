@@ -116,7 +116,11 @@ final class GrantJson {
             throw entry.wrong("has an invalid " + e.getMessage());
         }
         return new Grant.Read(
-                entry.get("topic").text(), filter, parameters, encoding(entry.get("key")), encoding(entry.get("value")));
+                entry.get("topic").text(),
+                filter,
+                parameters,
+                encoding(entry.get("key")),
+                encoding(entry.get("value")));
     }
 
     private static Object parameter(Member value) {
@@ -149,7 +153,8 @@ final class GrantJson {
     private static Grant.Query query(Member query) {
         query.allowOnly("sql", "parameters", "settings");
         String sql = query.get("sql").text();
-        List<String> used = SQL_TOKEN.matcher(sql).results().map(token -> token.group(2)).toList();
+        List<String> used =
+                SQL_TOKEN.matcher(sql).results().map(token -> token.group(2)).toList();
         ObjectNode request = Json.MAPPER.createObjectNode().put("sql", sql);
         query.get("parameters").members().forEach((name, value) -> {
             parameter(value);

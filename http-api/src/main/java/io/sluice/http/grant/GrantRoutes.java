@@ -70,7 +70,9 @@ public final class GrantRoutes implements Routes {
             Identity expiring = issuer.identity().withExpiry(nowMs + lifetimeMs);
             String token = tokens.write(json, stamp, expiring, issuer.address());
             requireSize(token.length());
-            node.security().audit().allowed(issuer, caller.action(), "grant for " + grant.subject(), Operation.CREATE, null);
+            node.security()
+                    .audit()
+                    .allowed(issuer, caller.action(), "grant for " + grant.subject(), Operation.CREATE, null);
             return Answers.json(CREATED, Map.of("grant", token, GrantJson.LIFETIME, expiring.expiresAtMs() - nowMs))
                     .addHeader(RawHeader.create("Cache-Control", "no-store"));
         });

@@ -23,7 +23,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class GrantJsonTest {
     /** Takes the way of a token: the request is parsed, written and parsed again. */
     private static Grant read(String json) {
-        return GrantJson.grant(GrantJson.parse(Json.bytes(GrantJson.parse(json.replace('\'', '"').getBytes(UTF_8)))));
+        return GrantJson.grant(GrantJson.parse(
+                Json.bytes(GrantJson.parse(json.replace('\'', '"').getBytes(UTF_8)))));
     }
 
     @Test
@@ -37,7 +38,12 @@ class GrantJsonTest {
                 .containsExactly(Optional.of("$.customer == :customer"), Optional.empty());
         assertThat(grant.writes())
                 .containsExactly(new Grant.Write("carts", "ann", false), new Grant.Write("notes", "ann/", true));
-        assertThat(grant.query().orElseThrow().request().at("/parameters/customer").asText()).isEqualTo("ann");
+        assertThat(grant.query()
+                        .orElseThrow()
+                        .request()
+                        .at("/parameters/customer")
+                        .asText())
+                .isEqualTo("ann");
     }
 
     @Test

@@ -14,7 +14,8 @@ class RightsTableTest {
     void theDocumentationListsTheRightOfEveryRoute() throws Exception {
         String table = OpenApiTest.endpoints().stream()
                 .map(endpoint ->
-                        "| `" + endpoint.name() + "` | " + endpoint.right().description() + (endpoint.right().acceptsGrant() ? "; or a [grant](grants.md)" : "") + " |\n")
+                        "| `" + endpoint.name() + "` | " + endpoint.right().description()
+                                + (endpoint.right().acceptsGrant() ? "; or a [grant](grants.md)" : "") + " |\n")
                 .collect(Collectors.joining("", "| route | needs |\n|---|---|\n", ""));
 
         assertThat(Files.readString(Path.of("..", "docs", "reference", "rights.md")) + "\n")

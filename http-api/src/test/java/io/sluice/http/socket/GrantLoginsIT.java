@@ -86,7 +86,9 @@ class GrantLoginsIT {
     }
 
     private static String ticket() throws Exception {
-        return json(node.send(node.asRoot("POST /v1/tickets")), 201).get("ticket").asText();
+        return json(node.send(node.asRoot("POST /v1/tickets")), 201)
+                .get("ticket")
+                .asText();
     }
 
     @Test
@@ -143,7 +145,8 @@ class GrantLoginsIT {
         String grant = issue(node.asRoot(issueFor(1)));
 
         HttpResponse<String> refused = await().until(
-                        () -> node.send(with(grant, READ).header("Origin", SHOP)), answer -> answer.statusCode() == 401);
+                        () -> node.send(with(grant, READ).header("Origin", SHOP)),
+                        answer -> answer.statusCode() == 401);
 
         assertThat(refused.body()).contains("has expired").doesNotContain(grant);
         assertThat(refused.headers().firstValue("Access-Control-Allow-Origin")).contains(SHOP);
@@ -206,7 +209,8 @@ class GrantLoginsIT {
 
         json(read(grant), 200);
         socket(grant).close();
-        assertThat(node.send(node.asRoot(large.replace("x'", "x".repeat(100) + "'"))).body())
+        assertThat(node.send(node.asRoot(large.replace("x'", "x".repeat(100) + "'")))
+                        .body())
                 .contains("sluice.grants.max.bytes");
         assertThat(node.send(node.asRoot(issueFor(3_600_001))).body()).contains("sluice.grants.lifetime.max.ms");
     }

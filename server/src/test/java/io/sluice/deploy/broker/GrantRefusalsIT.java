@@ -95,12 +95,15 @@ class GrantRefusalsIT {
         ExampleService example = new ExampleService();
         List<Wiring.Part> parts = new ArrayList<>(Wiring.STANDARD.parts());
         parts.add(new Wiring.Part(example, http -> {
-            Wiring.STANDARD.parts().forEach(part -> OF_SERVICES.addAll(part.api().routes(http).endpoints()));
+            Wiring.STANDARD
+                    .parts()
+                    .forEach(part -> OF_SERVICES.addAll(part.api().routes(http).endpoints()));
             return example.routes(http);
         }));
         broker = Broker.start(BrokerSettings.parse(NodeSettings.of(settings)), new Wiring(parts), () -> {});
         HttpResponse<String> issued = await().until(
-                        () -> send("POST /v1/grants", "Bearer " + TOKEN, REQUEST), answer -> answer.statusCode() == 201);
+                        () -> send("POST /v1/grants", "Bearer " + TOKEN, REQUEST),
+                        answer -> answer.statusCode() == 201);
         grant = Json.MAPPER.readTree(issued.body()).get("grant").asText();
     }
 
@@ -124,7 +127,8 @@ class GrantRefusalsIT {
     }
 
     private static Map<String, JsonNode> operations() throws Exception {
-        JsonNode file = Json.MAPPER.readTree(send("GET /v1/openapi.json", null, "").body());
+        JsonNode file =
+                Json.MAPPER.readTree(send("GET /v1/openapi.json", null, "").body());
         Map<String, JsonNode> operations = new HashMap<>();
         for (var path : file.get("paths").properties()) {
             for (var method : path.getValue().properties()) {
@@ -148,7 +152,10 @@ class GrantRefusalsIT {
             if (ACCEPTING.contains(route)) {
                 assertThat(granted.body()).as(route).doesNotContain(refusal);
             } else if (anonymous == 401) {
-                assertThat(granted.statusCode() + " " + granted.body()).as(route).startsWith("403").contains(refusal);
+                assertThat(granted.statusCode() + " " + granted.body())
+                        .as(route)
+                        .startsWith("403")
+                        .contains(refusal);
             } else {
                 assertThat(granted.statusCode()).as(route).isEqualTo(anonymous);
                 assertThat(route).matches("GET /(|console/.*|health.*|sluice\\..*|v1/openapi.json)|POST /v1/session");
@@ -159,7 +166,8 @@ class GrantRefusalsIT {
     @Test
     void theOpenApiFileAndTheManualNameTheRoutesThatAcceptAGrant() throws Exception {
         assertThat(operations().entrySet())
-                .filteredOn(operation -> operation.getValue().path("x-accepts-grant").asBoolean())
+                .filteredOn(operation ->
+                        operation.getValue().path("x-accepts-grant").asBoolean())
                 .extracting(Map.Entry::getKey)
                 .containsExactlyInAnyOrderElementsOf(ACCEPTING);
         assertThat(Files.readString(Checkout.file("docs/reference/grants.md"))).contains(ACCEPTING);

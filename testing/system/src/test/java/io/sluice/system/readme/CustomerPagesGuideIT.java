@@ -29,7 +29,9 @@ class CustomerPagesGuideIT {
             List<Step> steps = Step.of(read(GUIDE));
             assertThat(steps).hasSize(4);
             user.export("SLUICE_JAVA_OPTS", JvmOptions.SLUICE);
-            user.export("NODE_PATH", Installed.folder("browser").resolve("node_modules").toString());
+            user.export(
+                    "NODE_PATH",
+                    Installed.folder("browser").resolve("node_modules").toString());
             user.export("CHANGE", steps.get(3).commands());
             user.follow(steps.get(0));
             user.type(steps.get(1).commands()).awaitEnd();
@@ -37,7 +39,9 @@ class CustomerPagesGuideIT {
 
             // When
             Terminal browser = user.type("node '%s' '%s' \"$CHANGE\""
-                    .formatted(Installed.program("browser/shop.cjs"), Path.of("target/shop.png").toAbsolutePath()));
+                    .formatted(
+                            Installed.program("browser/shop.cjs"),
+                            Path.of("target/shop.png").toAbsolutePath()));
             browser.awaitEnd();
 
             // Then
