@@ -40,7 +40,10 @@ public interface RemoteLogs {
      *
      * @param maxBytes about so many, but always a whole batch if there is one; 0 to be told where the log begins and ends, whatever the offset
      */
-    record Read(ReplicaKey key, LogView.Bound bound, long offset, int maxBytes) implements Question {}
+    record Read(ReplicaKey key, LogView.Bound bound, long offset, int maxBytes) implements Question {
+        /** With this offset and no bytes, a new leader refuses until it knows how much of its log is committed. */
+        public static final long COMMITTED_END = Long.MAX_VALUE;
+    }
 
     /** To be told when there is something beyond an offset, or when the broker does not lead any more. */
     record Await(ReplicaKey key, LogView.Bound bound, long offset) implements Question {}

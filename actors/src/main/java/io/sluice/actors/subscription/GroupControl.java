@@ -16,6 +16,9 @@ final class GroupControl implements SubscriptionControl {
     private final CompletableFuture<Positions> started = new CompletableFuture<>();
     private final Queue<AskedCommit> commits = new ConcurrentLinkedQueue<>();
     private volatile SubscriptionControl current;
+    /** Is set before the subscriber hears of an assignment, and so earlier than {@link #current}. */
+    private volatile SubscriptionControl newest;
+
     private volatile Consumer<CompletionStage<Positions>> reassigned = none -> {};
     /** By the stream's thread only. */
     private boolean assigned;
@@ -31,6 +34,7 @@ final class GroupControl implements SubscriptionControl {
 
     /** On the stream's thread, before anything is read: what is read in a generation begins. */
     void reading(int generation, SubscriptionControl control) {
+        newest = control;
         if (assigned) {
             reassigned.accept(control.started());
         }
@@ -59,6 +63,11 @@ final class GroupControl implements SubscriptionControl {
     @Override
     public CompletionStage<Positions> started() {
         return started.minimalCompletionStage();
+    }
+
+    @Override
+    public CompletionStage<Positions> ends() {
+        return started().thenCompose(begun -> newest.ends());
     }
 
     @Override

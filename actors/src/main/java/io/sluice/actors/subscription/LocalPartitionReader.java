@@ -219,6 +219,6 @@ final class LocalPartitionReader implements PartitionReader {
     }
 
     private long endOf(LogView view) {
-        return isolation == Isolation.READ_COMMITTED ? view.lastStableOffset() : view.highWatermark();
+        return isolation.endOf(view);
     }
 }

@@ -21,6 +21,11 @@ final class NothingToRead implements SubscriptionControl {
     }
 
     @Override
+    public CompletionStage<Positions> ends() {
+        return started();
+    }
+
+    @Override
     public void seek(Positions to) {}
 
     @Override

@@ -8,6 +8,7 @@ import java.util.concurrent.CompletionStage;
 public sealed interface PartitionRead {
     /**
      * Batches in the order of the log. Each begins where the one before it ends, the first at or before the offset that was asked for.
+     * Only an index leaves offsets out between them: those that have no record for its subscriber.
      *
      * @param endReached nothing more may be read behind them for now
      */

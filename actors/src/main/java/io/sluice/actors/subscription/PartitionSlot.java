@@ -2,6 +2,7 @@
 package io.sluice.actors.subscription;
 
 import io.sluice.actors.partition.DataWaiter;
+import io.sluice.actors.subscription.index.IndexedReader;
 
 /** One partition of a running subscription: who reads it now. On the stream's thread. */
 final class PartitionSlot {
@@ -30,11 +31,29 @@ final class PartitionSlot {
     /** It was woken since it has read something. */
     boolean woken;
 
+    /** Progress up to this offset is reported without delay. */
+    long urgentUpTo;
+
     PartitionSlot(int index, SubscribedPartition partition, DataWaiter waiter, boolean added) {
         this.index = index;
         this.partition = partition;
         this.waiter = waiter;
         this.added = added;
+    }
+
+    void await(long offset) {
+        if (reader instanceof IndexedReader indexed) {
+            indexed.reportProgressUpTo(urgentUpTo);
+        }
+        reader.await(waiter, offset);
+    }
+
+    boolean readsIndex() {
+        return reader instanceof IndexedReader indexed && indexed.readsIndex();
+    }
+
+    boolean defersProgress() {
+        return reader instanceof IndexedReader indexed && indexed.defersProgress();
     }
 
     /** Lets go of the reader. */

@@ -2,6 +2,7 @@
 package io.sluice.actors.subscription;
 
 import io.sluice.actors.partition.PartitionHandle;
+import io.sluice.actors.subscription.index.ReaderSource;
 import io.sluice.log.LogView;
 import java.lang.ref.SoftReference;
 import java.util.List;
@@ -64,10 +65,11 @@ public final class RangeReader {
 
     private CompletionStage<DecodedBatch> read(long offset, int attempt) {
         PartitionDirectory.Leader leader = leader();
-        PartitionReader reader = open(leader, offset, attempt == 0);
-        if (reader == null) {
+        ReaderSource source = source(leader, offset, attempt == 0);
+        if (source == null) {
             return retry(offset, attempt);
         }
+        PartitionReader reader = source.open();
         // The first attempt may read a follower. The leader may still have what is deleted or damaged there.
         boolean fromLeader = attempt > 0;
         return reader.read(offset, SubscriptionSettings.READ_BYTES)
@@ -100,7 +102,7 @@ public final class RangeReader {
                 });
     }
 
-    private PartitionReader open(PartitionDirectory.Leader leader, long offset, boolean followerWillDo) {
+    private ReaderSource source(PartitionDirectory.Leader leader, long offset, boolean followerWillDo) {
         PartitionHandle handle =
                 engine.directory().handle(partition.topicId(), partition.name().partition());
         // The leader has downloaded the tiered records that it has locked. A follower would download them again.

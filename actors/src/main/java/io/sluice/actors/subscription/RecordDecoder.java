@@ -14,6 +14,12 @@ public interface RecordDecoder {
     RecordDecoder NONE = (topic, records, maxBytes, executor) ->
             CompletableFuture.completedFuture(new Decoded(records, 0, () -> true));
 
+    /** The list of headers of a decoded record implements this, because {@link Record} has no other place for it. */
+    interface Attempt {
+        /** Whether the key or the value could not be decoded for now, so that no filter can judge it. */
+        boolean isUndecided();
+    }
+
     /**
      * The first records of a list, in their new form.
      *

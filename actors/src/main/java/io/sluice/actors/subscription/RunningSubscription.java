@@ -1,9 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.subscription;
 
+import io.sluice.actors.subscription.index.IndexedSubscriber;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 
 /** The control of a subscription: hands everything over to its stream. */
@@ -12,6 +15,10 @@ final class RunningSubscription implements SubscriptionControl {
     private final SubscriptionLogic stream;
     private final CompletableFuture<Positions> started = new CompletableFuture<>();
     private volatile DeliveredPositions delivered;
+    private final Queue<CompletableFuture<Positions>> askedEnds = new ConcurrentLinkedQueue<>();
+    private volatile IndexedSubscriber indexed;
+    private volatile boolean advanced;
+    private volatile Throwable endedBy;
 
     /** @param onStream runs a task on the stream's thread */
     RunningSubscription(Consumer<Runnable> onStream, SubscriptionLogic stream) {
@@ -20,8 +27,9 @@ final class RunningSubscription implements SubscriptionControl {
     }
 
     /** Its partitions are known. */
-    void deliver(DeliveredPositions positions) {
+    void deliver(DeliveredPositions positions, IndexedSubscriber subscriber) {
         delivered = positions;
+        indexed = subscriber;
     }
 
     void startIsKnown(Positions positions) {
@@ -30,11 +38,37 @@ final class RunningSubscription implements SubscriptionControl {
 
     void ended(Throwable cause) {
         started.completeExceptionally(cause);
+        endedBy = cause;
+        askedEnds.forEach(ends -> ends.completeExceptionally(cause));
+    }
+
+    /** Whether the subscriber fetches its progress with {@link #advance}. */
+    boolean fetchesProgress() {
+        return advanced;
     }
 
     @Override
     public CompletionStage<Positions> started() {
         return started.minimalCompletionStage();
+    }
+
+    @Override
+    public CompletionStage<Positions> ends() {
+        CompletableFuture<Positions> ends = new CompletableFuture<>();
+        askedEnds.add(ends);
+        if (endedBy == null) {
+            onStream.accept(() -> stream.findEnds(ends));
+        } else {
+            ends.completeExceptionally(endedBy);
+        }
+        return ends.minimalCompletionStage()
+                .whenComplete((known, failure) -> askedEnds.removeIf(CompletableFuture::isDone));
+    }
+
+    @Override
+    public Positions advance(Positions handled) {
+        advanced = true;
+        return indexed == null ? handled : indexed.advance(handled);
     }
 
     @Override

@@ -12,6 +12,16 @@ public interface SubscriptionControl {
     CompletionStage<Positions> started();
 
     /**
+     * The ends that the subscription's partitions have at their leaders now, in its isolation. The events up to these ends come without delay, also those
+     * that only report progress. Fails if the stream ends before they are known.
+     */
+    default CompletionStage<Positions> ends() {
+        return CompletableFuture.failedStage(new SubscriptionException(
+                SubscriptionException.Code.INVALID_REQUEST,
+                "this subscription does not know where its partitions end"));
+    }
+
+    /**
      * Goes on elsewhere. What waited to be delivered of the partitions named is thrown away; an element that was asked for before may still come. Partitions
      * that are not the subscription's are passed over.
      */
@@ -50,4 +60,12 @@ public interface SubscriptionControl {
 
     /** The next offset to deliver of every partition whose start is known: where another subscription goes on after the last element that was delivered. */
     Positions positions();
+
+    /**
+     * Moves the positions up to which the caller has handled the events past offsets that are known to have no record for it. Where many subscribers require
+     * values of one field, progress comes as an event only every 25 seconds. These events end with the first call, so call this regularly or never.
+     */
+    default Positions advance(Positions handled) {
+        return handled;
+    }
 }

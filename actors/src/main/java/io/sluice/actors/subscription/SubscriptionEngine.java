@@ -4,11 +4,16 @@ package io.sluice.actors.subscription;
 import akka.stream.javadsl.Source;
 import io.sluice.actors.group.GroupAccess;
 import io.sluice.actors.partition.PartitionHandle;
+import io.sluice.actors.partition.TopicPartition;
 import io.sluice.actors.replication.RemoteLogs;
+import io.sluice.actors.subscription.index.ReaderSource;
+import io.sluice.actors.subscription.index.Scanners;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /** {@link Subscriptions} of one node: what all of them share. Thread-safe. */
 public final class SubscriptionEngine implements Subscriptions {
@@ -20,6 +25,8 @@ public final class SubscriptionEngine implements Subscriptions {
     private final Executor blocking;
     private final BatchDecoder decoder;
     private final SharedBatches shared;
+    private final Scanners scanners;
+    private final LeaderEnds ends;
     private final TopicGrowth growth;
     private final RecordDecoder recordDecoder;
     private final boolean counted;
@@ -42,7 +49,10 @@ public final class SubscriptionEngine implements Subscriptions {
         this.meters = meters;
         this.blocking = blocking;
         this.decoder = new BatchDecoder(settings.maxDecompressedBytes());
-        this.shared = new SharedBatches(settings.sharedBytes(), timing(settings, blocking), meters);
+        Wakeups.Timing timing = timing(settings, blocking);
+        this.shared = new SharedBatches(settings.sharedBytes(), timing, meters);
+        this.scanners = new Scanners(settings.sharedBytes(), new ScanTiming(timing, blocking), meters);
+        this.ends = new LeaderEnds(directory, remote, blocking);
         this.growth = new TopicGrowth(directory);
         this.recordDecoder = RecordDecoder.NONE;
         this.counted = true;
@@ -57,6 +67,8 @@ public final class SubscriptionEngine implements Subscriptions {
         this.blocking = engine.blocking;
         this.decoder = engine.decoder;
         this.shared = engine.shared;
+        this.scanners = engine.scanners;
+        this.ends = engine.ends;
         this.growth = engine.growth;
         this.recordDecoder = recordDecoder;
         this.counted = counted;
@@ -104,10 +116,22 @@ public final class SubscriptionEngine implements Subscriptions {
         return new SubscriptionEngine(this, recordDecoder, false);
     }
 
-    private PartitionReader withDecoder(SubscribedPartition partition, PartitionReader stored) {
-        return recordDecoder.equals(RecordDecoder.NONE)
-                ? stored
-                : new DecodingReader(stored, recordDecoder, partition.name().topic(), blocking);
+    /** @param replica the handle or the leader, either of which stands for one term */
+    private ReaderSource source(
+            SubscribedPartition partition,
+            Isolation isolation,
+            Object replica,
+            Supplier<PartitionReader> stored,
+            LongSupplier end) {
+        record Identity(Object replica, Isolation isolation, RecordDecoder decoder) {}
+        String topic = partition.name().topic();
+        boolean decoded = !recordDecoder.equals(RecordDecoder.NONE);
+        return new ReaderSource(
+                new TopicPartition(partition.topicId(), topic, partition.name().partition()),
+                new Identity(replica, isolation, recordDecoder),
+                decoded ? () -> new DecodingReader(stored.get(), recordDecoder, topic, blocking) : stored,
+                end,
+                decoded);
     }
 
     /** One subscription more; {@link #left} gives its place back. */
@@ -134,26 +158,43 @@ public final class SubscriptionEngine implements Subscriptions {
         return handle != null && !handle.leads();
     }
 
-    /** A reader of a replica of this node; null if there is none now. */
-    PartitionReader local(SubscribedPartition partition, Isolation isolation) {
+    /** A replica of this node; null if there is none now. */
+    ReaderSource local(SubscribedPartition partition, Isolation isolation) {
         PartitionHandle handle =
                 directory.handle(partition.topicId(), partition.name().partition());
         return handle == null || handle.isClosed()
                 ? null
-                : withDecoder(partition, new LocalPartitionReader(handle, isolation, decoder, blocking, shared));
+                : source(
+                        partition,
+                        isolation,
+                        handle,
+                        () -> new LocalPartitionReader(handle, isolation, decoder, blocking, shared),
+                        () -> isolation.endOf(handle.view()));
     }
 
     /**
-     * A reader of a partition that another broker leads.
+     * A partition that another broker leads.
      *
      * @throws SubscriptionException if this node can't read from others
      */
-    PartitionReader remote(SubscribedPartition partition, Isolation isolation, PartitionDirectory.Leader leader) {
+    ReaderSource remote(SubscribedPartition partition, Isolation isolation, PartitionDirectory.Leader leader) {
         if (remote == RemoteLogs.NONE) {
             throw SubscriptionException.notServedHere(partition.name(), leader.broker());
         }
-        return withDecoder(
-                partition, new RemotePartitionReader(partition, isolation, leader, remote, decoder, blocking, shared));
+        return source(
+                partition,
+                isolation,
+                leader,
+                () -> new RemotePartitionReader(partition, isolation, leader, remote, decoder, blocking, shared),
+                () -> Long.MAX_VALUE);
+    }
+
+    Scanners scanners() {
+        return scanners;
+    }
+
+    LeaderEnds ends() {
+        return ends;
     }
 
     GroupAccess groups() {

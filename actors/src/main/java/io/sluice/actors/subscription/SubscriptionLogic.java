@@ -10,6 +10,8 @@ import io.sluice.actors.subscription.SubscriptionException.Code;
 import io.sluice.actors.subscription.core.CoreSettings;
 import io.sluice.actors.subscription.core.ReadOrder;
 import io.sluice.actors.subscription.core.SubscriptionCore;
+import io.sluice.actors.subscription.index.IndexedSubscriber;
+import io.sluice.actors.subscription.index.ReaderSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -29,7 +31,8 @@ import java.util.function.Predicate;
  */
 final class SubscriptionLogic extends TimerGraphStageLogic {
     private enum Timer {
-        REVIEW
+        REVIEW,
+        PROGRESS
     }
 
     private final SubscriptionEngine engine;
@@ -39,6 +42,7 @@ final class SubscriptionLogic extends TimerGraphStageLogic {
     private final RunningSubscription control;
     private final List<PartitionSlot> slots = new ArrayList<>();
     private SubscriptionCore core;
+    private IndexedSubscriber subscriber;
     private DeliveredPositions positions;
     private final Map<PartitionName, Long> starts = new HashMap<>();
     private final Runnable grown;
@@ -100,7 +104,8 @@ final class SubscriptionLogic extends TimerGraphStageLogic {
                 request.filter(),
                 positions::moved,
                 engine.meters());
-        control.deliver(positions);
+        subscriber = engine.scanners().subscriber(request.filter(), buffer);
+        control.deliver(positions, subscriber);
         for (SubscribedPartition partition : partitions) {
             slots.add(slot(slots.size(), partition, false));
         }
@@ -209,6 +214,24 @@ final class SubscriptionLogic extends TimerGraphStageLogic {
         }
     }
 
+    void findEnds(CompletableFuture<Positions> result) {
+        grow();
+        List<SubscribedPartition> partitions =
+                slots.stream().map(slot -> slot.partition).toList();
+        later(engine.ends().of(partitions, request.isolation(), () -> !result.isDone()), (ends, unknown) -> {
+            if (unknown != null) {
+                result.completeExceptionally(unknown);
+                return;
+            }
+            for (PartitionSlot slot : slots) {
+                slot.urgentUpTo =
+                        Math.max(slot.urgentUpTo, slot.partition.placeIn(ends).orElse(0));
+            }
+            readProgress();
+            result.complete(ends);
+        });
+    }
+
     void pauseAll() {
         paused = true;
         pause(partition -> true);
@@ -238,7 +261,7 @@ final class SubscriptionLogic extends TimerGraphStageLogic {
         PartitionDirectory directory = engine.directory();
         SubscribedPartition partition = slot.partition;
         boolean avoidsFollower = slot.damage != null && engine.follows(partition);
-        PartitionReader local = avoidsFollower ? null : engine.local(partition, request.isolation());
+        ReaderSource local = avoidsFollower ? null : engine.local(partition, request.isolation());
         if (local != null) {
             found(slot, local);
             return;
@@ -277,8 +300,8 @@ final class SubscriptionLogic extends TimerGraphStageLogic {
         }
     }
 
-    private void found(PartitionSlot slot, PartitionReader reader) {
-        slot.reader = reader;
+    private void found(PartitionSlot slot, ReaderSource source) {
+        slot.reader = subscriber.open(slot.partition.name(), source);
         if (core.isPlaced(slot.index)) {
             core.found(slot.index);
             return;
@@ -291,7 +314,7 @@ final class SubscriptionLogic extends TimerGraphStageLogic {
                     ? StartPosition.earliest()
                     : offsets.otherwise();
         }
-        later(reader.offsetOf(from), (offset, unknown) -> startsAt(slot, offset, unknown));
+        later(slot.reader.offsetOf(from), (offset, unknown) -> startsAt(slot, offset, unknown));
     }
 
     /** Whoever says where it goes on need not wait until there is somebody to read from: leadership may just be changing. */
@@ -453,15 +476,26 @@ final class SubscriptionLogic extends TimerGraphStageLogic {
     private void took(PartitionSlot slot, ReadOrder order, PartitionRead.Batches read) {
         slot.lookups = 0;
         slot.damage = null;
-        boolean vain = slot.woken && read.batches().isEmpty();
+        boolean vain = slot.woken && read.batches().isEmpty() && !slot.readsIndex();
         slot.woken = false;
         if (core.readDone(order, read.batches(), read.endReached())) {
             if (vain) {
                 scheduleOnce(new PartitionSlot.Recheck(slot), SubscriptionSettings.RECHECK_INTERVAL);
             } else {
-                slot.reader.await(slot.waiter, core.readAt(slot.index));
+                await(slot);
             }
         }
+    }
+
+    private void await(PartitionSlot slot) {
+        slot.await(core.readAt(slot.index));
+        if (slot.defersProgress() && !control.fetchesProgress() && !isTimerActive(Timer.PROGRESS)) {
+            scheduleOnce(Timer.PROGRESS, SubscriptionSettings.PROGRESS_INTERVAL);
+        }
+    }
+
+    private void readProgress() {
+        slots.stream().filter(PartitionSlot::defersProgress).forEach(slot -> core.dataAvailable(slot.index));
     }
 
     private void woken(PartitionSlot slot) {
@@ -485,6 +519,8 @@ final class SubscriptionLogic extends TimerGraphStageLogic {
                 recheck(recheck.slot());
             } else if (key == Timer.REVIEW) {
                 core.review();
+            } else if (key == Timer.PROGRESS && !control.fetchesProgress()) {
+                readProgress();
             }
         });
     }
@@ -495,7 +531,7 @@ final class SubscriptionLogic extends TimerGraphStageLogic {
                 core.lost(slot.index);
                 lost(slot);
             } else {
-                slot.reader.await(slot.waiter, core.readAt(slot.index));
+                await(slot);
             }
         }
     }

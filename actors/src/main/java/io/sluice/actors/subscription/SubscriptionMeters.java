@@ -48,4 +48,16 @@ public final class SubscriptionMeters {
 
     /** Batches let go for want of room. */
     public final LongAdder sharedEvictions = new LongAdder();
+
+    /** Partitions of subscriptions that an index serves. */
+    public final AtomicInteger indexed = new AtomicInteger();
+
+    /** Records that were looked up in an index. */
+    public final LongAdder indexRecords = new LongAdder();
+
+    /** Memory of the values, followed keys and queued records of all indexes. */
+    public final AtomicLong indexBytes = new AtomicLong();
+
+    /** Times that a subscriber had to read the log because an index had no room for it. */
+    public final LongAdder indexOverflows = new LongAdder();
 }

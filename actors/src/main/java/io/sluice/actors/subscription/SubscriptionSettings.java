@@ -50,6 +50,9 @@ public record SubscriptionSettings(
     /** A reader that is woken although there is nothing (too many wait at the partition) looks again after so long. */
     static final Duration RECHECK_INTERVAL = Duration.ofMillis(200);
 
+    /** How often a subscriber asks a crowded index for its progress. A socket's keepalive asks sooner, and so replaces this. */
+    static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(25);
+
     /** A member of a group that says nothing for so long is thought dead. */
     static final int GROUP_SESSION_MS = 10_000;
 

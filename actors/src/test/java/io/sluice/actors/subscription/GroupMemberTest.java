@@ -77,6 +77,7 @@ class GroupMemberTest implements GroupAccess {
         syncAllowed.complete(null);
 
         assertThat(member.values(1)).containsExactly("new");
+        assertThat(member.ends()).isEqualTo(LogRig.positions(0, 1));
     }
 
     @Test

@@ -198,6 +198,14 @@ class RemoteSubscriptionTest implements PartitionDirectory, RemoteLogs {
                 .join();
     }
 
+    private void followIn(LogRig here) {
+        follower = (PartitionHandle) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {PartitionHandle.class},
+                (self, method, arguments) ->
+                        method.getName().equals("leads") ? false : method.invoke(here.handle(0), arguments));
+    }
+
     // ---- tests
 
     @Test
@@ -213,11 +221,7 @@ class RemoteSubscriptionTest implements PartitionDirectory, RemoteLogs {
             byte[] content = Files.readAllBytes(log);
             content[content.length - 2] ^= 1;
             Files.write(log, content, StandardOpenOption.WRITE);
-            follower = (PartitionHandle) Proxy.newProxyInstance(
-                    getClass().getClassLoader(),
-                    new Class<?>[] {PartitionHandle.class},
-                    (self, method, arguments) ->
-                            method.getName().equals("leads") ? false : method.invoke(here.handle(0), arguments));
+            followIn(here);
 
             assertThat(batchAt(2).records()).as("damaged here").hasSize(1);
             assertThat(batchAt(1).records()).as("deleted here").isNotEmpty();
@@ -411,5 +415,44 @@ class RemoteSubscriptionTest implements PartitionDirectory, RemoteLogs {
         // Then
         assertThat(refused.code()).isEqualTo(Code.READ_FAILED);
         assertThat(refused).hasMessage("orders-0: reading at offset 0 failed on broker 7; see that broker's log");
+    }
+
+    @Test
+    void indexedSubscribersWaitAsOneAndFollowANewLeader() throws Exception {
+        // Given
+        List<Subscriber> all = upTo(10).stream()
+                .map(value -> new Subscriber(
+                        engine.subscribe(new ValueFilter(value).request(SlowReaderPolicy.PAUSE)), there.kit.system()))
+                .toList();
+        Awaitility.await().until(() -> meters.indexed.get() == 10 && waiting.get() == 1);
+        upTo(10).forEach(value -> there.append(0, value));
+
+        // When
+        there.stop(0);
+        there.lead(0);
+        upTo(10).forEach(value -> there.append(0, value));
+
+        // Then
+        for (int i = 0; i < 10; i++) {
+            assertThat(all.get(i).values(2)).containsExactly("v" + i, "v" + i);
+        }
+        Awaitility.await().until(() -> meters.indexed.get() == 10 && waiting.get() == 1);
+    }
+
+    @Test
+    void theEndsAreTheLeadersEvenIfItDoesNotAnswerAtFirst(@TempDir Path replica) throws Exception {
+        try (LogRig here = new LogRig(replica, 1)) {
+            // Given
+            there.append(0, "a", "b");
+            followIn(here);
+            AtomicInteger questions = new AtomicInteger();
+            broken = () -> questions.incrementAndGet() < 3;
+
+            // When
+            Positions ends = subscribe(StartPosition.earliest()).ends();
+
+            // Then
+            assertThat(ends).isEqualTo(positions(2));
+        }
     }
 }

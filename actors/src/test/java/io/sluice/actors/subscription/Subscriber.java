@@ -37,6 +37,19 @@ final class Subscriber {
         return control.started().toCompletableFuture().get(90, TimeUnit.SECONDS);
     }
 
+    Positions ends() throws Exception {
+        return control.ends().toCompletableFuture().get(90, TimeUnit.SECONDS);
+    }
+
+    /** The events of its only partition up to an offset. */
+    List<SubscriptionEvent> eventsUpTo(long offset) throws Exception {
+        List<SubscriptionEvent> events = new ArrayList<>(List.of(next()));
+        while (events.get(events.size() - 1).nextOffset() < offset) {
+            events.add(next());
+        }
+        return events;
+    }
+
     /** The next event; fails after 10 s. */
     SubscriptionEvent next() throws Exception {
         Optional<SubscriptionEvent> next = pending().get(90, TimeUnit.SECONDS);

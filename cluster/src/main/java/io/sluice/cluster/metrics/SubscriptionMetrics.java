@@ -51,5 +51,18 @@ public final class SubscriptionMetrics {
                 "subscription.shared.evicted",
                 "decoded batches removed to make room for others (sluice.subscription.shared.bytes)",
                 meters.sharedEvictions);
+        metrics.gauge(
+                "subscription.index.partitions",
+                "partitions of subscriptions that an index serves",
+                meters.indexed::get);
+        metrics.counter("subscription.index.records", "records looked up in an index", meters.indexRecords);
+        metrics.gauge(
+                "subscription.index.bytes",
+                "memory used by the values, keys and queued records of indexes",
+                meters.indexBytes::get);
+        metrics.counter(
+                "subscription.index.overflows",
+                "times that a subscription had to read the log because an index had no room for it",
+                meters.indexOverflows);
     }
 }

@@ -1,30 +1,34 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.filter;
 
-import io.sluice.actors.subscription.RecordFilter;
+import io.sluice.actors.subscription.IndexedFilter;
+import io.sluice.actors.subscription.RequiredValues;
 import io.sluice.http.filter.Expression.Literal;
 import io.sluice.http.record.DecodedHeaders;
 import io.sluice.http.record.Side;
 import io.sluice.log.batch.Record;
 import java.nio.ByteBuffer;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * A filter, ready to be asked. The JSON of a value is parsed at most once a record, and only if the rest of the filter does not decide. Text is compared as bytes ({@link Phrase}).
  * Thread-safe.
  */
-public final class Filter implements RecordFilter {
+public final class Filter implements IndexedFilter {
     /** Characters that a filter may have. */
     public static final int MAX_LENGTH = 4096;
 
     private final String text;
     private final Expression expression;
     private final JsonFields jsonFields;
+    private final Optional<RequiredValues> required;
 
     private Filter(String text, Expression expression, JsonFields jsonFields) {
         this.text = text;
         this.expression = expression;
         this.jsonFields = jsonFields;
+        this.required = FilterValues.of(expression, jsonFields);
     }
 
     /** @throws FilterSyntaxException says what is wrong with it, and where */
@@ -46,6 +50,11 @@ public final class Filter implements RecordFilter {
     public boolean matches(String topic, int partition, Record record) {
         Question question = new Question(partition, record);
         return question.holds(expression) || question.undecided;
+    }
+
+    @Override
+    public Optional<RequiredValues> required(String topic) {
+        return required;
     }
 
     @Override

@@ -207,7 +207,7 @@ final class FilterParser {
         }
         Expression equal = literal == Expression.Constant.NULL
                 ? isNull(text)
-                : new Expression.TextTest(text, phrase(token)::isAll);
+                : new Expression.TextTest(text, new FilterValues.Equal(phrase(token)));
         return operator == Operator.EQUAL ? equal : new Expression.Not(equal);
     }
 

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Finds places in the JSON of a value in one pass over its tokens, without building a tree: what no path leads through is skipped, and the pass ends
@@ -58,6 +59,7 @@ final class JsonFields {
     /** Gathers the paths of a filter. */
     static final class Builder {
         private final Node root = new Node();
+        private final Map<Integer, List<Object>> paths = new HashMap<>();
         private int slots;
 
         /** The place of a path in what {@link JsonFields#find} returns. */
@@ -65,6 +67,7 @@ final class JsonFields {
             Node node = node(path);
             if (node.slot < 0) {
                 node.slot = slots++;
+                paths.put(node.slot, List.copyOf(path));
             }
             return node.slot;
         }
@@ -84,16 +87,23 @@ final class JsonFields {
         }
 
         JsonFields build() {
-            return new JsonFields(root, slots);
+            return new JsonFields(root, slots, Map.copyOf(paths));
         }
     }
 
     private final Node root;
     private final int slots;
+    private final Map<Integer, List<Object>> paths;
 
-    private JsonFields(Node root, int slots) {
+    private JsonFields(Node root, int slots, Map<Integer, List<Object>> paths) {
         this.root = root;
         this.slots = slots;
+        this.paths = paths;
+    }
+
+    /** Empty for a slot of {@link Builder#contains}. */
+    Optional<List<Object>> path(int slot) {
+        return Optional.ofNullable(paths.get(slot));
     }
 
     /** What stands at each path; null where nothing does, all null where the value is no JSON. */

@@ -44,6 +44,10 @@ final class Phrase {
         return matched + 1;
     }
 
+    ByteBuffer bytes() {
+        return utf8.duplicate();
+    }
+
     boolean isAll(ByteBuffer bytes) {
         return utf8.equals(bytes);
     }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.record;
 
+import io.sluice.actors.subscription.RecordDecoder;
 import io.sluice.log.batch.Record;
 import java.util.AbstractList;
 import java.util.List;
@@ -9,7 +10,7 @@ import java.util.List;
  * The headers of a record that has passed a {@link SchemaCodec}, together with the outcome. {@link Record} belongs to
  * the Java API and has no place for it. Here it passes filters, buffers and queues, and costs other records nothing.
  */
-public final class DecodedHeaders extends AbstractList<Record.Header> {
+public final class DecodedHeaders extends AbstractList<Record.Header> implements RecordDecoder.Attempt {
     static final Outcome NO_REGISTRY = Outcome.failed("This node has no schema registry");
 
     /**
@@ -49,6 +50,11 @@ public final class DecodedHeaders extends AbstractList<Record.Header> {
     public static boolean isUndecided(Record record, Side side) {
         Outcome outcome = outcome(record, side, Encoding.SCHEMA);
         return outcome != null && outcome.retriable();
+    }
+
+    @Override
+    public boolean isUndecided() {
+        return (key != null && key.retriable()) || (value != null && value.retriable());
     }
 
     @Override

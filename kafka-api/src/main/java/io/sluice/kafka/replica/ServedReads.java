@@ -143,7 +143,8 @@ final class ServedReads implements ConnectionStates.State, ServedLink.Answers {
         }
         LogView view = handle.view();
         if (read.maxBytes() == 0) {
-            return told(number, handle, view, read.bound());
+            boolean unknown = read.offset() == Read.COMMITTED_END && !handle.knowsWhatIsCommitted(view);
+            return unknown ? notLed(number) : told(number, handle, view, read.bound());
         } else if (read.offset() < view.logStartOffset() || read.offset() > view.logEndOffset()) {
             return LogReadPart.of(
                     number,

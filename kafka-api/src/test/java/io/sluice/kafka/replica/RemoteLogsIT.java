@@ -149,6 +149,24 @@ class RemoteLogsIT {
                 .getValue();
     }
 
+    @Test
+    void aNewLeaderTellsTheCommittedEndOnlyWhenItKnowsIt() throws Exception {
+        // Given
+        FakePartition partition = partitions.get(0);
+        partition.appendNow(Batches.of("a", "b"));
+        partition.leaderEpoch = 5;
+        partition.epochStart = 2;
+        partition.committedMax = 0;
+        Answer early = read(0, Read.COMMITTED_END, 0);
+
+        // When
+        partition.committedMax = 2;
+
+        // Then
+        assertThat(early.error()).isEqualTo(ErrorCode.NOT_LEADER_OR_FOLLOWER);
+        assertThat(read(0, Read.COMMITTED_END, 0).endOffset()).isEqualTo(2);
+    }
+
     /** A reader skips to the end of an answer that has no records, because compaction has then removed them. */
     @ParameterizedTest
     @ValueSource(longs = {0, 1, 2, 3})

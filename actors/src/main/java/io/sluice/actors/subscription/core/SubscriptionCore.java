@@ -355,6 +355,8 @@ public final class SubscriptionCore {
     private boolean matches(PartitionName name, Record record) {
         try {
             return filter.matches(name.topic(), name.partition(), record);
+        } catch (SubscriptionException explained) {
+            throw explained;
         } catch (RuntimeException failure) {
             throw new SubscriptionException(
                     SubscriptionException.Code.FILTER_FAILED,
