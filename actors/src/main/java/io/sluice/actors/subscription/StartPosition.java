@@ -36,9 +36,7 @@ public sealed interface StartPosition {
 
         public Offsets {
             Objects.requireNonNull(positions, "positions");
-            if (Objects.requireNonNull(otherwise, "otherwise") instanceof Offsets || otherwise instanceof Group) {
-                throw new IllegalArgumentException("otherwise must be earliest, latest or a timestamp");
-            }
+            checkOtherwise(otherwise);
         }
     }
 
@@ -57,9 +55,22 @@ public sealed interface StartPosition {
             if (Objects.requireNonNull(group, "group").isEmpty()) {
                 throw new IllegalArgumentException("the group id must not be empty");
             }
-            if (otherwise instanceof Offsets || Objects.requireNonNull(otherwise, "otherwise") instanceof Group) {
-                throw new IllegalArgumentException("otherwise must be earliest, latest or a timestamp");
-            }
+            checkOtherwise(otherwise);
+        }
+    }
+
+    /**
+     * The latest record of each key, without deleted keys, and then the changes. A key that is deleted, or that leaves
+     * the filter, is reported by a record with a null value. Such a subscription cannot seek or drop records.
+     *
+     * @param conflate whether a change that waits for demand is replaced by a later one of its key
+     */
+    record Snapshot(boolean conflate) implements StartPosition {}
+
+    private static void checkOtherwise(StartPosition otherwise) {
+        Objects.requireNonNull(otherwise, "otherwise");
+        if (otherwise instanceof Offsets || otherwise instanceof Group || otherwise instanceof Snapshot) {
+            throw new IllegalArgumentException("otherwise must be earliest, latest or a timestamp");
         }
     }
 
@@ -77,5 +88,10 @@ public sealed interface StartPosition {
 
     static StartPosition latest() {
         return Latest.INSTANCE;
+    }
+
+    /** The current state, and then every change. */
+    static StartPosition snapshot() {
+        return new Snapshot(false);
     }
 }

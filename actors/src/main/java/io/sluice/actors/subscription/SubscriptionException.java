@@ -53,7 +53,13 @@ public final class SubscriptionException extends RuntimeException {
         COMMIT_REFUSED,
 
         /** The subscriber's {@link RecordFilter} threw. */
-        FILTER_FAILED
+        FILTER_FAILED,
+
+        /** The snapshot does not fit into {@code sluice.snapshot.max.bytes}. */
+        SNAPSHOT_TOO_LARGE,
+
+        /** The changes after a snapshot are incomplete, or its reader fell too far behind. Take a new snapshot. */
+        SNAPSHOT_EXPIRED
     }
 
     private final Code code;
