@@ -26,12 +26,17 @@ import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.metadata.Controller.NewPartitions;
 import io.sluice.cluster.metadata.Controller.TopicResult;
 import io.sluice.cluster.node.NodeStart;
+import io.sluice.log.AppendOrigin;
+import io.sluice.log.AppendResult;
+import io.sluice.log.batch.BatchBuilder;
 import io.sluice.testing.NodeSettings;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
@@ -160,6 +165,31 @@ class NodeSubscriptionsTest {
 
         // Then
         assertRefused(events, Code.TOPIC_DELETED, "topic 'doomed' was deleted");
+    }
+
+    @Test
+    void theSnapshotOfATopicThatWasCreatedAgainHasNoOldKeys() throws Exception {
+        // Given
+        SubscriptionRequest request = SubscriptionRequest.of(StartPosition.snapshot(), "again");
+        TopicResult topic = createWithKey("again", "old");
+        values(subscribe(request).second(), 1);
+
+        // When
+        await(node.controller().deleteTopics(List.of(topic.id()), 10_000));
+        createWithKey("again", "new");
+
+        // Then
+        assertThat(values(subscribe(request).second(), 1)).containsExactly("new");
+    }
+
+    private static TopicResult createWithKey(String name, String key) throws Exception {
+        TopicResult topic = SluiceNodeTest.create(node, name, 1);
+        byte[] bytes = key.getBytes(StandardCharsets.UTF_8);
+        BatchBuilder batch = BatchBuilder.create().add(InstantSource.system().millis(), bytes, bytes);
+        CompletableFuture<AppendResult> result = new CompletableFuture<>();
+        node.leader(topic.id(), 0).append(batch.build(), AppendOrigin.CLIENT, (short) -1, 10_000, result::complete);
+        await(result);
+        return topic;
     }
 
     @Test

@@ -85,7 +85,7 @@ final class BatchDecoder {
         long next = batch.lastOffset() + 1;
         if (skipped) {
             // Its bytes count, because the records around it keep the whole buffer in memory.
-            return new DecodedBatch(from, next, List.of(), batch.sizeInBytes());
+            return new DecodedBatch(from, next, List.of(), batch.sizeInBytes(), compactedBelow(batch, from));
         }
         if (batch.recordCount() > SubscriptionSettings.MAX_BATCH_RECORDS) {
             throw new CorruptBatchException(
@@ -96,10 +96,17 @@ final class BatchDecoder {
         try {
             List<Record> records = batch.records(decompressor, SubscriptionSettings.MAX_BATCH_HEADERS);
             int bytes = batch.codec() == Compression.NONE ? batch.sizeInBytes() : sizeOf(records);
-            return new DecodedBatch(from, next, records, bytes);
+            return new DecodedBatch(from, next, records, bytes, compactedBelow(batch, from));
         } finally {
             decompressors.giveBack(decompressor);
         }
+    }
+
+    private static long compactedBelow(Batch batch, long from) {
+        if (batch.recordCount() <= batch.lastOffset() - batch.baseOffset()) {
+            return batch.lastOffset() + 1;
+        }
+        return from < batch.baseOffset() ? batch.baseOffset() : 0;
     }
 
     private static int sizeOf(List<Record> records) {

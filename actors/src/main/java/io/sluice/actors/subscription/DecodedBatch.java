@@ -41,6 +41,7 @@ public final class DecodedBatch {
     private final long nextOffset;
     private final List<Record> records;
     private final int sizeInBytes;
+    private final long compactedBelow;
     private final Map<Object, Encoding> encodings = new ConcurrentHashMap<>(2);
     private volatile Growth growth;
 
@@ -51,11 +52,17 @@ public final class DecodedBatch {
      * @param bytes of the memory that the records are views of
      */
     public DecodedBatch(long fromOffset, long nextOffset, List<Record> records, int bytes) {
+        this(fromOffset, nextOffset, records, bytes, 0);
+    }
+
+    /** A batch from which compaction may have removed records: see {@link #compactedBelow}. */
+    DecodedBatch(long fromOffset, long nextOffset, List<Record> records, int bytes, long compactedBelow) {
         if (fromOffset >= nextOffset) {
             throw new IllegalArgumentException("not a valid batch: from offset " + fromOffset + " to " + nextOffset);
         }
         this.fromOffset = fromOffset;
         this.nextOffset = nextOffset;
+        this.compactedBelow = Math.min(compactedBelow, nextOffset);
         this.records = List.copyOf(records);
         this.sizeInBytes = (int) Math.min(bytes + overhead(this.records), Integer.MAX_VALUE);
     }
@@ -63,13 +70,16 @@ public final class DecodedBatch {
     private DecodedBatch(List<DecodedBatch> parts) {
         DecodedBatch last = parts.get(parts.size() - 1);
         long bytes = 0;
+        long compacted = 0;
         List<Record> all = new ArrayList<>();
         for (DecodedBatch part : parts) {
             bytes += part.sizeInBytes;
+            compacted = Math.max(compacted, part.compactedBelow);
             all.addAll(part.records);
         }
         this.fromOffset = parts.get(0).fromOffset;
         this.nextOffset = last.nextOffset;
+        this.compactedBelow = compacted;
         this.records = List.copyOf(all);
         this.sizeInBytes = (int) Math.min(bytes, Integer.MAX_VALUE);
     }
@@ -117,6 +127,11 @@ public final class DecodedBatch {
 
     public long nextOffset() {
         return nextOffset;
+    }
+
+    /** Compaction has removed none of its records from this offset on. It is 0 if the batch is complete. */
+    public long compactedBelow() {
+        return compactedBelow;
     }
 
     /** In the order of their offsets. */

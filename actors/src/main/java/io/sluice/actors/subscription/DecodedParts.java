@@ -42,8 +42,8 @@ final class DecodedParts implements DecodedBatch.Encoding {
     CompletableFuture<DecodedBatch> at(long offset, Executor executor) {
         int index = stored.indexOf(offset);
         if (index == stored.records().size()) {
-            return CompletableFuture.completedFuture(
-                    new DecodedBatch(offset, stored.nextOffset(), List.of(), stored.sizeInBytes()));
+            return CompletableFuture.completedFuture(new DecodedBatch(
+                    offset, stored.nextOffset(), List.of(), stored.sizeInBytes(), stored.compactedBelow()));
         }
         CompletableFuture<Part> made = new CompletableFuture<>();
         synchronized (this) {
@@ -74,7 +74,11 @@ final class DecodedParts implements DecodedBatch.Encoding {
 
     private Part part(int first, RecordDecoder.Decoded decoded) {
         DecodedBatch batch = new DecodedBatch(
-                boundary(first), boundary(first + decoded.records().size()), decoded.records(), decoded.bytes());
+                boundary(first),
+                boundary(first + decoded.records().size()),
+                decoded.records(),
+                decoded.bytes(),
+                stored.compactedBelow());
         stored.adopt(batch);
         return new Part(batch, decoded.isCurrent());
     }

@@ -19,4 +19,11 @@ public interface IndexedFilter extends RecordFilter {
     default Optional<Collection<ByteBuffer>> followedKeys(String topic, int partition) {
         return Optional.empty();
     }
+
+    /**
+     * Tells that compaction has removed records below an offset before the filter could see them.
+     *
+     * @throws SubscriptionException to end the subscription
+     */
+    default void compacted(PartitionName partition, long belowOffset) {}
 }

@@ -27,7 +27,7 @@ public sealed interface PartitionRead {
 
         /** Compaction has removed all that was between the two. */
         static Batches allRemoved(long offset, long end) {
-            return new Batches(List.of(new DecodedBatch(offset, end, List.of(), 0)), true);
+            return new Batches(List.of(new DecodedBatch(offset, end, List.of(), 0, end)), true);
         }
     }
 

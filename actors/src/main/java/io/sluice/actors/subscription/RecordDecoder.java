@@ -12,12 +12,22 @@ import java.util.function.BooleanSupplier;
 public interface RecordDecoder {
     /** Leaves the records as they are stored. */
     RecordDecoder NONE = (topic, records, maxBytes, executor) ->
-            CompletableFuture.completedFuture(new Decoded(records, 0, () -> true));
+            CompletableFuture.completedFuture(new Decoded(records, 0, Decoded.FINAL));
 
     /** The list of headers of a decoded record implements this, because {@link Record} has no other place for it. */
     interface Attempt {
         /** Whether the key or the value could not be decoded for now, so that no filter can judge it. */
         boolean isUndecided();
+
+        /** An empty list of headers that only tells what became of the key. */
+        default List<Record.Header> ofKeyOnly() {
+            return List.of();
+        }
+
+        /** The memory that it takes besides the headers, which are no views of a stored batch. */
+        default int annotationBytes() {
+            return 0;
+        }
     }
 
     /**
@@ -26,7 +36,10 @@ public interface RecordDecoder {
      * @param bytes of the memory that was allocated for their contents
      * @param isCurrent false as soon as another attempt may have a better result
      */
-    record Decoded(List<Record> records, int bytes, BooleanSupplier isCurrent) {}
+    record Decoded(List<Record> records, int bytes, BooleanSupplier isCurrent) {
+        /** Stands for a result that no other attempt can improve. */
+        public static final BooleanSupplier FINAL = () -> true;
+    }
 
     /**
      * Stops after the record that reaches {@code maxBytes}, because a few stored bytes can stand for many.

@@ -220,6 +220,11 @@ final class LogRig implements PartitionObserver, PartitionDirectory, AutoCloseab
         }
     }
 
+    /** Does not wait for the compaction. */
+    void compact(int partition) {
+        actors.get(partition).tell(PartitionCommand.Compact.INSTANCE);
+    }
+
     Path folder(int partition) {
         return folder.resolve(String.valueOf(partition));
     }

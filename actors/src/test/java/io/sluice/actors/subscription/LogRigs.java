@@ -20,8 +20,12 @@ final class LogRigs implements AfterEachCallback {
     }
 
     LogRig open(int partitions, SubscriptionSettings settings, Limits limits) throws IOException {
+        return open(partitions, settings, limits, LogConfig.DEFAULTS);
+    }
+
+    LogRig open(int partitions, SubscriptionSettings settings, Limits limits, LogConfig config) throws IOException {
         folder = Files.createTempDirectory("sluice-log-rig-").resolve("data");
-        rig = new LogRig(folder, partitions, settings, limits, LogConfig.DEFAULTS);
+        rig = new LogRig(folder, partitions, settings, limits, config);
         return rig;
     }
 

@@ -3,13 +3,24 @@ package io.sluice.cluster.metrics;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.sluice.actors.subscription.SubscriptionMeters;
+import io.sluice.actors.subscription.snapshot.SnapshotMeters;
 
 /** Binds what subscriptions count to metrics; the names are in {@code docs/reference/metrics.md}. */
 public final class SubscriptionMetrics {
     private SubscriptionMetrics() {}
 
-    public static void bind(SubscriptionMeters meters, MeterRegistry registry, int nodeId) {
+    private static void bindSnapshots(SnapshotMeters meters, Meters metrics) {
+        metrics.gauge("snapshot.bytes", "memory used by the tables and readers of snapshots", meters.bytes::get);
+        metrics.gauge("snapshot.tables", "tables that hold the latest records of a topic", meters.tables::get);
+        metrics.counter("snapshot.records.read", "records that tables have read from the log", meters.recordsRead);
+        metrics.counter("snapshot.evicted", "unused tables dropped to make room", meters.evicted);
+        metrics.counter("snapshot.refused", "snapshots that ended because they were too large", meters.refused);
+        metrics.counter("snapshot.expired", "readers that had to take a new snapshot", meters.expired);
+    }
+
+    public static void bind(SubscriptionMeters meters, SnapshotMeters snapshots, MeterRegistry registry, int nodeId) {
         Meters metrics = new Meters(registry, nodeId);
+        bindSnapshots(snapshots, metrics);
         metrics.gauge("subscriptions", "active subscriptions", meters.active::get);
         metrics.counter(
                 "subscriptions.refused",

@@ -21,6 +21,12 @@ public final class NodeLimits {
                 settings.decompressedBatchMaxBytes());
     }
 
+    /** The memory for snapshots. By default it is a third of the heap. */
+    static long snapshotBytes(BrokerSettings settings) {
+        long bytes = settings.longValue("sluice.snapshot.max.bytes");
+        return bytes > 0 ? bytes : Runtime.getRuntime().maxMemory() / 3;
+    }
+
     /** Every limit, from the keys that {@link Limits} names. */
     public static Limits of(BrokerSettings settings) {
         return new Limits(

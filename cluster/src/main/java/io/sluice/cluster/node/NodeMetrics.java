@@ -48,6 +48,7 @@ final class NodeMetrics {
                 parts.leaderWaits.inVain);
         SubscriptionMetrics.bind(
                 parts.subscriptionMeters,
+                parts.snapshotMeters,
                 parts.options.metrics(),
                 parts.options.settings().nodeId());
         published.gauge(

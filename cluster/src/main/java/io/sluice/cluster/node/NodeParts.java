@@ -23,6 +23,9 @@ import io.sluice.actors.subscription.PartitionDirectory;
 import io.sluice.actors.subscription.SubscriptionEngine;
 import io.sluice.actors.subscription.SubscriptionMeters;
 import io.sluice.actors.subscription.Subscriptions;
+import io.sluice.actors.subscription.snapshot.SnapshotContext;
+import io.sluice.actors.subscription.snapshot.SnapshotMeters;
+import io.sluice.actors.subscription.snapshot.SnapshotSubscriptions;
 import io.sluice.actors.transaction.TransactionCoordinators;
 import io.sluice.cluster.NodeOptions;
 import io.sluice.cluster.backup.restore.RestoreGate;
@@ -30,6 +33,7 @@ import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.config.CatalogConfigRules;
 import io.sluice.cluster.config.ConfigResolver;
 import io.sluice.cluster.config.SecuritySettings;
+import io.sluice.cluster.config.TopicConfigs;
 import io.sluice.cluster.controller.ControllerAccess;
 import io.sluice.cluster.controller.ControllerActor;
 import io.sluice.cluster.controller.ControllerClient;
@@ -97,6 +101,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
@@ -122,6 +127,7 @@ final class NodeParts {
     final PartitionMeters meters;
     final RelayMeters controllerRelayMeters = new RelayMeters();
     final SubscriptionMeters subscriptionMeters = new SubscriptionMeters();
+    final SnapshotMeters snapshotMeters = new SnapshotMeters();
     final LocalPartitions partitions = new LocalPartitions();
     final MetadataPublisher images = new MetadataPublisher();
     final ControllerDirectory controllers = new ControllerDirectory();
@@ -367,13 +373,33 @@ final class NodeParts {
     }
 
     Subscriptions subscriptions(PartitionDirectory directory) {
-        return new SubscriptionEngine(
+        Executor reads = system.dispatchers().lookup(DispatcherSelector.fromConfig(DispatcherNames.SUBSCRIPTION));
+        TopicConfigs configs = new TopicConfigs(options.settings());
+        Subscriptions engine = new SubscriptionEngine(
                 directory,
                 replicas.logs(),
                 groups.access,
                 NodeLimits.subscriptions(options.settings()),
                 subscriptionMeters,
-                system.dispatchers().lookup(DispatcherSelector.fromConfig(DispatcherNames.SUBSCRIPTION)));
+                reads);
+        return new SnapshotSubscriptions(
+                engine,
+                new SnapshotContext(
+                        system,
+                        reads,
+                        options.clock(),
+                        topic -> deleteRetentionMs(configs, topic),
+                        NodeLimits.snapshotBytes(options.settings()),
+                        snapshotMeters));
+    }
+
+    private long deleteRetentionMs(TopicConfigs configs, String topic) {
+        MetadataImage image = images.image();
+        return image.topic(topic)
+                .map(found -> configs.effective(image, found.configs()))
+                .filter(LogConfig::compact)
+                .map(LogConfig::deleteRetentionMs)
+                .orElse(Long.MAX_VALUE);
     }
 
     private ControllerAccess controllerAccess() {

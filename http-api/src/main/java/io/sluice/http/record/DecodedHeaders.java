@@ -11,6 +11,9 @@ import java.util.List;
  * the Java API and has no place for it. Here it passes filters, buffers and queues, and costs other records nothing.
  */
 public final class DecodedHeaders extends AbstractList<Record.Header> implements RecordDecoder.Attempt {
+    /** What the JVM takes for this object, and for an outcome. */
+    private static final int OBJECT_BYTES = 32;
+
     static final Outcome NO_REGISTRY = Outcome.failed("This node has no schema registry");
 
     /**
@@ -55,6 +58,22 @@ public final class DecodedHeaders extends AbstractList<Record.Header> implements
     @Override
     public boolean isUndecided() {
         return (key != null && key.retriable()) || (value != null && value.retriable());
+    }
+
+    @Override
+    public List<Record.Header> ofKeyOnly() {
+        return new DecodedHeaders(List.of(), key, null);
+    }
+
+    @Override
+    public int annotationBytes() {
+        return OBJECT_BYTES + sizeOf(key) + sizeOf(value);
+    }
+
+    private static int sizeOf(Outcome outcome) {
+        return outcome == null
+                ? 0
+                : OBJECT_BYTES + (outcome.error() == null ? 0 : outcome.error().length());
     }
 
     @Override

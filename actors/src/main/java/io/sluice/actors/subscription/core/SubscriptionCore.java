@@ -2,6 +2,7 @@
 package io.sluice.actors.subscription.core;
 
 import io.sluice.actors.subscription.DecodedBatch;
+import io.sluice.actors.subscription.IndexedFilter;
 import io.sluice.actors.subscription.PartitionName;
 import io.sluice.actors.subscription.RecordFilter;
 import io.sluice.actors.subscription.SlowReaderPolicy;
@@ -310,6 +311,9 @@ public final class SubscriptionCore {
 
     /** @return false if there is no room */
     private boolean take(PartitionQueue partition, DecodedBatch batch) {
+        if (batch.compactedBelow() > partition.readAt && filter instanceof IndexedFilter indexed) {
+            indexed.compacted(partition.name, batch.compactedBelow());
+        }
         int size = batch.sizeInBytes();
         List<Record> matching = matching(partition, batch);
         if (matching.isEmpty()) {

@@ -96,6 +96,10 @@ final class SubscriberIndex {
     void route(DecodedBatch batch) {
         if (batch.nextOffset() <= position) {
             return;
+        } else if (batch.compactedBelow() > position) {
+            // Nobody knows whose records are missing, so each member has to learn of it from the log.
+            close();
+            return;
         }
         List<Record> records =
                 batch.records().subList(batch.indexOf(position), batch.records().size());

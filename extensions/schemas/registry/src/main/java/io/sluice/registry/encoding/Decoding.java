@@ -41,7 +41,7 @@ final class Decoding {
     private final List<Record> done = new ArrayList<>();
     private Image image = Image.UNCHECKED;
     private BooleanSupplier missHolds;
-    private BooleanSupplier isCurrent = () -> true;
+    private BooleanSupplier isCurrent = RecordDecoder.Decoded.FINAL;
     private long bytes;
 
     Decoding(SchemaEncoding encoding, String topic, boolean keys, boolean values, int maxBytes) {
