@@ -412,7 +412,7 @@ public final class PartitionLog implements AutoCloseable {
      * The compaction that is due now: {@link CompactionJob#run} it on another thread, then hand it to {@link #applyCompaction}, or to
      * {@link #discardCompaction} if it failed. Appends and reads go on meanwhile.
      *
-     * @param allReplicasInSync false keeps all markers: a replica that is behind may need one to end a transaction
+     * @param allReplicasInSync false lets no marker or tombstone expire: a replica that is behind may need it
      * @return null if none is due, or one is under way
      */
     public CompactionJob planCompaction(boolean allReplicasInSync) throws IOException {

@@ -81,7 +81,7 @@ public interface PartitionStore extends RepairableLog {
     /**
      * What there is to compact.
      *
-     * @param allReplicasInSync if not, markers are kept, because a missing replica needs them to end its transactions
+     * @param allReplicasInSync if not, markers and tombstones do not expire, because a missing replica needs them
      * @return null if nothing is
      */
     CompactionRun planCompaction(boolean allReplicasInSync) throws IOException;

@@ -39,7 +39,7 @@ final class BatchCleaner {
     private final KeyHash hash;
     private final Decompressor decompressor;
     private final Map<Long, ProducerState> producers;
-    private final long firstDirtyOffset;
+    private final long expiresBelow;
     private final long mappedUpTo;
     private long recordsRead;
     private long recordsKept;
@@ -48,7 +48,7 @@ final class BatchCleaner {
 
     /**
      * @param producers the known producers by their id
-     * @param firstDirtyOffset below it no key has two records, and that is on disk
+     * @param expiresBelow no tombstone or marker from this offset on is removed for its age; at most the first dirty offset
      * @param mappedUpTo every record below it, and from the first dirty one on, is in the key map
      */
     BatchCleaner(
@@ -58,7 +58,7 @@ final class BatchCleaner {
             KeyHash hash,
             Decompressor decompressor,
             Map<Long, ProducerState> producers,
-            long firstDirtyOffset,
+            long expiresBelow,
             long mappedUpTo) {
         this.config = config;
         this.nowMs = nowMs;
@@ -66,7 +66,7 @@ final class BatchCleaner {
         this.hash = hash;
         this.decompressor = decompressor;
         this.producers = producers;
-        this.firstDirtyOffset = firstDirtyOffset;
+        this.expiresBelow = expiresBelow;
         this.mappedUpTo = mappedUpTo;
     }
 
@@ -122,7 +122,7 @@ final class BatchCleaner {
     }
 
     private boolean isPastHorizon(Batch batch) {
-        return batch.hasDeleteHorizon() && batch.baseTimestampMs() <= nowMs && batch.lastOffset() < firstDirtyOffset;
+        return batch.hasDeleteHorizon() && batch.baseTimestampMs() <= nowMs && batch.lastOffset() < expiresBelow;
     }
 
     /** What is left of a batch of visible records: its own bytes if nothing changes, null if nothing is left. */

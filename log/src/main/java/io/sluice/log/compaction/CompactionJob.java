@@ -58,7 +58,7 @@ public final class CompactionJob {
      *
      * @param producers the known producers by their id
      * @param firstAbortOffset segments that end after it need an {@code .aborted} file
-     * @param allReplicasInSync whether markers may be removed
+     * @param allReplicasInSync whether markers and tombstones may expire
      */
     public record LogState(
             LogView view, Map<Long, ProducerState> producers, long firstAbortOffset, boolean allReplicasInSync) {}
@@ -136,7 +136,8 @@ public final class CompactionJob {
                     hash,
                     decompressor,
                     log.producers(),
-                    plan.firstDirtyOffset(),
+                    // A replica that misses a tombstone would keep its key for ever.
+                    log.allReplicasInSync() ? plan.firstDirtyOffset() : 0,
                     cleanUpTo);
             while (nextSource < sources.size() && summary(nextSource).baseOffset() < cleanUpTo) {
                 CleanedGroup group = cleanGroup();

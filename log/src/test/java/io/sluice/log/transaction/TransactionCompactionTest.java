@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sluice.log.LogConfig;
 import io.sluice.log.TestConfig;
 import io.sluice.log.batch.Batch;
+import io.sluice.log.batch.BatchBuilder;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -64,6 +65,23 @@ class TransactionCompactionTest {
 
         // Then
         assertThat(TestReplica.readCommitted(follower.replicated(), 1000)).startsWith(2L);
+    }
+
+    @Test
+    void aTombstoneExpiresOnlyWhenNoReplicaIsAway() throws IOException {
+        // Given
+        replica.append(replica.batch("k").build());
+        replica.append(BatchBuilder.create().add(replica.nowMs, new byte[] {'k'}, null).build());
+        for (int i = 0; i < 4; i++) {
+            compactAfter(RETENTION_MS, false);
+        }
+        assertThat(TestReplica.readCommitted(replica.replicated(), 1000)).startsWith(1L);
+
+        // When
+        compactAfter(0, true);
+
+        // Then
+        assertThat(TestReplica.readCommitted(replica.replicated(), 1000)).doesNotContain(0L, 1L);
     }
 
     @Test
