@@ -33,6 +33,14 @@ public final class RecordWriter {
         headers(record.headers());
     }
 
+    /** The same for a key that leaves a snapshot. */
+    public void writeRemoval(Record record) throws IOException {
+        out.writeNumberField("offset", record.offset());
+        side(record, Side.KEY, key);
+        out.writeNullField(Side.VALUE.member());
+        out.writeBooleanField("removed", true);
+    }
+
     private void side(Record record, Side side, Encoding encoding) throws IOException {
         DecodedHeaders.Outcome outcome = DecodedHeaders.outcome(record, side, encoding);
         if (outcome == null) {

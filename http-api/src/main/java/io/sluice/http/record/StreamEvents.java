@@ -12,6 +12,8 @@ public final class StreamEvents {
     private static final Map<String, Set<String>> MEMBERS = Map.of(
             "subscribed", Set.of(EVENT, "positions"),
             "progress", Set.of(EVENT, "positions"),
+            "snapshot", Set.of(EVENT, "positions"),
+            "caught_up", Set.of(EVENT, "positions"),
             "gap", Set.of(EVENT, "topic", "partition", "from", "to", "reason"));
 
     private StreamEvents() {}

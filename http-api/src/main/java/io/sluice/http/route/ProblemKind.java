@@ -57,7 +57,9 @@ public enum ProblemKind {
     REPAIRING("repairing", 503, "The records are being repaired"),
     STORE_UNAVAILABLE("store-unavailable", 503, "The object store is not available"),
     BACKUPS_UNAVAILABLE("backups-unavailable", 503, "Backups are not available at the moment"),
-    TIMED_OUT("timed-out", 504, "Timed out");
+    SNAPSHOT_EXPIRED("snapshot-expired", 503, "A new snapshot is needed"),
+    TIMED_OUT("timed-out", 504, "Timed out"),
+    SNAPSHOT_TOO_LARGE("snapshot-too-large", 507, "The snapshot is too large");
 
     private static final String PREFIX = "urn:sluice:problem:";
 

@@ -13,6 +13,9 @@ public sealed interface SocketEffect {
     /** Run a subscription; answer with {@code onOpened} or {@code onEnded}. */
     record Open(String id, SubscriptionRequest request, Projection projection) implements SocketEffect {}
 
+    /** Ask the subscription where its partitions end; answer with {@code onEnds} or {@code onEnded}. */
+    record FindEnds(String id) implements SocketEffect {}
+
     /** Ask the subscription for one event more; answer with {@code onEvent} when it comes. */
     record Pull(String id) implements SocketEffect {}
 

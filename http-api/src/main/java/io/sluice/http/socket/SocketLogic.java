@@ -194,6 +194,7 @@ final class SocketLogic extends GuardedLogic {
 
     @Override
     void onKeepAlive() {
+        session.advance(this::advanced);
         session.onKeepAlive();
         queues.onKeepAlive();
         queries.onKeepAlive();
@@ -201,6 +202,8 @@ final class SocketLogic extends GuardedLogic {
 
     @Override
     void onStop(Sockets.Stop why) {
+        // Otherwise each client would scan these offsets again on the next node.
+        session.advance(this::advanced).forEach(progress -> effects.add(new SocketEffect.Send(progress)));
         session.onStop(why.reason(), why.to(WebSocketRoute.SUBSCRIBE));
     }
 
@@ -269,6 +272,11 @@ final class SocketLogic extends GuardedLogic {
                 send(message);
             } else if (effect instanceof SocketEffect.Open open) {
                 open(open.id(), open.request(), open.projection());
+            } else if (effect instanceof SocketEffect.FindEnds find) {
+                Running subscription = running.get(find.id());
+                if (subscription != null) {
+                    subscription.findEnds();
+                }
             } else if (effect instanceof SocketEffect.Commit commit) {
                 commit(commit.id(), commit.positions());
             } else if (effect instanceof SocketEffect.Cancel cancel) {
@@ -328,6 +336,22 @@ final class SocketLogic extends GuardedLogic {
             });
         }
 
+        private void findEnds() {
+            control.ends()
+                    .whenComplete((ends, failure) -> later.invoke(() -> {
+                        if (over) {
+                            return;
+                        }
+                        if (failure == null) {
+                            session.onEnds(id, ends);
+                            step();
+                        } else {
+                            inlet.cancel();
+                            failed(failure instanceof CompletionException ? failure.getCause() : failure);
+                        }
+                    }));
+        }
+
         private void cancel() {
             over = true;
             inlet.cancel();
@@ -350,6 +374,11 @@ final class SocketLogic extends GuardedLogic {
                 step();
             }
         }
+    }
+
+    private Positions advanced(String id, Positions sent) {
+        Running subscription = running.get(id);
+        return subscription == null ? sent : subscription.control.advance(sent);
     }
 
     private RecordDecoder decoder(Projection projection) {

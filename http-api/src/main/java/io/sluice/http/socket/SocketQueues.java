@@ -99,6 +99,11 @@ final class SocketQueues {
                         SubscriptionException.Code.INVALID_REQUEST,
                         "a queue delivers every record of its topics: use no filter, policy or partitions");
             }
+            if (frame.caughtUp()) {
+                throw new SubscriptionException(
+                        SubscriptionException.Code.INVALID_REQUEST,
+                        "caught_up: not available to a worker of a queue, because it has no position");
+            }
             var subscription = new Subscription(
                     frame,
                     queues.open(

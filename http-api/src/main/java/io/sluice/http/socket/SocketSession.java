@@ -6,6 +6,7 @@ import io.sluice.actors.subscription.Positions;
 import io.sluice.actors.subscription.RecordFilter;
 import io.sluice.actors.subscription.StartPosition;
 import io.sluice.actors.subscription.SubscriptionEvent;
+import io.sluice.actors.subscription.SubscriptionException;
 import io.sluice.actors.subscription.SubscriptionRequest;
 import io.sluice.http.filter.Filter;
 import io.sluice.http.filter.FilterSyntaxException;
@@ -15,11 +16,13 @@ import io.sluice.http.socket.frame.FrameException;
 import io.sluice.http.socket.frame.From;
 import io.sluice.http.socket.frame.ServerFrame;
 import io.sluice.http.socket.wire.CloseCode;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -27,7 +30,7 @@ import java.util.function.Function;
  * What one socket means: frames and events in, effects out. No clock, no stream, no bytes. Several subscriptions share the socket in turn; what goes wrong
  * in one leaves the others alone.
  *
- * <p><b>Backpressure.</b> An event is pulled from the engine only while its subscription has credit, and at most one a subscription waits here; a frame with
+ * <p><b>Backpressure.</b> An event is pulled from the engine only while its subscription has credit or waits for {@code caught_up}, and at most one a subscription waits here; a frame with
  * records is made only when the socket takes one ({@link #onDemand}). So a client that grants no credit, or does not read, costs one event a
  * subscription at most. Not thread-safe.
  */
@@ -149,12 +152,27 @@ public final class SocketSession {
         if (!admits(id, Set.of())) {
             return;
         }
+        Optional<String> conflict = conflict(frame);
+        if (conflict.isPresent()) {
+            send(new ServerFrame.Error(id, SubscriptionException.Code.INVALID_REQUEST.name(), conflict.get(), true));
+            return;
+        }
         try {
             RecordFilter filter = frame.filter() == null ? RecordFilter.ALL : Filter.parse(frame.filter());
             open(frame, start(frame.from()), filter);
         } catch (FilterSyntaxException e) {
             error(id, FrameError.INVALID_FILTER, e.getMessage(), true);
         }
+    }
+
+    private static Optional<String> conflict(ClientFrame.Subscribe frame) {
+        if (frame.caughtUp() && frame.from() instanceof From.Group) {
+            return Optional.of("caught_up: not available to a member of a group, because its partitions change");
+        }
+        if (frame.from().isSnapshot() && !frame.projection().key()) {
+            return Optional.of("fields: a snapshot needs 'key'");
+        }
+        return Optional.empty();
     }
 
     private static StartPosition start(From from) {
@@ -214,12 +232,9 @@ public final class SocketSession {
     }
 
     private void seek(SocketSubscription subscription, Positions to) {
-        if (subscription.isOfGroup()) {
-            error(
-                    subscription.id(),
-                    FrameError.UNSUPPORTED,
-                    "seek: a member of a group can't change its position",
-                    false);
+        if (subscription.isOfGroup() || subscription.isSnapshot()) {
+            String what = subscription.isOfGroup() ? "a member of a group" : "a snapshot";
+            error(subscription.id(), FrameError.UNSUPPORTED, "seek: " + what + " can't change its position", false);
             return;
         }
         if (subscription.state() == SocketSubscription.State.OPENING) {
@@ -259,8 +274,8 @@ public final class SocketSession {
     }
 
     private void pause(SocketSubscription subscription) {
-        if (subscription.isOfGroup()) {
-            // it stays a member, and asks for nothing
+        if (subscription.isOfGroup() || subscription.isSnapshot()) {
+            // A new subscription at its positions would lose the membership, or the keys that the client has.
             subscription.hold(true);
         } else if (subscription.state() == SocketSubscription.State.OPENING) {
             subscription.pauseWhenOpen(true);
@@ -271,7 +286,10 @@ public final class SocketSession {
     }
 
     private void resume(SocketSubscription subscription) {
-        if (subscription.isOfGroup()) {
+        if (subscription.isSnapshot()) {
+            subscription.hold(false);
+            pull(subscription);
+        } else if (subscription.isOfGroup()) {
             if (subscription.hold(false) && subscription.state() == SocketSubscription.State.OPEN) {
                 if (!subscription.isReassigned()) {
                     send(new ServerFrame.Subscribed(subscription.id(), subscription.positions()));
@@ -324,8 +342,19 @@ public final class SocketSession {
         if (subscription.pauseWhenOpen()) {
             subscription.pauseWhenOpen(false);
             pause(subscription);
-        } else {
-            pull(subscription);
+            return;
+        }
+        if (subscription.isCatchingUp()) {
+            effects.accept(new SocketEffect.FindEnds(id));
+        }
+        pull(subscription);
+    }
+
+    /** The subscription has caught up when it reaches these. */
+    public void onEnds(String id, Positions ends) {
+        SocketSubscription subscription = subscriptions.get(id);
+        if (subscription != null && subscription.state() == SocketSubscription.State.OPEN) {
+            subscription.endsAt(ends);
         }
     }
 
@@ -378,6 +407,27 @@ public final class SocketSession {
     /** Time to say how far subscriptions are that delivered nothing; the next demand does. */
     public void onProgressDue() {
         subscriptions.values().forEach(SocketSubscription::progressDue);
+    }
+
+    /**
+     * Collects the progress that the engine has made without an event.
+     *
+     * @param engine takes an id and the positions that were sent, and moves these past offsets without a record
+     * @return the progress of the subscriptions that have moved
+     */
+    List<ServerFrame> advance(BiFunction<String, Positions, Positions> engine) {
+        List<ServerFrame> progress = new ArrayList<>();
+        for (SocketSubscription subscription : subscriptions.values()) {
+            if (subscription.state() == SocketSubscription.State.OPEN && !subscription.isOfGroup()) {
+                Positions sent = subscription.positions();
+                Positions further = engine.apply(subscription.id(), sent);
+                if (!further.equals(sent)) {
+                    subscription.advanceTo(further);
+                    progress.add(new ServerFrame.Progress(subscription.id(), further));
+                }
+            }
+        }
+        return progress;
     }
 
     /** Time for a sign of life of every subscription, whether it has moved or not: a page sees no pings. The next demand gives it. */

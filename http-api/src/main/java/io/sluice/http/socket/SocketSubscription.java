@@ -7,6 +7,7 @@ import io.sluice.actors.subscription.Positions;
 import io.sluice.actors.subscription.StartPosition;
 import io.sluice.actors.subscription.SubscriptionEvent;
 import io.sluice.actors.subscription.SubscriptionRequest;
+import io.sluice.http.record.CatchUp;
 import io.sluice.http.socket.frame.ClientFrame;
 import io.sluice.http.socket.frame.Projection;
 import io.sluice.http.socket.frame.RecordCost;
@@ -30,7 +31,7 @@ import java.util.TreeMap;
  * </pre>
  *
  * A pause, or a seek, ends the engine's subscription, and a new one begins at the positions: exact, and a paused one costs nothing. A member of a
- * group stays one while it is paused: it is held, and asks for nothing.
+ * group stays one while it is paused: it is held, and asks for nothing. So is a snapshot, whose positions do not say which keys its client has.
  */
 final class SocketSubscription {
     enum State {
@@ -58,6 +59,7 @@ final class SocketSubscription {
     private Positions seekWhenOpen;
 
     private final Credit credit = new Credit();
+    private CatchUp catchUp;
 
     private boolean pulled;
     private SubscriptionEvent waiting;
@@ -81,6 +83,7 @@ final class SocketSubscription {
         this.subscribe = frame;
         this.projection = frame.projection();
         this.request = request;
+        this.catchUp = new CatchUp(frame.caughtUp());
         grant(frame.credit());
     }
 
@@ -98,6 +101,10 @@ final class SocketSubscription {
 
     boolean isOfGroup() {
         return request.from() instanceof StartPosition.Group;
+    }
+
+    boolean isSnapshot() {
+        return subscribe.from().isSnapshot();
     }
 
     /** @return whether that is a change */
@@ -133,6 +140,8 @@ final class SocketSubscription {
     /** @return the first time as asked, then where it was */
     SubscriptionRequest opening() {
         state = State.OPENING;
+        // The ends from before a pause may be far behind by now.
+        catchUp = new CatchUp(catchUp.isPending());
         forget();
         if (positions.isEmpty()) {
             return request;
@@ -156,6 +165,14 @@ final class SocketSubscription {
         positions.clear();
         positions.putAll(began.offsets());
         forget();
+    }
+
+    boolean isCatchingUp() {
+        return catchUp.isPending();
+    }
+
+    void endsAt(Positions ends) {
+        catchUp.endsAt(ends, positions());
     }
 
     void reassigned() {
@@ -195,6 +212,7 @@ final class SocketSubscription {
 
     void move(Positions to) {
         positions.putAll(to.offsets());
+        catchUp = new CatchUp(subscribe.caughtUp());
     }
 
     boolean pauseWhenOpen() {
@@ -241,7 +259,11 @@ final class SocketSubscription {
 
     /** A member of a group gets partitions, and so begins, only once it asks for an event; it waits here until there is credit for it. */
     private boolean mayPull() {
-        return state == State.OPEN ? hasCredit() : state == State.OPENING && isOfGroup();
+        if (state != State.OPEN) {
+            return state == State.OPENING && isOfGroup();
+        }
+        // Only markers and filtered records may be left before the ends, and these need no credit.
+        return hasCredit() || (!held && catchUp.isPending());
     }
 
     boolean takesEvents() {
@@ -261,7 +283,14 @@ final class SocketSubscription {
     }
 
     private void moveTo(String topic, int partition, long next) {
-        positions.put(new PartitionName(topic, partition), next);
+        PartitionName name = new PartitionName(topic, partition);
+        positions.put(name, next);
+        catchUp.moved(name, next);
+    }
+
+    /** Moves past offsets without a record for it. The next sign of life tells the client. */
+    void advanceTo(Positions further) {
+        further.offsets().forEach((name, next) -> moveTo(name.topic(), name.partition(), next));
     }
 
     boolean hasMoved() {
@@ -283,6 +312,9 @@ final class SocketSubscription {
         }
         if (reassigned && !(waitingIsBefore && waiting != null)) {
             return whileReassigned();
+        }
+        if (state == State.OPEN && !held && withRecords && catchUp.takeIfDue()) {
+            return new SocketEffect.Send(new ServerFrame.CaughtUp(id, positions()));
         }
         if (progressDue || signDue) {
             progressDue = false;

@@ -19,7 +19,9 @@ public final class StreamProblems {
                     case NOT_SERVED_HERE -> ProblemKind.LED_ELSEWHERE;
                     case LEADER_NOT_AVAILABLE, COORDINATOR_NOT_AVAILABLE -> ProblemKind.NO_LEADER;
                     case OFFSET_OUT_OF_RANGE -> ProblemKind.OFFSET_OUT_OF_RANGE;
-                    case TOO_MANY_SUBSCRIPTIONS, SLOW_READER, SNAPSHOT_TOO_LARGE, SNAPSHOT_EXPIRED -> ProblemKind.BUSY;
+                    case SNAPSHOT_TOO_LARGE -> ProblemKind.SNAPSHOT_TOO_LARGE;
+                    case SNAPSHOT_EXPIRED -> ProblemKind.SNAPSHOT_EXPIRED;
+                    case TOO_MANY_SUBSCRIPTIONS, SLOW_READER -> ProblemKind.BUSY;
                     case CORRUPT_BATCH, READ_FAILED, FILTER_FAILED, GROUP_REFUSED, COMMIT_REFUSED ->
                         ProblemKind.INTERNAL;
                 };

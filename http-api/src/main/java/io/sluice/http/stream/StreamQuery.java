@@ -25,27 +25,47 @@ import java.util.Set;
 
 /**
  * What a stream asks for. {@code Last-Event-ID} wins over all else: a browser has come back by itself, and misses nothing. A position that the client gives ({@code positions}) wins over
- * {@code from}, which is for partitions that it does not name.
+ * {@code from}, which is for partitions that it does not name. A snapshot is never resumed: each connection takes a new one.
  *
  * @param limit of records, over all connections of the stream
  * @param sent records that count for the limit, on the connections before
+ * @param caughtUp whether the client is told when it has caught up; always with a snapshot
  */
 record StreamQuery(
-        SubscriptionRequest request, StreamFormat format, Encoding key, Encoding value, long limit, long sent) {
+        SubscriptionRequest request,
+        StreamFormat format,
+        Encoding key,
+        Encoding value,
+        long limit,
+        long sent,
+        boolean caughtUp) {
     static final long NO_LIMIT = Long.MAX_VALUE;
 
     static final String[] PARAMETERS = {
-        "partitions", "from", "positions", "filter", "limit", "key", "value", "isolation", "policy", Tickets.PARAMETER
+        "partitions",
+        "from",
+        "positions",
+        "filter",
+        "limit",
+        "key",
+        "value",
+        "isolation",
+        "policy",
+        "caught_up",
+        "conflate",
+        Tickets.PARAMETER
     };
 
     static final String LAST_EVENT_ID = "Last-Event-ID";
+    private static final String SNAPSHOT = "snapshot";
     private static final String TIMESTAMP = "timestamp:";
 
     static StreamQuery of(Exchange exchange, String topic) {
         Optional<StreamId> last = lastEvent(exchange);
+        Optional<StartPosition> snapshot = snapshot(exchange);
         SubscriptionRequest request = new SubscriptionRequest(
                 List.of(new TopicSelection(topic, partitions(exchange))),
-                last.<StartPosition>map(id -> StartPosition.resumed(id.positions()))
+                snapshot.or(() -> last.map(id -> StartPosition.resumed(id.positions())))
                         .orElseGet(() -> start(exchange)),
                 exchange.query("isolation", Isolation.READ_COMMITTED),
                 filter(exchange),
@@ -57,7 +77,12 @@ record StreamQuery(
                 exchange.query("key", Encoding.UTF8),
                 exchange.query("value", Encoding.UTF8),
                 exchange.query("limit", NO_LIMIT, 1, NO_LIMIT),
-                last.map(StreamId::sent).orElse(0L));
+                last.map(StreamId::sent).orElse(0L),
+                exchange.query("caught_up", false) || snapshot.isPresent());
+    }
+
+    boolean isSnapshot() {
+        return request.from() instanceof StartPosition.Snapshot;
     }
 
     /** The client has all that it has asked for. */
@@ -114,6 +139,18 @@ record StreamQuery(
         return partitions;
     }
 
+    private static Optional<StartPosition> snapshot(Exchange exchange) {
+        boolean snapshot = exchange.query("from").orElse("").equals(SNAPSHOT);
+        boolean conflate = exchange.query("conflate", false);
+        if (conflate && !snapshot) {
+            throw bad("The parameter conflate needs from=snapshot.");
+        }
+        if (snapshot && !exchange.query("positions").orElse("").isEmpty()) {
+            throw bad("A snapshot can't continue at positions: leave them out to take a new one.");
+        }
+        return snapshot ? Optional.of(new StartPosition.Snapshot(conflate)) : Optional.empty();
+    }
+
     private static StartPosition start(Exchange exchange) {
         StartPosition from = from(exchange);
         String positions = exchange.query("positions").orElse("");
@@ -131,8 +168,9 @@ record StreamQuery(
         } else if (text.matches(TIMESTAMP + "\\d{1,18}")) {
             return new StartPosition.Timestamp(Long.parseLong(text.substring(TIMESTAMP.length())));
         }
-        throw bad("The parameter from must be latest, earliest or timestamp: and milliseconds since 1970, not "
-                + Problem.quoted(text) + ".");
+        throw bad(
+                "The parameter from must be latest, earliest, snapshot or timestamp: and milliseconds since 1970, not "
+                        + Problem.quoted(text) + ".");
     }
 
     private static ProblemException bad(String sentence) {

@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -95,13 +96,26 @@ public final class StreamRoutes implements Routes {
                 .started()
                 .handle((positions, failure) -> {
                     if (failure == null) {
-                        return CompletableFuture.completedFuture(
-                                response(exchange, query, positions, running.second(), forget));
+                        return CompletableFuture.completedFuture(response(
+                                exchange, query, positions, writes(query, running.first(), running.second()), forget));
                     }
                     forget.run();
                     return elsewhere(exchange, failure);
                 })
                 .thenCompose(stage -> stage);
+    }
+
+    /** The ends come before the events, so that {@code caught_up} follows the very event that reaches them. */
+    private static Source<Function<StreamWriter, ByteString>, NotUsed> writes(
+            StreamQuery query, SubscriptionControl control, Source<SubscriptionEvent, NotUsed> events) {
+        Source<Function<StreamWriter, ByteString>, NotUsed> writes = events.map(event -> writer -> writer.write(event));
+        if (!query.caughtUp()) {
+            return writes;
+        }
+        return Source.completionStage(control.ends())
+                .mapError(CompletionException.class, StreamRoutes::cause)
+                .<Function<StreamWriter, ByteString>>map(ends -> writer -> writer.endsAt(ends))
+                .concatLazy(writes);
     }
 
     /** A topic that is served by one other node alone is streamed from there. */
@@ -126,15 +140,15 @@ public final class StreamRoutes implements Routes {
             Exchange exchange,
             StreamQuery query,
             Positions positions,
-            Source<SubscriptionEvent, NotUsed> events,
+            Source<Function<StreamWriter, ByteString>, NotUsed> writes,
             Runnable forget) {
         StreamWriter writer = new StreamWriter(query, positions);
         String path = PathPrefix.path(exchange.request());
         Caller caller = exchange.caller();
         // No stage between the writer and recover may hold an element: the id of the problem would skip its records.
-        Source<ByteString, NotUsed> written = events.via(
+        Source<ByteString, NotUsed> written = writes.via(
                         StreamGuard.requiring(caller, Operation.READ, List.of(Resource.topic(exchange.path("topic")))))
-                .map(writer::write)
+                .map(write -> write.apply(writer))
                 .takeWhile(part -> !writer.isDone(), true)
                 .recover(new PFBuilder<Throwable, ByteString>()
                         .match(SubscriptionException.class, e -> writer.problem(StreamProblems.of(e), path))

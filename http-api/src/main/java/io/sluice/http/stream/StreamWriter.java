@@ -3,8 +3,10 @@ package io.sluice.http.stream;
 
 import akka.util.ByteString;
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.sluice.actors.subscription.PartitionName;
 import io.sluice.actors.subscription.Positions;
 import io.sluice.actors.subscription.SubscriptionEvent;
+import io.sluice.http.record.CatchUp;
 import io.sluice.http.record.Encoding;
 import io.sluice.http.record.RecordWriter;
 import io.sluice.http.route.Json;
@@ -30,6 +32,8 @@ final class StreamWriter {
     private final Encoding key;
     private final Encoding value;
     private final long limit;
+    private final boolean snapshot;
+    private final CatchUp catchUp;
     private Positions positions;
     private long sent;
 
@@ -39,7 +43,10 @@ final class StreamWriter {
         this.key = query.key();
         this.value = query.value();
         this.limit = query.limit();
-        this.sent = query.sent();
+        this.snapshot = query.isSnapshot();
+        this.catchUp = new CatchUp(query.caughtUp());
+        // A new snapshot replaces the records of the connections before.
+        this.sent = snapshot ? 0 : query.sent();
         this.positions = start;
     }
 
@@ -59,10 +66,25 @@ final class StreamWriter {
 
     /** The first element: where the stream begins. */
     ByteString opening() {
-        return format.opening().concat(progress("subscribed"));
+        ByteString reset = snapshot ? progress("snapshot") : ByteString.emptyByteString();
+        return format.opening().concat(reset).concat(progress("subscribed"));
+    }
+
+    /** The client has caught up when it reaches these. Empty unless it is there already. */
+    ByteString endsAt(Positions ends) {
+        catchUp.endsAt(ends, positions);
+        return caughtUpIfDue();
+    }
+
+    private ByteString caughtUpIfDue() {
+        return catchUp.takeIfDue() ? progress("caught_up") : ByteString.emptyByteString();
     }
 
     ByteString write(SubscriptionEvent event) {
+        return event(event).concat(caughtUpIfDue());
+    }
+
+    private ByteString event(SubscriptionEvent event) {
         if (event instanceof SubscriptionEvent.Records records) {
             return records(records);
         }
@@ -72,6 +94,7 @@ final class StreamWriter {
 
     private void moved(SubscriptionEvent event, long next) {
         positions = positions.with(event.topic(), event.partition(), next);
+        catchUp.moved(new PartitionName(event.topic(), event.partition()), next);
     }
 
     private ByteString records(SubscriptionEvent.Records event) {
@@ -97,7 +120,12 @@ final class StreamWriter {
             out.writeStartObject();
             out.writeStringField("topic", event.topic());
             out.writeNumberField("partition", event.partition());
-            new RecordWriter(out, key, value).write(record);
+            RecordWriter members = new RecordWriter(out, key, value);
+            if (snapshot && record.value() == null) {
+                members.writeRemoval(record);
+            } else {
+                members.write(record);
+            }
             out.writeEndObject();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

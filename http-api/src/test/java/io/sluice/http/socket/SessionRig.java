@@ -33,7 +33,8 @@ final class SessionRig {
                 Projection.ALL,
                 SlowReaderPolicy.PAUSE,
                 Isolation.READ_COMMITTED,
-                credit);
+                credit,
+                false);
     }
 
     static ClientFrame.Subscribe subscribe(String id, long records) {

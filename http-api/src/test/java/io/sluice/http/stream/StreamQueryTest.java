@@ -71,7 +71,7 @@ class StreamQueryTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "from | soon | The parameter from must be latest, earliest or timestamp: and milliseconds since 1970, not \"soon\".",
+                "from | soon | The parameter from must be latest, earliest, snapshot or timestamp: and milliseconds since 1970, not \"soon\".",
                 "partitions | 1,x | The parameter partitions must be numbers like 0,3, not \"1,x\".",
                 "positions | t:0 | The position \"t:0\" is invalid: positions, character 4: expected '='.",
                 "limit | 0 | The parameter limit must be a whole number from 1 to 9223372036854775807, not \"0\".",

@@ -24,7 +24,8 @@ class StreamWriterTest {
 
     private StreamWriter writer(StreamFormat format, long limit, long sent) {
         SubscriptionRequest request = SubscriptionRequest.of(StartPosition.latest(), "orders");
-        return new StreamWriter(new StreamQuery(request, format, Encoding.UTF8, Encoding.JSON, limit, sent), start);
+        return new StreamWriter(
+                new StreamQuery(request, format, Encoding.UTF8, Encoding.JSON, limit, sent, false), start);
     }
 
     private static Record record(long offset, String value) {

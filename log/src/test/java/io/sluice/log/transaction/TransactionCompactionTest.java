@@ -71,7 +71,8 @@ class TransactionCompactionTest {
     void aTombstoneExpiresOnlyWhenNoReplicaIsAway() throws IOException {
         // Given
         replica.append(replica.batch("k").build());
-        replica.append(BatchBuilder.create().add(replica.nowMs, new byte[] {'k'}, null).build());
+        replica.append(
+                BatchBuilder.create().add(replica.nowMs, new byte[] {'k'}, null).build());
         for (int i = 0; i < 4; i++) {
             compactAfter(RETENTION_MS, false);
         }

@@ -19,6 +19,7 @@ public sealed interface ClientFrame {
      *
      * @param filter an expression; null for every record
      * @param credit the first grant
+     * @param caughtUp whether the client is told when it has caught up; always with a snapshot
      */
     record Subscribe(
             String id,
@@ -28,7 +29,8 @@ public sealed interface ClientFrame {
             Projection projection,
             SlowReaderPolicy policy,
             Isolation isolation,
-            Grant credit)
+            Grant credit,
+            boolean caughtUp)
             implements ClientFrame {}
 
     /**

@@ -31,7 +31,18 @@ final class ClientFrameReader {
     /** What a frame may hold besides {@code type} and {@code id}. */
     private static final Map<String, Set<String>> FIELDS = Map.of(
             "subscribe",
-            Set.of("topics", "from", "filter", "fields", "policy", "key", "value", "isolation", "credit"),
+            Set.of(
+                    "topics",
+                    "from",
+                    "filter",
+                    "fields",
+                    "policy",
+                    "key",
+                    "value",
+                    "isolation",
+                    "credit",
+                    "caught_up",
+                    "conflate"),
             "query",
             Set.of("sql", "parameters", "settings", "variables", "run", "position", "delivered", "credit"),
             "credit",
@@ -68,6 +79,8 @@ final class ClientFrameReader {
     private String id;
     private List<TopicSelection> topics;
     private From from = new From.At(StartPosition.latest());
+    private boolean caughtUp;
+    private boolean conflate;
     private String filter;
     private Set<String> fields;
     private SlowReaderPolicy policy = SlowReaderPolicy.PAUSE;
@@ -117,6 +130,8 @@ final class ClientFrameReader {
             case "id" -> id = tokens.string(name, 1, MAX_ID_LENGTH);
             case "topics" -> topics = TopicsReader.read(in, tokens);
             case "from" -> from = new FromReader(in, tokens).read();
+            case "caught_up" -> caughtUp = tokens.flag(name);
+            case "conflate" -> conflate = tokens.flag(name);
             case "filter" -> filter = tokens.string(name, 1, Integer.MAX_VALUE);
             case "fields" -> fields = recordFields();
             case "policy" -> policy = tokens.choice(name, POLICIES);
@@ -247,6 +262,12 @@ final class ClientFrameReader {
 
     private ClientFrame subscribe() throws FrameTokens.Wrong {
         require("topics");
+        boolean snapshot = from.isSnapshot();
+        if (snapshot) {
+            from = new From.At(new StartPosition.Snapshot(conflate));
+        } else if (conflate) {
+            throw tokens.wrong("conflate", "allowed only with from 'snapshot'");
+        }
         boolean all = fields == null;
         Projection projection = new Projection(
                 all || fields.contains("key"),
@@ -254,8 +275,10 @@ final class ClientFrameReader {
                 all || fields.contains("headers"),
                 all || fields.contains("timestamp"),
                 key,
-                value);
-        return new ClientFrame.Subscribe(id, topics, from, filter, projection, policy, isolation, credit);
+                value,
+                snapshot);
+        return new ClientFrame.Subscribe(
+                id, topics, from, filter, projection, policy, isolation, credit, caughtUp || snapshot);
     }
 
     private void require(String name) throws FrameTokens.Wrong {

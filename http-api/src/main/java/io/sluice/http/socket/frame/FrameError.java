@@ -26,6 +26,8 @@ public enum FrameError {
     UNSUPPORTED,
     /** The client lacks a right, or has lost it. */
     FORBIDDEN,
+    /** A renewed grant allows other records or another query than the one before. */
+    GRANT_CHANGED,
     /** The ticket of an {@code authenticate} frame was refused. */
     UNAUTHORIZED,
     /** An {@code ack} frame was not confirmed. */

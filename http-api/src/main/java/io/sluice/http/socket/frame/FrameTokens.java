@@ -65,6 +65,13 @@ final class FrameTokens {
         return number;
     }
 
+    boolean flag(String path) throws IOException, Wrong {
+        if (in.currentToken() != JsonToken.VALUE_TRUE && in.currentToken() != JsonToken.VALUE_FALSE) {
+            throw expected(path, "true or false");
+        }
+        return in.getBooleanValue();
+    }
+
     <T> T choice(String path, Map<String, T> choices) throws IOException, Wrong {
         T chosen = in.currentToken() == JsonToken.VALUE_STRING ? choices.get(in.getText()) : null;
         if (chosen == null) {

@@ -70,6 +70,9 @@ final class FrameWriter {
             if (frame instanceof ServerFrame.Progress progress) {
                 begin(out, "progress", progress.id(), 3);
                 positions(out, progress.positions());
+            } else if (frame instanceof ServerFrame.CaughtUp caughtUp) {
+                begin(out, "caught_up", caughtUp.id(), 3);
+                positions(out, caughtUp.positions());
             } else if (frame instanceof ServerFrame.Committed committed) {
                 begin(out, "committed", committed.id(), 3);
                 positions(out, committed.positions());

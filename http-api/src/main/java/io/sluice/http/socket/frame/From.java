@@ -5,7 +5,11 @@ import io.sluice.actors.subscription.StartPosition;
 
 /** Where a subscription begins, as its client says it. */
 public sealed interface From {
-    /** A place in the log. */
+    default boolean isSnapshot() {
+        return this instanceof At at && at.position() instanceof StartPosition.Snapshot;
+    }
+
+    /** A place in the log, or a snapshot. */
     record At(StartPosition position) implements From {}
 
     /**

@@ -11,13 +11,20 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Reads where a subscription begins. {@code "earliest"}, {@code "latest"}, or an object with one of {@code timestamp}, {@code offsets}, {@code group} and {@code share}, and with what goes with
+ * Reads where a subscription begins. {@code "earliest"}, {@code "latest"}, {@code "snapshot"}, or an object with one of {@code timestamp}, {@code offsets}, {@code group} and {@code share}, and with what goes with
  * that. One a frame.
  */
 final class FromReader {
     private static final int MAX_GROUP_LENGTH = 1000;
     private static final Map<String, StartPosition> ENDS =
             Map.of("earliest", StartPosition.earliest(), "latest", StartPosition.latest());
+    private static final Map<String, StartPosition> STARTS = Map.of(
+            "earliest",
+            StartPosition.earliest(),
+            "latest",
+            StartPosition.latest(),
+            "snapshot",
+            StartPosition.snapshot());
 
     /** Whether the server does. */
     private static final Map<String, Boolean> COMMITS = Map.of("client", false, "auto", true);
@@ -46,9 +53,9 @@ final class FromReader {
 
     From read() throws IOException, FrameTokens.Wrong {
         if (in.currentToken() == JsonToken.VALUE_STRING) {
-            return new From.At(tokens.choice("from", ENDS));
+            return new From.At(tokens.choice("from", STARTS));
         }
-        tokens.expectObject("from", "'earliest', 'latest' or an object");
+        tokens.expectObject("from", "'earliest', 'latest', 'snapshot' or an object");
         while (in.nextToken() == JsonToken.FIELD_NAME) {
             String name = in.currentName();
             in.nextToken();

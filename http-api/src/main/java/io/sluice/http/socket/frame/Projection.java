@@ -8,9 +8,16 @@ import io.sluice.http.record.Encoding;
  *
  * @param keyEncoding how keys are written
  * @param valueEncoding how values are written; header values too, but for {@code json} and {@code schema}, which leave them text
+ * @param removals whether a record without a value is written as the removal of its key, as in a snapshot
  */
 public record Projection(
-        boolean key, boolean value, boolean headers, boolean timestamp, Encoding keyEncoding, Encoding valueEncoding) {
+        boolean key,
+        boolean value,
+        boolean headers,
+        boolean timestamp,
+        Encoding keyEncoding,
+        Encoding valueEncoding,
+        boolean removals) {
     /** Everything, as text. */
-    public static final Projection ALL = new Projection(true, true, true, true, Encoding.UTF8, Encoding.UTF8);
+    public static final Projection ALL = new Projection(true, true, true, true, Encoding.UTF8, Encoding.UTF8, false);
 }

@@ -66,13 +66,16 @@ final class RecordsWriter {
     /** @param count the delivery count; 0 outside a queue */
     private void write(Record record, int count) throws IOException {
         ByteBuffer key = projection.key() ? record.key() : null;
-        boolean headers = projection.headers() && !record.headers().isEmpty();
+        boolean removed = projection.removals() && record.value() == null;
+        boolean timestamp = projection.timestamp() && !removed;
+        boolean headers = projection.headers() && !removed && !record.headers().isEmpty();
         DecodedHeaders.Outcome ofKey =
                 projection.key() ? DecodedHeaders.outcome(record, Side.KEY, projection.keyEncoding()) : null;
         DecodedHeaders.Outcome ofValue =
                 projection.value() ? DecodedHeaders.outcome(record, Side.VALUE, projection.valueEncoding()) : null;
         int fields = (count > 0 ? 2 : 1)
-                + (projection.timestamp() ? 1 : 0)
+                + (removed ? 1 : 0)
+                + (timestamp ? 1 : 0)
                 + (key == null ? 0 : 1)
                 + (projection.value() ? 1 : 0)
                 + (ofKey == null ? 0 : 1)
@@ -83,7 +86,7 @@ final class RecordsWriter {
         if (count > 0) {
             out.writeNumberField("n", count);
         }
-        if (projection.timestamp()) {
+        if (timestamp) {
             out.writeNumberField("t", record.timestampMs());
         }
         if (ofKey != null) {
@@ -95,6 +98,9 @@ final class RecordsWriter {
             decoded("v", record.value(), ofValue);
         } else if (projection.value()) {
             field("v", "vx", record.value(), projection.valueEncoding());
+        }
+        if (removed) {
+            out.writeBooleanField("removed", true);
         }
         if (headers) {
             headers(record.headers());

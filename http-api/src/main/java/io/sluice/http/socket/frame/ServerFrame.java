@@ -29,6 +29,9 @@ public sealed interface ServerFrame {
     /** How far the subscription is, also where nothing matched: the whole vector. */
     record Progress(String id, Positions positions) implements ServerFrame {}
 
+    /** All that the partitions had when the subscription began is sent. */
+    record CaughtUp(String id, Positions positions) implements ServerFrame {}
+
     /** The group has these positions. */
     record Committed(String id, Positions positions) implements ServerFrame {}
 

@@ -55,7 +55,7 @@ class CborOfJavaScriptTest {
         byte[] value = ("{\"" + text + "\":[\"" + text + "\",1.5,true,null]}").getBytes(UTF_8);
         Record record = new Record(
                 0, 0, null, ByteBuffer.wrap(value), List.of(new Record.Header(text, ByteBuffer.wrap(value))));
-        Projection projection = new Projection(true, true, true, true, Encoding.JSON, Encoding.JSON);
+        Projection projection = new Projection(true, true, true, true, Encoding.JSON, Encoding.JSON, false);
 
         // When
         ByteString frame =

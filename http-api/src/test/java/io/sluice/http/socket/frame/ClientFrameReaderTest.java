@@ -42,7 +42,8 @@ class ClientFrameReaderTest {
                         Projection.ALL,
                         SlowReaderPolicy.PAUSE,
                         Isolation.READ_COMMITTED,
-                        ClientFrame.Grant.NONE));
+                        ClientFrame.Grant.NONE,
+                        false));
     }
 
     @Test
@@ -59,10 +60,11 @@ class ClientFrameReaderTest {
                         List.of(new TopicSelection("orders", Set.of(3))),
                         new From.At(new StartPosition.Offsets(Positions.of("orders", 3, 99), StartPosition.earliest())),
                         null,
-                        new Projection(false, true, false, false, Encoding.UTF8, Encoding.JSON),
+                        new Projection(false, true, false, false, Encoding.UTF8, Encoding.JSON, false),
                         SlowReaderPolicy.PAUSE,
                         Isolation.READ_COMMITTED,
-                        ClientFrame.Grant.NONE));
+                        ClientFrame.Grant.NONE,
+                        false));
     }
 
     @Test
@@ -117,8 +119,11 @@ class ClientFrameReaderTest {
             {"type":"subscribe","id":"a","topics":[{"topic":"a","partitions":[]}]}  | topics[0].partitions: expected at least one
             {"type":"subscribe","id":"a","topics":[{"topic":"a","partitions":[1,1]}]} | topics[0].partitions[1]: 1 is given twice
             {"type":"subscribe","id":"a","topics":[{"topic":"a","partition":[1]}]}  | topics[0].partition: unknown field
-            {"type":"subscribe","id":"a","topics":["a"],"from":"now"}  | from: expected one of earliest, latest, got 'now'
-            {"type":"subscribe","id":"a","topics":["a"],"from":5}      | from: expected 'earliest', 'latest' or an object, got 5
+            {"type":"subscribe","id":"a","topics":["a"],"from":"now"}  | from: expected one of earliest, latest, snapshot, got 'now'
+            {"type":"subscribe","id":"a","topics":["a"],"caught_up":1} | caught_up: expected true or false, got 1
+            {"type":"subscribe","id":"a","topics":["a"],"conflate":true} | conflate: allowed only with from 'snapshot'
+            {"type":"subscribe","from":{"group":"g","otherwise":"snapshot"}} | from.otherwise: expected one of earliest, latest, got 'snapshot'
+            {"type":"subscribe","id":"a","topics":["a"],"from":5}      | from: expected 'earliest', 'latest', 'snapshot' or an object, got 5
             {"type":"subscribe","id":"a","topics":["a"],"from":{}}     | from: expected one of timestamp, offsets, group and share, got none
             {"type":"subscribe","id":"a","topics":["a"],"from":{"timestamp":1,"group":"g"}} | from: expected one of timestamp, offsets, group and share, got timestamp and group
             {"type":"subscribe","id":"a","topics":["a"],"from":{"timestamp":1,"otherwise":"latest"}} | from.otherwise: allowed only with offsets or group

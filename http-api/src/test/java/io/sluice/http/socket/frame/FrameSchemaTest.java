@@ -85,6 +85,7 @@ class FrameSchemaTest {
                         "server acked",
                         "server authenticated",
                         "server bye",
+                        "server caught_up",
                         "server columns",
                         "server committed",
                         "server end",
@@ -122,7 +123,8 @@ class FrameSchemaTest {
                 random.nextBoolean(),
                 random.nextBoolean(),
                 encodings[random.nextInt(3)],
-                encodings[random.nextInt(3)]);
+                encodings[random.nextInt(3)],
+                random.nextBoolean());
         List<Record> records = List.of(Frames.randomRecord(random, 5), Frames.randomRecord(random, 6));
 
         // When
@@ -171,6 +173,8 @@ class FrameSchemaTest {
         "id",
         "topics",
         "from",
+        "caught_up",
+        "conflate",
         "filter",
         "fields",
         "policy",
@@ -191,6 +195,7 @@ class FrameSchemaTest {
         "1.5",
         "\"\"",
         "\"latest\"",
+        "\"snapshot\"",
         "\"pause\"",
         "\"seek\"",
         "\"utf8\"",

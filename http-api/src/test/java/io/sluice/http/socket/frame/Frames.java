@@ -110,10 +110,11 @@ public final class Frames {
             topics.add(new TopicSelection(TOPICS[i], partitions));
         }
         Encoding[] encodings = Encoding.values();
+        From from = randomFrom(random);
         return new ClientFrame.Subscribe(
                 id,
                 topics,
-                randomFrom(random),
+                from,
                 random.nextBoolean() ? null : "$.a == \"ü\\n\"",
                 new Projection(
                         random.nextBoolean(),
@@ -121,20 +122,23 @@ public final class Frames {
                         random.nextBoolean(),
                         random.nextBoolean(),
                         encodings[random.nextInt(3)],
-                        encodings[random.nextInt(3)]),
+                        encodings[random.nextInt(3)],
+                        from.isSnapshot()),
                 any(SlowReaderPolicy.values(), random),
                 any(Isolation.values(), random),
-                randomGrant(random, true));
+                randomGrant(random, true),
+                from.isSnapshot() || random.nextBoolean());
     }
 
     private static From randomFrom(Random random) {
-        return switch (random.nextInt(5)) {
+        return switch (random.nextInt(6)) {
             case 0 -> new From.At(StartPosition.earliest());
             case 1 -> new From.At(StartPosition.latest());
             case 2 -> new From.At(new StartPosition.Timestamp(random.nextLong() >>> 11));
             case 3 ->
                 new From.At(new StartPosition.Offsets(
                         randomStart(random), random.nextBoolean() ? StartPosition.earliest() : StartPosition.latest()));
+            case 4 -> new From.At(new StartPosition.Snapshot(random.nextBoolean()));
             default ->
                 new From.Group(
                         "group " + random.nextInt(9),
@@ -198,6 +202,7 @@ public final class Frames {
             }
         }
         from(tree, frame.from());
+        tree.put("caught_up", frame.caughtUp());
         if (frame.filter() != null) {
             tree.put("filter", frame.filter());
         }
@@ -235,6 +240,8 @@ public final class Frames {
         StartPosition position = ((From.At) from).position();
         if (position instanceof StartPosition.Timestamp timestamp) {
             tree.putObject("from").put("timestamp", timestamp.timestampMs());
+        } else if (position instanceof StartPosition.Snapshot snapshot) {
+            tree.put("from", "snapshot").put("conflate", snapshot.conflate());
         } else if (position instanceof StartPosition.Offsets offsets) {
             ObjectNode object = tree.putObject("from");
             object.set("offsets", tree(offsets.positions()));

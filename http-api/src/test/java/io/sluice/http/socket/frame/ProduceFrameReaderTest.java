@@ -104,7 +104,7 @@ class ProduceFrameReaderTest {
         Record record = Frames.randomRecord(random, 1);
         for (FrameFormat format : FrameFormat.values()) {
             for (Encoding encoding : Encoding.values()) {
-                Projection projection = new Projection(true, true, true, true, encoding, encoding);
+                Projection projection = new Projection(true, true, true, true, encoding, encoding, false);
                 ObjectNode sent = (ObjectNode) Frames.tree(
                                 format,
                                 FrameCodec.of(format)

@@ -23,9 +23,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class ServerFrameTest {
-    private static final Projection BYTES = new Projection(true, true, true, true, Encoding.BASE64, Encoding.BASE64);
+    private static final Projection BYTES =
+            new Projection(true, true, true, true, Encoding.BASE64, Encoding.BASE64, false);
     private static final Projection VALUES_AS_JSON =
-            new Projection(false, true, false, false, Encoding.UTF8, Encoding.JSON);
+            new Projection(false, true, false, false, Encoding.UTF8, Encoding.JSON, false);
     private static final ObjectMapper EXACT =
             new ObjectMapper().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
 
@@ -124,7 +125,7 @@ class ServerFrameTest {
         }
         for (FrameFormat format : FrameFormat.values()) {
             for (Encoding encoding : Encoding.values()) {
-                Projection projection = new Projection(true, true, true, true, encoding, encoding);
+                Projection projection = new Projection(true, true, true, true, encoding, encoding, false);
 
                 // When
                 JsonNode tree = Frames.tree(format, FrameCodec.of(format).write(frame(records, projection)));
@@ -216,6 +217,28 @@ class ServerFrameTest {
             assertThat(messages(other)).containsExactly(codec.write(b));
             assertThat(messages(asBytes)).containsExactly(codec.write(records("a", records, BYTES)));
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource(FrameFormat.class)
+    void aSharedTombstoneIsARemovalOnlyForSnapshots(FrameFormat format) throws Exception {
+        // Given
+        FrameCodec codec = FrameCodec.of(format);
+        List<Record> records = List.of(Frames.record(5, "k", null));
+        DecodedBatch batch = new DecodedBatch(5, 7, records, 100);
+        Projection snapshot = new Projection(true, true, true, true, Encoding.UTF8, Encoding.UTF8, true);
+
+        // When
+        ByteString removal =
+                messages(codec.onWire(records("a", records, snapshot), batch)).get(0);
+        ByteString tombstone = messages(codec.onWire(records("a", records, Projection.ALL), batch))
+                .get(0);
+
+        // Then
+        assertThat(Frames.tree(format, removal).get("records"))
+                .hasToString("[{\"o\":5,\"k\":\"k\",\"v\":null,\"removed\":true}]");
+        assertThat(Frames.tree(format, tombstone).get("records"))
+                .hasToString("[{\"o\":5,\"t\":1005,\"k\":\"k\",\"v\":null}]");
     }
 
     private static ServerFrame.Records records(String id, List<Record> records, Projection projection) {
