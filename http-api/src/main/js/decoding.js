@@ -28,13 +28,14 @@ export function parse(frame, encodings) {
  * @param {Record<string, any>} record
  * @param {{ key?: Encoding, value?: Encoding }} encodings
  */
-export function toRecord(topic, partition, { o, t, k, kx, ks, ke, v, vx, vs, ve, h }, { key, value }) {
+export function toRecord(topic, partition, { o, t, k, kx, ks, ke, v, vx, vs, ve, h, removed }, { key, value }) {
   return {
     topic, partition, offset: o, timestamp: Number(t),
     key: kx !== undefined || key === 'base64' ? decode(kx ?? k) : k ?? null,
     value: vx !== undefined || value === 'base64' ? decode(vx ?? v) : v ?? null,
     headers: (h ?? []).map(([name, text, x]) =>
       [name, x !== undefined || value === 'base64' ? decode(x ?? text) : text]),
+    ...(removed && { removed }),
     ...(key === 'schema' && { keySchema: ks, keyError: ke }),
     ...(value === 'schema' && { valueSchema: vs, valueError: ve }),
   };

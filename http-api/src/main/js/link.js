@@ -2,6 +2,7 @@
 import { address, mayFollow } from './address.js';
 import { parse } from './decoding.js';
 import { SluiceError } from './error.js';
+import { GRANT_ATTEMPTS, newGrant } from './grant.js';
 import { call } from './request.js';
 /** @import { Nodes, SubscribeOptions } from '../resources/io/sluice/http/web/sluice.js' */
 
@@ -12,7 +13,7 @@ const OPEN_MS = 10_000;
 const REFUSED = new Set([1002, 1003, 1007, 1008, 1009]);
 const RETRIABLE = new Set([
   'LEADER_NOT_AVAILABLE', 'COORDINATOR_NOT_AVAILABLE', 'NOT_SERVED_HERE', 'READ_FAILED', 'TOO_MANY_SUBSCRIPTIONS',
-  'INTERNAL_ERROR', 'ENDED',
+  'INTERNAL_ERROR', 'ENDED', 'GRANT_CHANGED', 'SNAPSHOT_EXPIRED',
 ]);
 
 /**
@@ -26,6 +27,7 @@ const RETRIABLE = new Set([
 /** The connection of a subscription, queue or query: one WebSocket after another, with login, back-off and failover. */
 export class Link {
   #options; #owner; #urls; #Socket; #socket; #timer; #attempts = 0; #over = false;
+  #refusedGrants = 0; #renewing = false; #expired = false;
   // A path is a prefix, or the socket's own: both readings are tried until one opens.
   #readings = new Map(); #secondReading = false;
 
@@ -50,14 +52,15 @@ export class Link {
 
   async connect() {
     const [url] = this.#urls;
-    let socket, ticket;
+    const { grant, credentials } = this.#options;
+    let socket, ticket, opened;
     try {
-      ticket = await (this.#options.ticket || this.#options.credentials ? this.#ticket(url) : undefined);
+      ticket = await (grant || this.#options.ticket || credentials ? this.#ticket(url) : undefined);
     } catch (cause) {
-      const error = new SluiceError('NO_TICKET', cause.message);
+      const error = grant ? cause : new SluiceError('NO_TICKET', cause.message);
       if (cause instanceof SluiceError && ['UNAUTHORIZED', 'FORBIDDEN'].includes(cause.code)) this.#owner.failed(cause);
       else this.#retry(error);
-      if (!this.#secondReading) this.tell(error);
+      if (grant || !this.#secondReading) this.tell(error);
       return;
     }
     if (this.#over) return;
@@ -71,6 +74,8 @@ export class Link {
     this.#expectLife(OPEN_MS);
     const mine = (handle) => (event) => { if (this.#socket === socket) handle(event); };
     socket.onopen = mine(() => {
+      opened = true;
+      this.#refusedGrants = 0;
       this.#readings.delete(url);
       this.#secondReading = false;
       this.#expectLife();
@@ -80,6 +85,7 @@ export class Link {
     // some implementations report only one of the two if there is no server
     socket.onclose = socket.onerror = mine(({ code, reason }) => {
       if (REFUSED.has(code)) this.#owner.failed(new SluiceError('PROTOCOL_ERROR', reason));
+      else if (grant && !opened) this.#checkGrant(url, ticket);
       else this.#retry();
     });
   }
@@ -114,21 +120,55 @@ export class Link {
   #onFrame(frame) {
     const { type, code, message } = frame;
     this.#expectLife();
-    if (type === 'subscribed' || type === 'columns') this.#attempts = 0;
-    if (type === 'expiring') {
+    // A snapshot that fails halfway costs the node much, so the delay must keep growing.
+    const success = this.#options.from === 'snapshot' ? 'caught_up' : 'subscribed';
+    if (type === success || type === 'columns') this.#attempts = 0;
+    if (type === 'expiring' && this.#options.grant) {
+      this.#expired = !frame.in;
+      this.#renewGrant();
+    } else if (type === 'expiring') {
       // if this fails, the node repeats its warning
       this.#ticket(this.#urls[0]).then(
         (ticket) => ticket && this.send({ type: 'authenticate', ticket }),
         (cause) => this.tell(new SluiceError('NO_TICKET', cause.message)));
-    } else if (code === 'UNAUTHORIZED' && !frame.fatal) this.tell(new SluiceError(code, message));
+    } else if (code === 'UNAUTHORIZED' && !frame.fatal) this.#notRenewed(new SluiceError(code, message));
     else if (type !== 'bye') this.#owner.frame(frame);
     else if (frame.reconnect) this.#retry(undefined, frame.to?.filter((url) => mayFollow(this.#urls[0], url)));
     else this.#owner.failed(new SluiceError('BYE', frame.reason));
   }
 
+  async #renewGrant() {
+    if (this.#renewing) return;
+    this.#renewing = true;
+    const socket = this.#socket;
+    const result = await newGrant(this.#options.grant).catch((error) => error);
+    this.#renewing = false;
+    if (this.#socket !== socket) return;
+    if (!(result instanceof SluiceError)) this.send({ type: 'authenticate', ticket: result });
+    else if (result.code === 'NO_GRANT') this.#notRenewed(result);
+    else this.#owner.failed(result);
+  }
+
+  /** The node repeats its warning. But a socket whose grant has expired gets no records, and must not look alive. */
+  #notRenewed(error) {
+    if (this.#expired) this.#retry(error);
+    this.tell(error);
+  }
+
+  /** A page cannot see the status of a failed handshake, so it asks again with a plain request. */
+  async #checkGrant(url, token) {
+    this.#drop();
+    const request = { method: 'GET', signal: AbortSignal.timeout(OPEN_MS) };
+    const error = await call(this.#options.fetch ?? globalThis.fetch, url, '/v1/subscribe', {}, { token }, request)
+      .catch((cause) => cause);
+    if (error?.code === 'UNAUTHORIZED') this.error(error, true, false, ++this.#refusedGrants < GRANT_ATTEMPTS);
+    else this.#retry();
+  }
+
   /** Without `ticket` and `credentials`, the page's cookie identifies the user. */
   async #ticket(url) {
-    const { ticket, credentials, fetch = globalThis.fetch } = this.#options;
+    const { grant, ticket, credentials, fetch = globalThis.fetch } = this.#options;
+    if (grant) return newGrant(grant);
     if (ticket) return ticket(url);
     const node = new URL(url);
     if (!node.pathname.endsWith('/v1/subscribe')) node.pathname = '/';

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+import { withLogin } from './grant.js';
 import { call } from './request.js';
 /** @import { NewRecord, PositionOptions, ProduceOptions } from '../resources/io/sluice/http/web/sluice.js' */
 
@@ -12,13 +13,14 @@ import { call } from './request.js';
  * @param {ProduceOptions} [options]
  */
 export async function produce(url, topic, records, options = {}) {
-  const { query = {}, headers = {}, credentials, fetch = globalThis.fetch, signal } = options;
+  const { query = {}, headers = {}, fetch = globalThis.fetch, signal } = options;
   const path = `/v1/topics/${encodeURIComponent(topic)}/records`;
-  return call(fetch, url, path, query, credentials, {
+  const request = {
     headers: { 'content-type': 'application/json', ...headers },
     body: JSON.stringify({ records }),
     signal,
-  });
+  };
+  return withLogin(options, (credentials) => call(fetch, url, path, query, credentials, request));
 }
 
 /**
@@ -30,7 +32,8 @@ export async function produce(url, topic, records, options = {}) {
  * @param {PositionOptions} [options]
  */
 export async function position(url, topic, producer, options = {}) {
-  const { from = 0, headers, credentials, fetch = globalThis.fetch, signal } = options;
+  const { from = 0, headers, fetch = globalThis.fetch, signal } = options;
   const path = `/v1/topics/${encodeURIComponent(topic)}/producer`;
-  return call(fetch, url, path, { name: producer, from }, credentials, { method: 'GET', headers, signal });
+  return withLogin(options, (credentials) =>
+    call(fetch, url, path, { name: producer, from }, credentials, { method: 'GET', headers, signal }));
 }

@@ -6,15 +6,16 @@ import { Link } from './link.js';
 /**
  * The rows of a live query or a lookup, as an async iterable:
  * `for await (const { row } of query(url, 'SELECT ... WHERE item = :item', { item }))`. After a lost connection a live
- * query continues with exactly the next row, or fails with `RUN_GONE`.
+ * query continues with exactly the next row, or fails with `RUN_GONE`. `query(url, { grant })` runs the grant's query.
  *
  * @param {Nodes} url
- * @param {string} sql
+ * @param {string | QueryOptions} sql
  * @param {Record<string, unknown>} [parameters]
  * @param {QueryOptions} [options]
  */
 export function query(url, sql, parameters, options) {
-  return new Query(url, sql, parameters ?? {}, options ?? {});
+  if (typeof sql === 'object' && sql) return new Query(url, undefined, {}, sql);
+  return new Query(url, /** @type {string} */ (sql), parameters ?? {}, options ?? {});
 }
 
 class Query {
@@ -24,17 +25,17 @@ class Query {
 
   /**
    * @param {Nodes} url
-   * @param {string} sql
+   * @param {string | undefined} sql
    * @param {Record<string, unknown>} parameters
    * @param {QueryOptions} options
    */
   constructor(url, sql, parameters, options) {
-    if (typeof sql !== 'string') throw new TypeError('which query? query(url, sql, parameters)');
+    if (typeof sql !== 'string' && !options.grant) throw new TypeError('which query? query(url, sql, parameters)');
     const texts = (values = {}) =>
       Object.fromEntries(Object.entries(values).map(([name, value]) => [name, String(value)]));
     this.#options = options;
     // a copy, because a resumed query must be the same one
-    this.#request = {
+    this.#request = sql === undefined ? {} : {
       sql,
       parameters: JSON.parse(JSON.stringify(parameters, toParameter)),
       settings: texts(options.settings),

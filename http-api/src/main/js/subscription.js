@@ -3,6 +3,7 @@ import { toRecord } from './decoding.js';
 import { SluiceError } from './error.js';
 import { Link } from './link.js';
 import { merge, only } from './positions.js';
+import { SnapshotMerge } from './snapshot.js';
 import { withTopics } from './topics.js';
 /** @import { Nodes, Positions, SubscribeOptions } from '../resources/io/sluice/http/web/sluice.js' */
 
@@ -18,9 +19,9 @@ export function subscribe(url, options) {
   return new Subscription(url, options);
 }
 
-class Subscription {
+export class Subscription {
   /** @type {Omit<SubscribeOptions, 'from'> & { from?: any }} */ #options;
-  #link;
+  #link; #snapshots; #onDropped;
   #queue = []; #waiting = [];
   #left; #records; #bytes; #usedRecords = 0; #usedBytes = 0; #queued = 0; #queuedBytes = 0;
   #received; #receivedIds; #ids; #running = false; #over = false; #error;
@@ -32,9 +33,12 @@ class Subscription {
   /**
    * @param {Nodes} url
    * @param {SubscribeOptions} options
+   * @param {() => void} [onDropped] called in order with the records when a running subscription is interrupted
    */
-  constructor(url, options) {
+  constructor(url, options, onDropped) {
     this.#options = withTopics(options, 'subscribe(url, { topic })');
+    if (options.from === 'snapshot') this.#snapshots = new SnapshotMerge();
+    this.#onDropped = onDropped;
     this.#link = new Link(url, options, {
       opened: () => this.#begin(),
       frame: (frame) => this.#onFrame(frame),
@@ -94,6 +98,11 @@ class Subscription {
   next() {
     if (this.#left < 1) this.return();
     for (;;) {
+      const removal = this.#queue[0]?.removals?.pop();
+      if (removal) {
+        this.#left--;
+        return Promise.resolve({ value: removal, done: false });
+      }
       const entry = this.#queue.shift();
       if (!entry) break;
       this.#passed(entry);
@@ -119,11 +128,14 @@ class Subscription {
   }
 
   #begin() {
-    const { topics, from, filter, fields, policy, key, value, isolation } = this.#options;
+    const { topics, from, filter, fields, policy, key, value, isolation, conflate, onCaughtUp } = this.#options;
     this.#usedRecords = this.#usedBytes = 0;
     this.#link.send({
       type: 'subscribe', id: 's', topics, filter, fields, policy, key, value, isolation,
-      from: this.#received && !from?.group
+      // Older nodes refuse members that they do not know.
+      ...(conflate && { conflate }),
+      ...(onCaughtUp && { caught_up: true }),
+      from: this.#received && !from?.group && !this.#snapshots
         ? { offsets: this.#received, ids: this.#receivedIds, otherwise: 'earliest' }
         : from,
       credit: {
@@ -134,6 +146,10 @@ class Subscription {
   }
 
   #dropped() {
+    if (this.#onDropped && this.#running && !this.#over) {
+      this.#put({ positions: {}, removals: [], tell: this.#onDropped });
+      this.#wake();
+    }
     this.#running = false;
     this.#lostCommits();
     const { from } = this.#options;
@@ -188,6 +204,12 @@ class Subscription {
         positions: { [topic]: { [partition]: to } },
         tell: () => this.#options.onGap?.({ topic, partition, from, to, reason }),
       });
+    } else if (type === 'caught_up') {
+      this.#put({
+        positions: structuredClone(frame.positions),
+        removals: this.#snapshots?.caughtUp() ?? [],
+        tell: () => this.#options.onCaughtUp?.(frame.positions),
+      });
     } else if (type === 'subscribed') {
       this.#running = true;
       // of a group again and again: what others have now is not for this one to commit
@@ -201,6 +223,7 @@ class Subscription {
         all: !this.#options.from?.group,
         tell: () => this.#options.onSubscribed?.(frame.positions),
       });
+      if (this.#snapshots) this.#put({ positions: {}, removals: this.#snapshots.subscribed(frame.ids) });
     } else if (type === 'committed') this.#committed();
     else if (type === 'error') this.#onError(new SluiceError(frame.code, frame.message), frame.fatal);
     this.#wake();
@@ -221,19 +244,24 @@ class Subscription {
   }
 
   #onRecords({ topic, partition, next, bytes, records }) {
-    const last = records.length - 1;
-    this.#queued += records.length;
-    this.#queuedBytes += bytes;
-    records.forEach((r, i) => this.#put({
-      record: toRecord(topic, partition, r, this.#options),
-      positions: { [topic]: { [partition]: i === last ? next : r.o + 1 } },
+    const fresh = records.map((record) => toRecord(topic, partition, record, this.#options))
+      .filter((record) => this.#snapshots?.add(record) ?? true);
+    const last = fresh.length - 1;
+    const freshBytes = fresh.length ? bytes : 0;
+    this.#queued += fresh.length;
+    this.#queuedBytes += freshBytes;
+    if (fresh.length < records.length) this.#giveBack(records.length - fresh.length, bytes - freshBytes);
+    fresh.forEach((record, i) => this.#put({
+      record,
+      positions: { [topic]: { [partition]: i === last ? next : record.offset + 1 } },
       bytes: i === last ? bytes : 0,
     }));
   }
 
+  /** An entry with `removals`, even with none, waits until the loop has finished with the record before it. */
   #put(entry) {
     merge(this.#received ??= {}, entry.positions);
-    if (entry.record || (entry.tell && this.#queue.length)) this.#queue.push(entry);
+    if (entry.record || entry.removals || (entry.tell && this.#queue.length)) this.#queue.push(entry);
     else {
       const last = this.#queue.at(-1);
       if (last) merge(last.positions, entry.positions);
@@ -253,17 +281,26 @@ class Subscription {
   #wake() {
     while (this.#waiting.length && (this.#over || this.#left < 1 || this.#queue.length)) {
       const { resolve, reject } = this.#waiting.shift();
-      this.next().then(resolve, reject);
+      try {
+        this.next().then(resolve, reject);
+      } catch (thrownByCallback) {
+        reject(thrownByCallback);
+      }
     }
   }
 
-  /** Gives back credit for what was taken, in halves of the window. */
   #taken(bytes) {
     this.#queued--;
     this.#queuedBytes -= bytes;
     // what the limit leaves over is not asked for
-    if (this.#records > this.#left) this.#records--;
-    else this.#usedRecords++;
+    const surplus = this.#records > this.#left;
+    if (surplus) this.#records--;
+    this.#giveBack(surplus ? 0 : 1, bytes);
+  }
+
+  /** Gives back credit in halves of the window. */
+  #giveBack(records, bytes) {
+    this.#usedRecords += records;
     this.#usedBytes += bytes;
     if (this.#usedRecords * 2 >= this.#records || this.#usedBytes * 2 >= this.#bytes) {
       this.#link.send({ type: 'credit', id: 's', records: this.#usedRecords, bytes: this.#usedBytes });

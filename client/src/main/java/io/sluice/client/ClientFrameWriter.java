@@ -65,16 +65,20 @@ final class ClientFrameWriter {
 
     private static void begin(CborWriter out, ClientFrame.Begin begin) {
         Subscribe what = begin.what();
-        out.map(what.filter() == null ? 10 : 11)
-                .text("type")
-                .text("subscribe")
-                .text("id")
-                .text(begin.id());
+        // Older nodes refuse members that they do not know.
+        int optional = (what.filter() == null ? 0 : 1) + (what.conflates() ? 1 : 0) + (what.notifiesCaughtUp() ? 1 : 0);
+        out.map(10 + optional).text("type").text("subscribe").text("id").text(begin.id());
         topics(out, what.topics());
         out.text("from");
         from(out, begin.from(), begin.queue());
         if (what.filter() != null) {
             out.text("filter").text(what.filter());
+        }
+        if (what.conflates()) {
+            out.text("conflate").bool(true);
+        }
+        if (what.notifiesCaughtUp()) {
+            out.text("caught_up").bool(true);
         }
         out.text("fields").array(what.fields().size());
         for (Subscribe.Field field : what.fields()) {
@@ -104,6 +108,8 @@ final class ClientFrameWriter {
             out.text("earliest");
         } else if (from instanceof StartFrom.Latest) {
             out.text("latest");
+        } else if (from instanceof StartFrom.Snapshot) {
+            out.text("snapshot");
         } else if (from instanceof StartFrom.Timestamp timestamp) {
             out.map(1).text("timestamp").number(timestamp.ms());
         } else if (from instanceof StartFrom.Group group) {

@@ -18,6 +18,7 @@ final class Connection implements SocketLink.Owner {
     private final ConnectionEvents events;
     private final Queue<Delivery> deliveries = new ArrayDeque<>();
     private SocketLink link;
+    private int refusedGrants;
     private ScheduledFuture<?> silence;
 
     /**
@@ -63,6 +64,7 @@ final class Connection implements SocketLink.Owner {
     @Override
     public void onOpened(SocketLink from) {
         ifCurrent(from, () -> {
+            refusedGrants = 0;
             long ms = settings.silence().toMillis();
             silence = settings.timer().scheduleAtFixedRate(() -> watch(from), ms, ms, TimeUnit.MILLISECONDS);
             events.onOpened();
@@ -99,6 +101,22 @@ final class Connection implements SocketLink.Owner {
     @Override
     public void onRefused(SocketLink from, String code, String message) {
         ifCurrent(from, () -> events.onRefused(code, message));
+    }
+
+    @Override
+    public void onGrantRefused(SocketLink from, String message) {
+        ifCurrent(from, () -> {
+            if (++refusedGrants < Credentials.GRANT_ATTEMPTS) {
+                events.onLost(message);
+            } else {
+                events.onRefused(SluiceException.REFUSED, message);
+            }
+        });
+    }
+
+    @Override
+    public void onWarning(SocketLink from, SluiceException warning) {
+        ifCurrent(from, () -> events.onWarning(warning));
     }
 
     private void ifCurrent(SocketLink from, Runnable event) {

@@ -13,6 +13,11 @@ interface ConnectionEvents {
     /** Another try would end the same. */
     void onRefused(String code, String message);
 
+    /** The stream goes on. One that has no listener can only log it. */
+    default void onWarning(SluiceException warning) {
+        System.getLogger("io.sluice.client").log(System.Logger.Level.WARNING, warning.getMessage());
+    }
+
     /** The wait that the core asked for is over ({@link ConnectionOutput#retryAfter}). */
     void onRetryDue();
 }

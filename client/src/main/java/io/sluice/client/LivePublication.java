@@ -80,6 +80,10 @@ abstract class LivePublication<T> extends LiveStream implements Flow.Subscriptio
                 if (more > 0 && !cancelled) {
                     core.onRequest(more);
                 }
+                if (core.isOver()) {
+                    end();
+                    break;
+                }
                 Runnable event = cancelled ? core::onCancel : nextEvent();
                 if (event == null) {
                     break;

@@ -28,6 +28,7 @@ public final class Record {
     private final byte[] key;
     private final byte[] value;
     private final List<Header> headers;
+    private final boolean removed;
     final SchemaUse keyUse;
     final SchemaUse valueUse;
 
@@ -70,6 +71,30 @@ public final class Record {
         this.headers = List.copyOf(headers);
         this.keyUse = keyUse;
         this.valueUse = valueUse;
+        this.removed = false;
+    }
+
+    private Record(Record ofKey, long offset, long timestampMs, List<Header> headers) {
+        this.topic = ofKey.topic;
+        this.partition = ofKey.partition;
+        this.offset = offset;
+        this.timestampMs = timestampMs;
+        this.key = ofKey.key;
+        this.value = null;
+        this.headers = headers;
+        this.keyUse = ofKey.keyUse;
+        this.valueUse = SchemaUse.NONE;
+        this.removed = true;
+    }
+
+    /** This record, which the node has marked as a removal. */
+    Record asRemoval() {
+        return new Record(this, offset, timestampMs, headers);
+    }
+
+    /** A removal of this key that has no place in the log. */
+    Record removalOfKey() {
+        return new Record(this, NO_OFFSET, NO_TIMESTAMP, List.of());
     }
 
     /** To be produced: the key decides about the partition, the node about the time. */
@@ -177,6 +202,14 @@ public final class Record {
     /** Null is a tombstone. */
     public byte[] value() {
         return value;
+    }
+
+    /**
+     * With {@link StartFrom#snapshot}: the key was deleted, or has left the filter. If that happened while there was no
+     * connection, the record has {@link #NO_OFFSET}.
+     */
+    public boolean isRemoved() {
+        return removed;
     }
 
     public List<Header> headers() {

@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 /** One HTTP request, such as that of a {@link TransactionalWriter}. It is sent to the nodes in turn until it succeeds or fails permanently. */
 final class RestRequest {
     private static final int OK = 200;
+    private static final int UNAUTHORIZED = 401;
 
     /** Temporary errors of nodes and proxies. */
     private static final Set<Integer> RETRIABLE = Set.of(408, 429, 502, 503, 504);
@@ -25,6 +26,7 @@ final class RestRequest {
     private final String path;
     private final Map<String, Object> body;
     private final CompletableFuture<Map<String, Object>> result = new CompletableFuture<>();
+    private int failedGrants;
 
     /**
      * A request that is not sent yet.
@@ -55,7 +57,13 @@ final class RestRequest {
                         .orTimeout(settings.silence().toMillis(), TimeUnit.MILLISECONDS)
                         .handleAsync(this::received, settings.executor()))
                 .exceptionally(failure -> {
-                    result.completeExceptionally(failure);
+                    if (failure.getCause() instanceof SluiceException cause
+                            && cause.code().equals(SluiceException.NO_GRANT)
+                            && tryAnotherGrant()) {
+                        retry(cause);
+                    } else {
+                        result.completeExceptionally(failure);
+                    }
                     return null;
                 });
     }
@@ -83,7 +91,8 @@ final class RestRequest {
         if (response.statusCode() == OK) {
             plan.succeeded();
             result.complete(answer);
-        } else if (RETRIABLE.contains(response.statusCode())) {
+        } else if (RETRIABLE.contains(response.statusCode())
+                || (response.statusCode() == UNAUTHORIZED && tryAnotherGrant())) {
             // A new token proves that the attempt was aborted. Until then the old one protects against a second commit.
             body.computeIfPresent(TransactionJson.TOKEN, answer::getOrDefault);
             retry(TransactionJson.error(response.statusCode(), answer));
@@ -91,6 +100,10 @@ final class RestRequest {
             result.completeExceptionally(TransactionJson.error(response.statusCode(), answer));
         }
         return null;
+    }
+
+    private boolean tryAnotherGrant() {
+        return settings.credentials().usesGrants() && ++failedGrants < Credentials.GRANT_ATTEMPTS;
     }
 
     private static Map<String, Object> parse(String text) {

@@ -24,6 +24,9 @@ sealed interface ServerFrame {
     /** How far the subscription is. */
     record Progress(String id, Positions positions) implements ServerFrame {}
 
+    /** All records that existed when the subscription began have been sent. */
+    record CaughtUp(String id, Positions positions) implements ServerFrame {}
+
     /** Offsets that are left out. */
     record GapNotice(String id, Gap gap) implements ServerFrame {}
 

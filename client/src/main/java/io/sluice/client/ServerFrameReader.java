@@ -172,7 +172,7 @@ final class ServerFrameReader {
     }
 
     /** An element of a list of records: one that was read, or what became of one that was to be written. */
-    private record Entry(Record record, int partition, boolean duplicate, String error, int count) {}
+    private record Entry(Record record, int partition, boolean duplicate, String error, int count, boolean removed) {}
 
     private void records() throws CborException {
         int left = in.beginArray();
@@ -194,6 +194,7 @@ final class ServerFrameReader {
         boolean duplicate = false;
         String error = null;
         int count = 0;
+        boolean removed = false;
         for (int left = in.beginMap(); in.hasNext(left); left--) {
             switch (in.shortName()) {
                 case 'o' -> offset = in.natural();
@@ -212,6 +213,7 @@ final class ServerFrameReader {
                         case "vs" -> valueUse = SchemaUse.of(in.naturalInt());
                         case "ve" -> valueUse = SchemaUse.failed(in.text());
                         case "error" -> error = in.text();
+                        case "removed" -> removed = in.bool();
                         case "duplicate" -> duplicate = in.bool();
                         default -> in.skip();
                     }
@@ -233,7 +235,8 @@ final class ServerFrameReader {
                 at,
                 duplicate,
                 error,
-                count);
+                count,
+                removed);
     }
 
     /** A decoded key or value comes as any item, and becomes JSON text. */
@@ -281,6 +284,7 @@ final class ServerFrameReader {
             case "acked" -> new ServerFrame.Acked(need("id", id));
             case "expiring" -> new ServerFrame.Expiring();
             case "progress" -> new ServerFrame.Progress(need("id", id), need("positions", positions));
+            case "caught_up" -> new ServerFrame.CaughtUp(need("id", id), need("positions", positions));
             case "subscribed" ->
                 new ServerFrame.Subscribed(
                         need("id", id), need("positions", positions).ofTopics(topicIds));
@@ -332,19 +336,19 @@ final class ServerFrameReader {
                 throw new CborException("a record has no offset");
             }
             boolean done = record.partition() == partition && record.topic().equals(topic);
-            placed.add(
-                    done
-                            ? record
-                            : new Record(
-                                    topic,
-                                    partition,
-                                    record.offset(),
-                                    record.timestampMs(),
-                                    record.key(),
-                                    record.value(),
-                                    record.headers(),
-                                    record.keyUse,
-                                    record.valueUse));
+            Record whole = done
+                    ? record
+                    : new Record(
+                            topic,
+                            partition,
+                            record.offset(),
+                            record.timestampMs(),
+                            record.key(),
+                            record.value(),
+                            record.headers(),
+                            record.keyUse,
+                            record.valueUse);
+            placed.add(entry.removed() ? whole.asRemoval() : whole);
         }
         return placed;
     }

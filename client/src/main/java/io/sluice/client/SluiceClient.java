@@ -56,7 +56,7 @@ public final class SluiceClient implements AutoCloseable {
 
         settings = new ClientSettings(
                 List.copyOf(builder.nodes),
-                new Credentials(Map.copyOf(builder.headers), builder.authorization, builder.tickets),
+                new Credentials(Map.copyOf(builder.headers), builder.authorization, builder.tickets, builder.grants),
                 builder.http(),
                 executor,
                 timer,
@@ -92,6 +92,17 @@ public final class SluiceClient implements AutoCloseable {
     public RecordPublisher subscribe(Subscribe what) {
         Objects.requireNonNull(what, "what");
         return new RecordPublisher(downstream -> open(what, false, downstream));
+    }
+
+    /**
+     * The latest record of each key, as maps. A table always starts from a snapshot, and {@link Subscribe#limit} counts
+     * maps. Nothing happens until somebody subscribes.
+     */
+    public TablePublisher table(Subscribe what) {
+        Objects.requireNonNull(what, "what");
+        return new TablePublisher(
+                downstream -> register(new LiveTable(settings, what, downstream, subscriptions::remove))
+                        .start());
     }
 
     /** The records of topics as a work queue: each goes to one worker of the share group. Nothing happens until somebody subscribes. */
@@ -135,6 +146,18 @@ public final class SluiceClient implements AutoCloseable {
                 "sql", Objects.requireNonNull(sql, "sql"),
                 "parameters", CborJson.copy(Objects.requireNonNull(parameters, "parameters")),
                 "settings", Map.copyOf(querySettings));
+        return rows(request);
+    }
+
+    /** The rows of the query that the client's {@link Builder#grant grant} contains. */
+    public RowPublisher grantedQuery() {
+        if (!settings.credentials().usesGrants()) {
+            throw new IllegalStateException("this client has no grant: set one with Builder.grant");
+        }
+        return rows(Map.of());
+    }
+
+    private RowPublisher rows(Map<String, Object> request) {
         return new RowPublisher(
                 downstream -> register(new LiveQuery(settings, request, downstream, subscriptions::remove))
                         .start());
@@ -233,6 +256,7 @@ public final class SluiceClient implements AutoCloseable {
         private SSLContext tls;
         private Supplier<String> authorization;
         private Supplier<String> tickets;
+        private Supplier<String> grants;
         private Duration firstRetry = Duration.ofMillis(100);
         private Duration maxRetry = Duration.ofSeconds(10);
         private int retries = Integer.MAX_VALUE;
@@ -273,6 +297,16 @@ public final class SluiceClient implements AutoCloseable {
         /** Opens and extends WebSockets with tickets that another service requests for this client. The function must return a new one each time, and may block. Writers cannot use tickets. */
         public Builder ticket(Supplier<String> ticket) {
             tickets = Objects.requireNonNull(ticket, "ticket");
+            return this;
+        }
+
+        /**
+         * Uses grants in place of any other login. The function must return a new one for each connection and request,
+         * and before a grant expires. It may block. If it throws, it is called again later. If it returns null, the
+         * stream ends with {@link SluiceException#REFUSED}.
+         */
+        public Builder grant(Supplier<String> grant) {
+            grants = Objects.requireNonNull(grant, "grant");
             return this;
         }
 

@@ -31,6 +31,12 @@ public final class SluiceException extends RuntimeException {
     /** A live query can't be continued without missing rows. Start it again. */
     public static final String RUN_GONE = "RUN_GONE";
 
+    /** The function of {@link SluiceClient.Builder#grant} has failed. */
+    public static final String NO_GRANT = "NO_GRANT";
+
+    /** A warning that a table has found the same key in several partitions. */
+    public static final String DUPLICATE_KEY = "DUPLICATE_KEY";
+
     private final String code;
     private final transient Positions positions;
 
@@ -47,6 +53,11 @@ public final class SluiceException extends RuntimeException {
     /** For programs: one of this class, or of the tables in docs/reference/websocket.md. */
     public String code() {
         return code;
+    }
+
+    /** The message without the code. */
+    String detail() {
+        return getMessage().substring((code + ": ").length());
     }
 
     /** Of a subscription: behind the last record that was delivered, to go on there. Empty if it never began. */

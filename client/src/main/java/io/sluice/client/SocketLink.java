@@ -41,6 +41,11 @@ final class SocketLink implements WebSocket.Listener {
 
         /** Another try would end the same. */
         void onRefused(SocketLink link, String code, String message);
+
+        /** The handshake failed with 401, and a new grant might do. */
+        void onGrantRefused(SocketLink link, String message);
+
+        void onWarning(SocketLink link, SluiceException warning);
     }
 
     private final URI node;
@@ -85,12 +90,13 @@ final class SocketLink implements WebSocket.Listener {
         Map<String, String> headers;
         try {
             headers = credentials.headers();
-            if (credentials.tickets() != null) {
+            if (credentials.tickets() != null && !credentials.usesGrants()) {
                 builder.subprotocols(
                         SUBPROTOCOL, "sluice.ticket." + credentials.tickets().get());
             }
         } catch (RuntimeException e) {
-            lost("could not get a token or ticket: " + e);
+            reportGrantFailure(e);
+            lost(credentials.usesGrants() ? e.getMessage() : "could not get a token or ticket: " + e);
             return;
         }
         headers.forEach(builder::header);
@@ -102,6 +108,18 @@ final class SocketLink implements WebSocket.Listener {
         });
     }
 
+    private void reportGrantFailure(Throwable error) {
+        if (!settings.credentials().usesGrants() || !(error instanceof SluiceException failure)) {
+            return;
+        }
+        if (failure.code().equals(SluiceException.REFUSED)) {
+            refused(failure.code(), failure.detail());
+            abort();
+        } else {
+            owner.onWarning(this, failure);
+        }
+    }
+
     private void connectFailed(Throwable error) {
         Throwable cause = error instanceof CompletionException && error.getCause() != null ? error.getCause() : error;
         if (cause instanceof CancellationException) {
@@ -111,6 +129,8 @@ final class SocketLink implements WebSocket.Listener {
             String message = node + " answered with HTTP " + status;
             if (status == 429 || status >= 500) {
                 lost(message);
+            } else if (status == 401 && settings.credentials().usesGrants()) {
+                owner.onGrantRefused(this, message + ": the grant is invalid, expired or revoked");
             } else {
                 refused(SluiceException.REFUSED, message);
             }
@@ -200,14 +220,19 @@ final class SocketLink implements WebSocket.Listener {
             if (error.fatal()) {
                 acks.abort();
             }
-            return !error.fatal() && error.id() == null && error.code().equals("UNAUTHORIZED");
+            boolean renewalRefused =
+                    !error.fatal() && error.id() == null && error.code().equals("UNAUTHORIZED");
+            if (renewalRefused) {
+                reportGrantFailure(new SluiceException(error.code(), error.message()));
+            }
+            return renewalRefused;
         } else {
             return false;
         }
         return true;
     }
 
-    /** A failure needs no handling: the node repeats its warning and finally closes the socket, and the next handshake reports the cause. */
+    /** A failure needs no retry here: the node repeats its warning and finally closes the socket, and the next handshake reports the cause. */
     private void renewSession() {
         if (renewing.compareAndSet(false, true)) {
             CompletableFuture<?> unused = CompletableFuture.completedFuture(settings.credentials())
@@ -215,7 +240,12 @@ final class SocketLink implements WebSocket.Listener {
                             credentials -> credentials.ticket(node, settings.http(), settings.connectTimeout()),
                             settings.executor())
                     .thenAccept(ticket -> send(new ClientFrame.Authenticate(ticket)))
-                    .whenComplete((nothing, failure) -> renewing.set(false));
+                    .whenComplete((nothing, failure) -> {
+                        renewing.set(false);
+                        if (failure != null) {
+                            reportGrantFailure(failure.getCause());
+                        }
+                    });
         }
     }
 

@@ -35,6 +35,9 @@ public sealed interface StartFrom {
         }
     }
 
+    /** With the latest record of each key, and then the changes. See {@link Record#isRemoved}. */
+    record Snapshot() implements StartFrom {}
+
     /** {@link Earliest}. */
     static StartFrom earliest() {
         return new Earliest();
@@ -53,6 +56,11 @@ public sealed interface StartFrom {
     /** {@link Offsets}. */
     static StartFrom offsets(Positions positions) {
         return new Offsets(positions);
+    }
+
+    /** {@link Snapshot}. */
+    static StartFrom snapshot() {
+        return new Snapshot();
     }
 
     /** {@link Group}. */

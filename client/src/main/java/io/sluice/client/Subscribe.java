@@ -33,6 +33,8 @@ public final class Subscribe {
     private String filter;
     private boolean decodesKeys;
     private boolean decodesValues;
+    private boolean conflates;
+    private boolean notifiesCaughtUp;
     private Set<Field> fields = EnumSet.allOf(Field.class);
     private SlowReaderPolicy policy = SlowReaderPolicy.PAUSE;
     private Isolation isolation = Isolation.READ_COMMITTED;
@@ -48,6 +50,8 @@ public final class Subscribe {
         filter = other.filter;
         decodesKeys = other.decodesKeys;
         decodesValues = other.decodesValues;
+        conflates = other.conflates;
+        notifiesCaughtUp = other.notifiesCaughtUp;
         fields = other.fields;
         policy = other.policy;
         isolation = other.isolation;
@@ -119,6 +123,20 @@ public final class Subscribe {
     public Subscribe policy(SlowReaderPolicy chosen) {
         Subscribe changed = new Subscribe(this);
         changed.policy = Objects.requireNonNull(chosen, "chosen");
+        return changed;
+    }
+
+    /** For snapshots and tables: a subscriber that falls behind gets only the latest value of each key. */
+    public Subscribe conflate() {
+        Subscribe changed = new Subscribe(this);
+        changed.conflates = true;
+        return changed;
+    }
+
+    /** Asks for {@link SubscriptionListener#onCaughtUp}. Snapshots and tables call it in any case. */
+    public Subscribe notifyCaughtUp() {
+        Subscribe changed = new Subscribe(this);
+        changed.notifiesCaughtUp = true;
         return changed;
     }
 
@@ -201,6 +219,14 @@ public final class Subscribe {
 
     SubscriptionListener listener() {
         return listener;
+    }
+
+    boolean conflates() {
+        return conflates;
+    }
+
+    boolean notifiesCaughtUp() {
+        return notifiesCaughtUp;
     }
 
     boolean decodesKeys() {

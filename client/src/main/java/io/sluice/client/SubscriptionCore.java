@@ -28,7 +28,10 @@ import java.util.TreeMap;
  * bytes, and given back in halves of it, or a subscriber that requests one record after each would cost a frame for each.
  *
  * <p><b>Positions</b> move with what was delivered, so that a new connection begins at exactly the next record; credit that was granted to the old one is
- * gone with it. Not thread-safe.
+ * gone with it.
+ *
+ * <p><b>A snapshot</b> is the exception to both: each connection takes a new one, and up to a window of it may wait in
+ * the {@link SnapshotMerge}. Not thread-safe.
  */
 final class SubscriptionCore implements PublisherCore {
     /** The only subscription of its socket. */
@@ -42,6 +45,8 @@ final class SubscriptionCore implements PublisherCore {
             "READ_FAILED",
             "TOO_MANY_SUBSCRIPTIONS",
             "INTERNAL_ERROR",
+            "GRANT_CHANGED",
+            "SNAPSHOT_EXPIRED",
             "ENDED");
 
     /**
@@ -74,6 +79,9 @@ final class SubscriptionCore implements PublisherCore {
     private final SubscriptionOutput out;
     private final SortedMap<TopicPartition, Long> positions = new TreeMap<>();
 
+    /** Null unless it starts from a snapshot. */
+    private final SnapshotMerge snapshots;
+
     /** Of the topics that the positions are of, as far as the node has told them. */
     private Map<String, String> topicIds = Map.of();
 
@@ -103,6 +111,7 @@ final class SubscriptionCore implements PublisherCore {
         this.plan = plan;
         this.out = out;
         this.remaining = what.limit();
+        this.snapshots = what.from() instanceof StartFrom.Snapshot ? new SnapshotMerge() : null;
     }
 
     @Override
@@ -129,12 +138,17 @@ final class SubscriptionCore implements PublisherCore {
         return Positions.of(positions).ofTopics(topicIds);
     }
 
+    /** Whether the snapshot of the current connection has been delivered. */
+    boolean hasWholeSnapshot() {
+        return snapshots.isCaughtUp();
+    }
+
     // --- the subscriber
 
     @Override
     public void onRequest(long n) {
         demand = demand + n < 0 ? Long.MAX_VALUE : demand + n;
-        grant();
+        advance();
     }
 
     @Override
@@ -176,6 +190,10 @@ final class SubscriptionCore implements PublisherCore {
         return what.from() instanceof StartFrom.Group;
     }
 
+    private boolean resumesByOffsets() {
+        return !isGroup() && snapshots == null;
+    }
+
     // --- the connection
 
     @Override
@@ -187,7 +205,7 @@ final class SubscriptionCore implements PublisherCore {
         grantedRecords = target();
         grantedBytes = window.bytes();
         // the members of a group share its partitions anew
-        StartFrom from = began && !isGroup() ? StartFrom.offsets(positions()) : what.from();
+        StartFrom from = began && resumesByOffsets() ? StartFrom.offsets(positions()) : what.from();
         out.send(new ClientFrame.Begin(ID, what, from, grantedRecords, grantedBytes, queue));
     }
 
@@ -207,6 +225,11 @@ final class SubscriptionCore implements PublisherCore {
         }
     }
 
+    @Override
+    public void onWarning(SluiceException warning) {
+        out.listener().onWarning(warning);
+    }
+
     /** The wait is over. */
     @Override
     public void onRetryDue() {
@@ -220,6 +243,9 @@ final class SubscriptionCore implements PublisherCore {
         state = State.WAITING;
         grantedRecords = 0;
         grantedBytes = 0;
+        if (snapshots != null) {
+            snapshots.onDisconnected();
+        }
         if (wait.isEmpty()) {
             fail(SluiceException.CONNECTION_LOST, reason);
             return;
@@ -254,6 +280,8 @@ final class SubscriptionCore implements PublisherCore {
         } else if (frame instanceof ServerFrame.Progress progress) {
             progress.positions().offsets().forEach(this::passed);
             out.listener().onProgress(positions());
+        } else if (frame instanceof ServerFrame.CaughtUp caughtUp) {
+            onCaughtUp(caughtUp.positions());
         } else if (frame instanceof ServerFrame.GapNotice notice) {
             onGap(notice.gap());
         } else {
@@ -263,7 +291,7 @@ final class SubscriptionCore implements PublisherCore {
 
     private void onSubscribed(Positions at) {
         List<Gap> gaps = new ArrayList<>();
-        if (isGroup()) {
+        if (!resumesByOffsets()) {
             positions.clear();
         }
         forgetWhatWasMadeAgain(at.topicIds());
@@ -288,10 +316,26 @@ final class SubscriptionCore implements PublisherCore {
         }
         state = State.RUNNING;
         began = true;
-        plan.succeeded();
+        if (snapshots == null) {
+            plan.succeeded();
+        } else {
+            snapshots.onSubscribed(at.topicIds());
+        }
         out.listener().onSubscribed(positions());
         gaps.forEach(out.listener()::onGap);
-        grant();
+        advance();
+    }
+
+    private void onCaughtUp(Positions at) {
+        at.offsets().forEach(this::passed);
+        if (snapshots == null) {
+            out.listener().onCaughtUp(positions());
+        } else {
+            // A snapshot that fails halfway costs the node much, so the delay keeps growing until here.
+            plan.succeeded();
+            snapshots.onCaughtUp();
+            advance();
+        }
     }
 
     /** A topic that was deleted and made again begins at its start: that is no step back. */
@@ -313,6 +357,12 @@ final class SubscriptionCore implements PublisherCore {
         }
         grantedRecords -= records.size();
         grantedBytes -= frame.bytes();
+        if (snapshots != null) {
+            records.forEach(snapshots::onRecord);
+            passed(partition, frame.next());
+            advance();
+            return;
+        }
         long next = positions.getOrDefault(partition, 0L);
         for (Record record : records) {
             // a partition that comes back to a member of a group may come from further behind
@@ -320,13 +370,11 @@ final class SubscriptionCore implements PublisherCore {
                 violated("the node sent offset " + record.offset() + " of " + partition + " twice or out of order");
                 return;
             }
-            if (!out.next(record)) {
+            if (!deliver(record)) {
                 undelivered = true;
                 return;
             }
             next = record.offset() + 1;
-            demand = demand == Long.MAX_VALUE ? demand : demand - 1;
-            remaining = remaining == Long.MAX_VALUE ? remaining : remaining - 1;
             moved(partition, next);
         }
         if (frame.next() < next) {
@@ -335,9 +383,25 @@ final class SubscriptionCore implements PublisherCore {
             return;
         }
         moved(partition, frame.next());
-        if (remaining == 0) {
+        advance();
+    }
+
+    private boolean deliver(Record record) {
+        if (demand == 0 || remaining == 0 || !out.next(record)) {
+            return false;
+        }
+        demand = demand == Long.MAX_VALUE ? demand : demand - 1;
+        remaining = remaining == Long.MAX_VALUE ? remaining : remaining - 1;
+        return true;
+    }
+
+    private void advance() {
+        if (state == State.RUNNING && snapshots != null) {
+            snapshots.drain(this::deliver, () -> out.listener().onCaughtUp(positions()));
+        }
+        if (state == State.RUNNING && remaining == 0) {
             complete();
-        } else {
+        } else if (snapshots == null || !snapshots.hasWaiting()) {
             grant();
         }
     }
@@ -391,6 +455,10 @@ final class SubscriptionCore implements PublisherCore {
 
     /** What may be on its way: what was requested, within the window, and no more than is left of the limit. */
     private long target() {
+        if (snapshots != null && snapshots.isReloading()) {
+            // Most of these records are left out. A small demand would cost a round trip for each.
+            return window.records();
+        }
         return Math.min(Math.min(demand, remaining), window.records());
     }
 

@@ -15,6 +15,12 @@ public interface SubscriptionListener {
     /** How far it is, though nothing was delivered: offsets that were filtered out, for one. */
     default void onProgress(Positions positions) {}
 
+    /**
+     * All records that existed when it subscribed have been delivered. Called once for each connection, and only with a
+     * snapshot or {@link Subscribe#notifyCaughtUp}.
+     */
+    default void onCaughtUp(Positions positions) {}
+
     /** Offsets are left out. */
     default void onGap(Gap gap) {}
 

@@ -41,6 +41,16 @@ class ClientFrameWriterTest {
     }
 
     @Test
+    void snapshotMembersAreSentWhenAskedFor() throws IOException {
+        Subscribe what = Subscribe.to("orders").conflate().notifyCaughtUp().limit(1);
+
+        JsonNode frame = written(new ClientFrame.Begin("s", what, StartFrom.snapshot(), 0, 1));
+
+        assertThat(frame.toString())
+                .contains("\"from\":\"snapshot\"", "\"conflate\":true", "\"caught_up\":true", "\"credit\"");
+    }
+
+    @Test
     void partitionsAndPlacesToBegin() throws IOException {
         Subscribe what = Subscribe.toPartitions("orders", 3, 1);
         assertThat(written(new ClientFrame.Begin("s", what, StartFrom.earliest(), 0, 1))

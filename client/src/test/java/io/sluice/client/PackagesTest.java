@@ -22,7 +22,7 @@ class PackagesTest {
     static final ArchRule THE_CORES_KNOW_NO_CLOCK_NO_THREAD_AND_NO_NETWORK = noClasses()
             .that()
             .haveNameMatching(
-                    ".*\\.(SubscriptionCore|QueryCore|ProducerCore|ProducerLine|ConnectionPlan|LinkProbe)(\\$.*)?")
+                    ".*\\.(SubscriptionCore|QueryCore|TableCore|SnapshotMerge|ProducerCore|ProducerLine|ConnectionPlan|LinkProbe)(\\$.*)?")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("java.net.http", "java.util.concurrent", "java.time");

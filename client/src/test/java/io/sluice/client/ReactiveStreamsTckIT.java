@@ -21,6 +21,11 @@ import org.testng.TestNG;
  */
 class ReactiveStreamsTckIT {
     @TestFactory
+    List<DynamicTest> tablePublisher() {
+        return run(TablePublisherTck.class, 38);
+    }
+
+    @TestFactory
     List<DynamicTest> rowPublisher() {
         return run(RowPublisherTck.class, 38);
     }

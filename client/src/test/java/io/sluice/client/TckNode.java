@@ -13,6 +13,9 @@ final class TckNode implements AutoCloseable {
     private final FakeServer reading = new FakeServer(new FakeTopics(Map.of("orders", 1), 3, null));
     private final FakeServer writing = new FakeServer(new FakeProducing(2, null));
     private final FakeServer sql = new FakeServer(new FakeQueries(true));
+    private final FakeServer changing = new FakeServer(new FakeTable());
+    private final SluiceClient watcher =
+            SluiceClient.builder(changing.address()).window(1, 1).build();
     private final SluiceClient querier = client(sql);
     private final SluiceClient reader = client(reading);
     private final SluiceClient writer = client(writing);
@@ -78,6 +81,10 @@ final class TckNode implements AutoCloseable {
         return querier.query(text, Map.of("rows", elements));
     }
 
+    TablePublisher table(String topic, long elements) {
+        return watcher.table(Subscribe.to(topic).limit(elements));
+    }
+
     RecordPublisher failing() {
         return reader.subscribe(Subscribe.to("nothing"));
     }
@@ -92,6 +99,8 @@ final class TckNode implements AutoCloseable {
 
     @Override
     public void close() {
+        watcher.close();
+        changing.close();
         querier.close();
         sql.close();
         reader.close();

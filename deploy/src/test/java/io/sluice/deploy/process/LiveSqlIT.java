@@ -201,6 +201,21 @@ class LiveSqlIT {
         }
     }
 
+    @Test
+    void sluiceClientRunsTheQueryOfItsGrant() throws Exception {
+        var query = Map.of("sql", "SELECT amount FROM orders WHERE item = :item", "parameters", Map.of("item", "ink"));
+        String issued = send(post("/v1/grants", Map.of("subject", "ann", "query", query)))
+                .body();
+        String grant = Json.MAPPER.readTree(issued).required("grant").asText();
+
+        try (SluiceClient client =
+                SluiceClient.builder(node.http()).grant(() -> grant).build()) {
+            assertThat(all(client.grantedQuery()))
+                    .extracting(row -> row.get("amount"))
+                    .containsExactly(new BigDecimal("4.00"));
+        }
+    }
+
     private static List<Row> all(Flow.Publisher<Row> publisher) throws Exception {
         List<Row> rows = new CopyOnWriteArrayList<>();
         var done = new CompletableFuture<List<Row>>();

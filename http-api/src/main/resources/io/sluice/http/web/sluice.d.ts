@@ -8,6 +8,8 @@ export type Encoding = 'utf8' | 'base64' | 'json' | 'schema';
 export type From =
   | 'earliest'
   | 'latest'
+  /** The latest record of each key, and then the changes. */
+  | 'snapshot'
   /** Milliseconds since the epoch. */
   | { timestamp: number }
   /** With `ids` a topic that was made again since is read from its start. */
@@ -28,6 +30,8 @@ export interface SluiceRecord<V = string, K = string> {
   key: K | null;
   /** Null for a tombstone. */
   value: V | null;
+  /** With `from: 'snapshot'`: the key was deleted, or has left the filter. If that happened without a connection, `offset` is -1. */
+  removed?: true;
   /** With the encoding `schema`: the id of the schema that decoded it. */
   keySchema?: number;
   valueSchema?: number;
@@ -54,6 +58,12 @@ export interface Gap {
 /** A password, or an OAuth token. A function is called whenever the token is needed, so it can return a fresh one. */
 export type Credentials = { user: string; password: string } | { token: string | (() => string | Promise<string>) };
 
+/**
+ * Fetches a new grant from your server (docs/reference/grants.md). If it fails, it is called again (`NO_GRANT`).
+ * Return null if the user gets no more grants: the stream or request then ends with `UNAUTHORIZED`.
+ */
+export type GrantSource = () => string | null | Promise<string | null>;
+
 export interface SubscribeOptions {
   topic?: string;
   topics?: (string | { topic: string; partitions?: number[] })[];
@@ -70,12 +80,16 @@ export interface SubscribeOptions {
   limit?: number;
   /** What may be on its way or wait here: 1000 records, 1 MiB. */
   window?: { records?: number; bytes?: number };
+  /** With a snapshot: a reader that falls behind gets only the latest value of each key. */
+  conflate?: boolean;
+  /** The loop has processed all records that existed when it subscribed. Called once for each connection. */
+  onCaughtUp?: (positions: Positions) => void;
   onGap?: (gap: Gap) => void;
   /** It runs, again after each lost connection; or the group has given it these partitions in place of those that it had. In order with the records. */
   onSubscribed?: (positions: Positions) => void;
   /**
    * Errors after which the subscription goes on: commits that were refused, and what passes, before it is tried again: no leader just now, for one, no connection for the
-   * second time in a row (`CONNECTION_LOST`; a page does not learn why), or `ticket` has failed (`NO_TICKET`).
+   * second time in a row (`CONNECTION_LOST`; a page does not learn why), or `ticket` or `grant` has failed (`NO_TICKET`, `NO_GRANT`).
    */
   onError?: (error: SluiceError) => void;
   /** Attempts to connect in a row before it gives up: no end if it is not given. */
@@ -88,6 +102,8 @@ export interface SubscribeOptions {
   fetch?: typeof fetch;
   /** Instead of `credentials`: called for a new ticket before each connection, and before the session expires. `url` is the WebSocket's. */
   ticket?: (url: string) => string | undefined | Promise<string | undefined>;
+  /** Instead of `credentials`: called before each connection, and before the grant expires. */
+  grant?: GrantSource;
   /** Ends the subscription when it is aborted. */
   signal?: AbortSignal;
   /** A class like the browser's, where there is none: Node 20. */
@@ -111,12 +127,40 @@ export interface Subscription<V = string, K = string, R = SluiceRecord<V, K>> ex
 export type Nodes = string | URL | (string | URL)[];
 
 /** `url` may be a list of nodes: where one is gone, the next is tried. */
+export function subscribe(url: Nodes, options: SubscribeOptions & { from: 'snapshot'; key?: 'utf8'; value?: 'utf8' }): Subscription;
 export function subscribe(url: Nodes, options: SubscribeOptions & { key?: 'utf8'; value?: 'utf8' }): Subscription<string, string, TextRecord>;
 export function subscribe<V = any, K = string>(url: Nodes, options: SubscribeOptions & { value: 'json' | 'schema' }): Subscription<V, K>;
 export function subscribe<V = Uint8Array, K = string>(url: Nodes, options: SubscribeOptions & { value: 'base64' }): Subscription<V, K>;
 export function subscribe<V = string, K = string>(url: Nodes, options: SubscribeOptions): Subscription<V, K>;
 
-export interface QueueOptions extends Omit<SubscribeOptions, 'topics' | 'from' | 'filter' | 'policy' | 'isolation' | 'window' | 'onGap' | 'onSubscribed'> {
+export type TableOptions = Omit<SubscribeOptions, 'from' | 'fields' | 'limit' | 'policy' | 'onGap'>;
+
+export interface TableState<V = string, K = string> {
+  /** Never half-loaded: empty at first, and the last whole state unless `live`. A key that is bytes becomes base64, and an object or array becomes JSON text. */
+  readonly rows: ReadonlyMap<K, V>;
+  readonly status: 'loading' | 'live' | 'reconnecting' | 'failed';
+  /** Why it has failed. */
+  readonly error?: SluiceError;
+}
+
+/** The functions need no `this`: `useSyncExternalStore(orders.subscribe, orders.getSnapshot)`. */
+export interface Table<V = string, K = string> {
+  /** The table is connected while it has listeners. Returns the function that removes this one. */
+  subscribe: (listener: () => void) => () => void;
+  /** The same object until something changes. */
+  getSnapshot: () => TableState<V, K>;
+  /** Always the first state, for rendering on a server and hydration. */
+  getServerSnapshot: () => TableState<V, K>;
+  /** Removes all listeners and disconnects. */
+  close: () => void;
+}
+
+/** The latest value of each key, kept up to date across reconnects. */
+export function table<V = any, K = string>(url: Nodes, options: TableOptions & { value: 'json' | 'schema' }): Table<V, K>;
+export function table<V = Uint8Array, K = string>(url: Nodes, options: TableOptions & { value: 'base64' }): Table<V, K>;
+export function table<V = string, K = string>(url: Nodes, options: TableOptions): Table<V, K>;
+
+export interface QueueOptions extends Omit<SubscribeOptions, 'topics' | 'from' | 'filter' | 'policy' | 'isolation' | 'window' | 'onGap' | 'onSubscribed' | 'onCaughtUp' | 'conflate' | 'grant'> {
   /** The share group. */
   group: string;
   topics?: string[];
@@ -167,7 +211,7 @@ export interface Column {
   key: boolean;
 }
 
-export interface QueryOptions extends Pick<SubscribeOptions, 'window' | 'onError' | 'retries' | 'silence' | 'credentials' | 'fetch' | 'ticket' | 'signal' | 'WebSocket'> {
+export interface QueryOptions extends Pick<SubscribeOptions, 'window' | 'onError' | 'retries' | 'silence' | 'credentials' | 'fetch' | 'ticket' | 'grant' | 'signal' | 'WebSocket'> {
   /** As with `SET`: `{ 'auto.offset.reset': 'earliest' }`. */
   settings?: Record<string, string | number | boolean>;
   /** As with `DEFINE`. They become part of the text, so pass users' input as parameters instead. */
@@ -191,6 +235,8 @@ export interface Query<R = Record<string, any>> extends AsyncIterableIterator<Qu
 
 /** A live query or a lookup (docs/reference/sql-live.md). `parameters` has the value of each `:name` in the text. */
 export function query<R = Record<string, any>>(url: Nodes, sql: string, parameters?: Record<string, unknown>, options?: QueryOptions): Query<R>;
+/** The query that the grant contains. */
+export function query<R = Record<string, any>>(url: Nodes, options: Omit<QueryOptions, 'settings' | 'variables'> & { grant: GrantSource }): Query<R>;
 
 export class SluiceError extends Error {
   constructor(code: string, message: string);
@@ -217,6 +263,8 @@ export interface NewRecord {
 
 export interface ProduceOptions {
   credentials?: Credentials;
+  /** Instead of `credentials`: called for each request, and again after a 401. */
+  grant?: GrantSource;
   /** Parameters of the request. */
   query?: Record<string, string>;
   headers?: Record<string, string>;
