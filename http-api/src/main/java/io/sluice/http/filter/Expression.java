@@ -13,17 +13,22 @@ sealed interface Expression {
 
     record Not(Expression inner) implements Expression {}
 
+    /** A condition on one field. */
+    sealed interface Test extends Expression {
+        Field field();
+    }
+
     /** The record has the field. */
-    record Exists(Field field) implements Expression {}
+    record Exists(Field field) implements Test {}
 
     /** A missing field, or one of another type, equals nothing: then only {@code !=} holds. */
-    record Compare(Field field, Operator operator, Literal literal) implements Expression {}
+    record Compare(Field field, Operator operator, Literal literal) implements Test {}
 
     /** The field has text, and the text passes the test. */
-    record TextTest(Field.Text field, Predicate<ByteBuffer> test) implements Expression {}
+    record TextTest(Field.Text field, Predicate<ByteBuffer> test) implements Test {}
 
     /** The field is a JSON string that passes the test. */
-    record StringTest(Field.Json field, Predicate<String> test) implements Expression {}
+    record StringTest(Field.Json field, Predicate<String> test) implements Test {}
 
     /** How two values may be compared. Order is for numbers and, by code unit, for texts. */
     enum Operator {

@@ -62,19 +62,32 @@ public final class Filter implements IndexedFilter {
         return text;
     }
 
+    Expression expression() {
+        return expression;
+    }
+
+    JsonFields jsonFields() {
+        return jsonFields;
+    }
+
     /** About one record. */
-    private final class Question {
+    final class Question {
         private final int partition;
         private final Record record;
         private Literal[] json;
         private boolean undecided;
 
-        private Question(int partition, Record record) {
+        Question(int partition, Record record) {
             this.partition = partition;
             this.record = record;
         }
 
-        private boolean holds(Expression asked) {
+        /** Whether a test so far has read a side for which the registry could not be asked. */
+        boolean isUndecided() {
+            return undecided;
+        }
+
+        boolean holds(Expression asked) {
             if (asked instanceof Expression.Compare compare) {
                 return compare.operator().holds(value(compare.field()), compare.literal());
             }

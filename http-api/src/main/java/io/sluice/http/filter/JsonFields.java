@@ -108,6 +108,24 @@ final class JsonFields {
 
     /** What stands at each path; null where nothing does, all null where the value is no JSON. */
     Literal[] find(ByteBuffer value) {
+        Literal[] found = findOrNull(value);
+        return found == null ? new Literal[slots] : found;
+    }
+
+    /** Whether all parsers agree on the value: it is one whole JSON text, and no object has a name twice. */
+    boolean isUnambiguous(ByteBuffer value) {
+        if (value == null || findOrNull(value) == null) {
+            return false;
+        }
+        try (JsonParser in = parser(value)) {
+            in.enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION);
+            return in.nextToken() != null && in.skipChildren().nextToken() == null;
+        } catch (IOException notJson) {
+            return false;
+        }
+    }
+
+    private Literal[] findOrNull(ByteBuffer value) {
         Literal[] found = new Literal[slots];
         if (value == null) {
             return found;
@@ -118,7 +136,7 @@ final class JsonFields {
             }
             return found;
         } catch (JsonProcessingException | NumberFormatException e) {
-            return new Literal[slots];
+            return null;
         } catch (IOException e) {
             throw new UncheckedIOException("an array of bytes can always be read", e);
         }

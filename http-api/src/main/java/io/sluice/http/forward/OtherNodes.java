@@ -22,6 +22,7 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.config.SecuritySettings;
+import io.sluice.cluster.security.Session;
 import io.sluice.http.route.Caller;
 import io.sluice.http.route.Exchange;
 import io.sluice.http.route.Json;
@@ -69,6 +70,9 @@ public final class OtherNodes {
     private static final List<String> PASSED_ON =
             List.of("accept", "last-event-id", "sluice-client-id", "x-forwarded-prefix");
 
+    /** The other node checks and applies a grant itself. */
+    private static final List<String> WITH_GRANT = List.of("authorization");
+
     private static final List<String> PASSED_BACK =
             List.of("retry-after", "location", "cache-control", "x-accel-buffering", "allow", "www-authenticate");
 
@@ -76,6 +80,7 @@ public final class OtherNodes {
     private final ActorSystem<?> system;
     private final Materializer materializer;
     private final ForwardProofs proofs;
+    private final ForwardProofs grantProofs;
     private final HttpsConnectionContext tls;
     private final Counter forwarded;
     private final Counter failed;
@@ -86,6 +91,7 @@ public final class OtherNodes {
         this.tls = ConnectionContext.httpsClient(
                 (host, port) -> node.tls(SecuritySettings.HTTP).clientEngine(host, port));
         this.proofs = new ForwardProofs(node.id(), node::linkKeys);
+        this.grantProofs = ForwardProofs.ofGrants(node.id(), node::linkKeys);
         this.system = system;
         this.materializer = SystemMaterializer.get(system).materializer();
         this.forwarded = Counter.builder("sluice.http.forwarded")
@@ -132,8 +138,17 @@ public final class OtherNodes {
         if (address == null) {
             throw unreachable(broker, "its HTTP address is unknown");
         }
-        Optional<String> proof = proofs.sign(
-                broker, request, caller == null ? null : caller.access().session());
+        boolean hasGrant = caller != null && caller.grant().isPresent();
+        Optional<String> proof = (hasGrant ? grantProofs : proofs)
+                .sign(
+                        broker,
+                        request,
+                        caller == null
+                                ? null
+                                : new Session(
+                                        caller.identity(),
+                                        caller.address(),
+                                        caller.access().session().listener()));
         if (proof.isEmpty()) {
             return CompletableFuture.failedFuture(unreachable(broker, "its link key has not arrived yet"));
         }
@@ -146,6 +161,7 @@ public final class OtherNodes {
                 .withUri(uri)
                 .withEntity(request.entity())
                 .addHeaders(chosen(request.getHeaders(), PASSED_ON))
+                .addHeaders(chosen(request.getHeaders(), hasGrant ? WITH_GRANT : List.of()))
                 .addHeader(RawHeader.create(HEADER, proof.get()));
         forwarded.increment();
         Http http = Http.get(system);

@@ -19,8 +19,10 @@ import io.sluice.cluster.produce.RecordProducer;
 import io.sluice.cluster.quota.QuotaType;
 import io.sluice.cluster.security.acl.Operation;
 import io.sluice.cluster.security.acl.Resource;
+import io.sluice.http.grant.GrantedWrites;
 import io.sluice.http.route.Answers;
 import io.sluice.http.route.Bodies;
+import io.sluice.http.route.Caller;
 import io.sluice.http.route.Endpoint;
 import io.sluice.http.route.Exchange;
 import io.sluice.http.route.Json;
@@ -78,7 +80,10 @@ public final class ProduceRoutes implements Routes {
     @Override
     public List<Endpoint> endpoints() {
         return List.of(Endpoint.of(
-                        HttpMethods.POST, "/v1/topics/{topic}/records", Right.onTopic(Operation.WRITE), this::produce)
+                        HttpMethods.POST,
+                        "/v1/topics/{topic}/records",
+                        Right.onGrantedTopic(Operation.WRITE),
+                        this::produce)
                 .with(
                         "acks",
                         "body",
@@ -140,8 +145,7 @@ public final class ProduceRoutes implements Routes {
     private CompletionStage<HttpResponse> produce(Exchange exchange) {
         Query query = Query.of(exchange);
         exchange.caller().requireQuota(QuotaType.PRODUCE);
-        TopicInfo topic =
-                producer.writable(exchange.caller().access(), exchange.caller().action(), exchange.path("topic"));
+        TopicInfo topic = GrantedWrites.topic(exchange.caller(), producer, exchange.path("topic"));
         return query.isStreamed()
                 ? stream(exchange, topic, query)
                 : bodies.whole(exchange, body -> produce(exchange, topic, query, body));
@@ -198,7 +202,7 @@ public final class ProduceRoutes implements Routes {
 
             @Override
             public ProduceRequest begin(List<ProducerRecord> records) {
-                return producer.prepare(topic, records, query.named());
+                return prepare(exchange.caller(), topic, records, query.named());
             }
 
             @Override
@@ -206,6 +210,11 @@ public final class ProduceRoutes implements Routes {
                 return piece.send(query.acks(), query.timeoutMs());
             }
         };
+    }
+
+    private ProduceRequest prepare(
+            Caller caller, TopicInfo topic, List<ProducerRecord> records, IdempotentProducer named) {
+        return producer.prepare(topic, GrantedWrites.records(caller, topic, records), named);
     }
 
     /** A record that names a topic only says where it came from. */
@@ -231,13 +240,19 @@ public final class ProduceRoutes implements Routes {
     }
 
     private CompletionStage<HttpResponse> produce(Exchange exchange, TopicInfo topic, Query query, ByteString body) {
+        if (exchange.caller().grant().isPresent()) {
+            // A page that holds its body back must not outlast a revocation, or a right of the issuer.
+            exchange.caller().requireSession();
+            exchange.caller().require(Operation.WRITE, Resource.topic(topic.name()));
+        }
         MemoryBudget.Hold hold = memory.hold((long) BODY_FACTOR * body.size(), exchange.peer());
         exchange.caller().charge(QuotaType.PRODUCE, body.size());
         SchemaRecords.Encoders encoders = schemas.encoders(BODY_FACTOR, exchange.peer());
         // Parsing and building take their time, and are not for a thread that others wait for.
         return formOf(exchange, topic, query, encoders)
                 .thenApplyAsync(
-                        form -> producer.prepare(
+                        form -> prepare(
+                                exchange.caller(),
                                 topic,
                                 RecordBodies.parse(
                                         TextDecoder.utf8(exchange, body),
@@ -279,7 +294,7 @@ public final class ProduceRoutes implements Routes {
             return new IdempotentProducer(
                     exchange.query("producer").get(),
                     exchange.query("sequence", 0, 0, IdempotentProducer.SEQUENCE_MAX),
-                    exchange.caller().identity().principal());
+                    GrantedWrites.producerOwner(exchange.caller()));
         } catch (IllegalArgumentException invalid) {
             throw Problem.of(ProblemKind.BAD_PARAMETER, invalid.getMessage()).asException();
         }

@@ -7,6 +7,7 @@ import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.cluster.produce.IdempotentProducer;
 import io.sluice.cluster.produce.RecordProducer;
 import io.sluice.cluster.security.acl.Operation;
+import io.sluice.http.grant.GrantedWrites;
 import io.sluice.http.route.Answers;
 import io.sluice.http.route.Caller;
 import io.sluice.http.route.Endpoint;
@@ -33,14 +34,17 @@ public final class ProducerRoutes implements Routes {
     @Override
     public List<Endpoint> endpoints() {
         return List.of(Endpoint.of(
-                        HttpMethods.GET, "/v1/topics/{topic}/producer", Right.onTopic(Operation.WRITE), this::position)
+                        HttpMethods.GET,
+                        "/v1/topics/{topic}/producer",
+                        Right.onGrantedTopic(Operation.WRITE),
+                        this::position)
                 .with("name", "from"));
     }
 
     private CompletionStage<HttpResponse> position(Exchange exchange) {
         Caller caller = exchange.caller();
         IdempotentProducer named = named(exchange);
-        TopicInfo topic = producer.writable(caller.access(), caller.action(), exchange.path("topic"));
+        TopicInfo topic = GrantedWrites.topic(caller, producer, exchange.path("topic"));
         return producer.position(topic, named, TIMEOUT_MS)
                 .thenApply(position -> Answers.json(Map.of("next", position.next(), "resend", position.resend())));
     }
@@ -50,7 +54,7 @@ public final class ProducerRoutes implements Routes {
             return new IdempotentProducer(
                     exchange.query("name").orElse(""),
                     exchange.query("from", 0, 0, IdempotentProducer.SEQUENCE_MAX),
-                    exchange.caller().identity().principal());
+                    GrantedWrites.producerOwner(exchange.caller()));
         } catch (IllegalArgumentException invalid) {
             throw Problem.of(ProblemKind.BAD_PARAMETER, invalid.getMessage()).asException();
         }

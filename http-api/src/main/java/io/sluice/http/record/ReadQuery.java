@@ -89,6 +89,11 @@ record ReadQuery(
         return offset == EARLIEST ? view.logStartOffset() : offset == LATEST ? end(view) : offset;
     }
 
+    /** The same with other limits. */
+    ReadQuery upTo(int records, int bytes) {
+        return new ReadQuery(offset, timestampMs, records, bytes, waitMs, key, value, bound);
+    }
+
     ReadQuery at(long other) {
         return new ReadQuery(other, NO_TIMESTAMP, recordsMax, bytesMax, waitMs, key, value, bound);
     }

@@ -6,17 +6,22 @@ import akka.http.javadsl.model.HttpMethods;
 import akka.http.javadsl.model.HttpResponse;
 import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.actors.subscription.RecordDecoder;
+import io.sluice.actors.subscription.SubscriptionException;
 import io.sluice.actors.subscription.TopicIds;
+import io.sluice.actors.subscription.TopicSelection;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.cluster.quota.QuotaType;
 import io.sluice.cluster.security.acl.Operation;
 import io.sluice.cluster.security.acl.Resource;
 import io.sluice.http.forward.OtherNodes;
+import io.sluice.http.grant.GrantedReads;
 import io.sluice.http.route.Answers;
 import io.sluice.http.route.Endpoint;
+import io.sluice.http.route.ErrorProblems;
 import io.sluice.http.route.Exchange;
 import io.sluice.http.route.MemoryBudget;
+import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemException;
 import io.sluice.http.route.ProblemKind;
 import io.sluice.http.route.Right;
@@ -76,7 +81,7 @@ public final class ReadRoutes implements Routes {
         return List.of(Endpoint.of(
                         HttpMethods.GET,
                         "/v1/topics/{topic}/partitions/{partition}/records",
-                        Right.onTopic(Operation.READ),
+                        Right.onGrantedTopic(Operation.READ),
                         this::read)
                 .with(ReadQuery.PARAMETERS));
     }
@@ -87,6 +92,11 @@ public final class ReadRoutes implements Routes {
         TopicInfo topic = finder.topic(exchange.path("topic"));
         int partition = exchange.pathNumber("partition", ProblemKind.UNKNOWN_PARTITION);
         return attempt(exchange, topic, partition, query, 0);
+    }
+
+    private static GrantedReads requireGranted(Exchange exchange, ReadQuery query) {
+        return GrantedReads.require(
+                exchange.caller(), List.of(TopicSelection.all(exchange.path("topic"))), query.key(), query.value());
     }
 
     private CompletionStage<HttpResponse> attempt(
@@ -193,9 +203,13 @@ public final class ReadRoutes implements Routes {
             Exchange exchange, TopicInfo topic, PartitionHandle handle, ReadQuery query, LogView view, Executor timed)
             throws NotCachedException {
         int partition = handle.partition().partition();
-        MemoryBudget.Hold hold = memory.hold((long) JSON_FACTOR * query.bytesMax(), exchange.peer());
+        GrantedReads granted = requireGranted(exchange, query);
+        // The client's limits count only its own records. Otherwise it could measure those of others with them.
+        ReadQuery scan = granted.allowsAll() ? query : query.upTo(Integer.MAX_VALUE, limits.bytesMax());
+        MemoryBudget.Hold hold = memory.hold((long) JSON_FACTOR * scan.bytesMax(), exchange.peer());
         try {
-            return decoded(topic, reader.read(handle, view, query), query, timed)
+            return decoded(topic, reader.read(handle, view, scan), scan, timed)
+                    .thenApply(page -> granted.allowsAll() ? page : allowed(granted, topic, partition, page, query))
                     .thenApply(page -> {
                         byte[] json = RecordJson.page(topic.name(), TopicIds.text(topic.id()), partition, page, query);
                         hold.becomes(json.length);
@@ -211,6 +225,16 @@ public final class ReadRoutes implements Routes {
             // So a read that waits for the object store holds no memory.
             hold.close();
             throw failure;
+        }
+    }
+
+    private static ReadPage allowed(
+            GrantedReads granted, TopicInfo topic, int partition, ReadPage page, ReadQuery query) {
+        try {
+            return RecordReader.filtered(page, record -> granted.allows(topic.name(), partition, record), query);
+        } catch (SubscriptionException undecided) {
+            throw Problem.of(ProblemKind.NO_LEADER, ErrorProblems.sentence(undecided.getMessage()))
+                    .asException();
         }
     }
 

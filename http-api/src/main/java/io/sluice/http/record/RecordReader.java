@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
 
 /** Reads records out of a log's view. Reads files: not for a thread that must not block. Thread-safe. */
 final class RecordReader {
@@ -148,6 +149,17 @@ final class RecordReader {
         records.forEach(page::add);
         long next = page.records.size() == stored.records().size() ? stored.nextOffset() : page.next;
         return new ReadPage(page.records, next, stored.startOffset(), stored.endOffset());
+    }
+
+    /** A page of as many of the allowed records as the query takes. */
+    static ReadPage filtered(ReadPage all, Predicate<Record> allowed, ReadQuery query) {
+        Page page = new Page(query, 0);
+        for (Record record : all.records()) {
+            if (!page.full && allowed.test(record)) {
+                page.add(record);
+            }
+        }
+        return new ReadPage(page.records, page.full ? page.next : all.nextOffset(), all.startOffset(), all.endOffset());
     }
 
     private void gather(Page page, LogView view) throws IOException {

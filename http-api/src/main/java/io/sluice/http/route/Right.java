@@ -49,6 +49,23 @@ public record Right(boolean needsLogin, boolean acceptsGrant, String description
         return new Right(needsLogin, true, description, check);
     }
 
+    /**
+     * As {@link #onTopic} with {@link #orGrant}, for READ or WRITE. A topic that the grant does not list is refused first,
+     * so that a page cannot explore the rights of its issuer.
+     */
+    public static Right onGrantedTopic(Operation operation) {
+        Right ofIssuer = onTopic(operation);
+        Consumer<Exchange> listed = exchange -> exchange.caller().grant().ifPresent(grant -> {
+            String topic = exchange.path("topic");
+            if ((operation == Operation.READ ? grant.read(topic) : grant.write(topic)).isEmpty()) {
+                throw exchange.caller()
+                        .forbidden("The grant does not allow " + operation + " on the topic " + Problem.quoted(topic)
+                                + ".");
+            }
+        });
+        return new Right(true, true, ofIssuer.description, listed.andThen(ofIssuer.check));
+    }
+
     public Right and(Right other) {
         return new Right(
                 needsLogin || other.needsLogin,

@@ -5,6 +5,7 @@ import akka.stream.FlowShape;
 import akka.stream.stage.AsyncCallback;
 import akka.util.ByteString;
 import io.sluice.cluster.quota.QuotaType;
+import io.sluice.http.grant.Grant;
 import io.sluice.http.route.Caller;
 import io.sluice.http.socket.frame.FrameCodec;
 import io.sluice.http.socket.frame.FrameException;
@@ -14,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** A WebSocket under its client's session and quotas. While the session is expired, the client's frames wait and no records are sent. */
@@ -57,6 +59,9 @@ abstract class GuardedLogic extends WireLogic {
     abstract void performEffects();
 
     void onRightsChanged() {}
+
+    /** The client has replaced its grant with a different one. No record has been sent since. */
+    void onGrantChanged(Grant before, Grant now) {}
 
     final Caller caller() {
         return login.caller();
@@ -163,7 +168,12 @@ abstract class GuardedLogic extends WireLogic {
     }
 
     private void authenticate(String ticket) {
+        Optional<Grant> before = caller().grant();
         send(codec.write(login.authenticate(ticket)));
+        if (!before.equals(caller().grant())) {
+            onGrantChanged(before.orElseThrow(), caller().grant().orElseThrow());
+            performEffects();
+        }
         if (!login.isPaused()) {
             List<byte[]> waited = List.copyOf(deferred);
             deferred.clear();

@@ -13,6 +13,7 @@ import io.sluice.cluster.produce.ProducerRecord;
 import io.sluice.cluster.produce.RecordProducer;
 import io.sluice.cluster.produce.RecordResult;
 import io.sluice.cluster.quota.QuotaType;
+import io.sluice.http.grant.GrantedWrites;
 import io.sluice.http.record.ProduceProblems;
 import io.sluice.http.record.SchemaRecords;
 import io.sluice.http.route.Caller;
@@ -150,10 +151,9 @@ final class ProduceLogic extends GuardedLogic {
         MemoryBudget.Hold hold = null;
         try {
             hold = memory.hold((long) MESSAGE_FACTOR * frame.sizeBytes(), PARTITIONS);
-            IdempotentProducer named = frame.producer() == null
-                    ? null
-                    : frame.producer().ownedBy(caller().identity().principal());
-            TopicInfo topic = producer.writable(caller().access(), caller().action(), frame.topic());
+            IdempotentProducer named =
+                    frame.producer() == null ? null : frame.producer().ownedBy(GrantedWrites.producerOwner(caller()));
+            TopicInfo topic = GrantedWrites.topic(caller(), producer, frame.topic());
             MemoryBudget.Hold held = hold;
             CompletionStage<ProduceOutcome> written = frame.unencoded().isEmpty() && handedOver.isDone()
                     ? write(topic, frame.records(), named, frame.acks())
@@ -172,7 +172,7 @@ final class ProduceLogic extends GuardedLogic {
 
     private CompletionStage<ProduceOutcome> write(
             TopicInfo topic, List<ProducerRecord> records, IdempotentProducer named, Acks acks) {
-        ProduceRequest production = producer.prepare(topic, records, named);
+        ProduceRequest production = producer.prepare(topic, GrantedWrites.records(caller(), topic, records), named);
         return ProduceProblems.afterWrite(production.send(acks, TIMEOUT_MS)).thenApply(done -> outcome(production));
     }
 

@@ -12,10 +12,13 @@ import io.sluice.actors.subscription.SubscriptionEvent;
 import io.sluice.actors.subscription.SubscriptionException;
 import io.sluice.actors.subscription.SubscriptionRequest;
 import io.sluice.actors.subscription.Subscriptions;
+import io.sluice.actors.subscription.TopicSelection;
 import io.sluice.cluster.quota.QuotaType;
 import io.sluice.cluster.security.acl.Operation;
 import io.sluice.cluster.security.acl.Resource;
 import io.sluice.cluster.share.queue.Queues;
+import io.sluice.http.grant.Grant;
+import io.sluice.http.grant.GrantedReads;
 import io.sluice.http.query.QuerySource;
 import io.sluice.http.record.SchemaRecords;
 import io.sluice.http.route.Caller;
@@ -30,6 +33,7 @@ import io.sluice.http.socket.frame.ServerFrame;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
@@ -121,9 +125,16 @@ final class SocketLogic extends GuardedLogic {
         if (frame instanceof ClientFrame.Subscribe subscribe) {
             subscribe(subscribe);
         } else if (frame instanceof ClientFrame.Query query) {
-            if (admits(query.id())) {
-                queries.open(query, caller().access(), materializer());
+            if (!query.request().has("sql") && caller().grant().isEmpty()) {
+                throw new FrameException(query.id(), "sql: missing");
             }
+            if (admits(query.id())) {
+                queries.open(query, caller(), materializer());
+            }
+        } else if (caller().grant().isPresent()
+                && (frame instanceof ClientFrame.Commit || frame instanceof ClientFrame.Acknowledge)) {
+            effects.add(new SocketEffect.Send(new ServerFrame.Error(
+                    frame.id(), FrameError.FORBIDDEN.name(), noGroups().getMessage(), false)));
         } else if (queries.ids().contains(frame.id())) {
             queries.onFrame(frame);
         } else if (queues.ids().contains(frame.id())) {
@@ -157,7 +168,10 @@ final class SocketLogic extends GuardedLogic {
     /** The reason why the client may not have a subscription. It looks nothing up, so it does not reveal what exists. */
     private Optional<String> denial(ClientFrame.Subscribe frame) {
         try {
-            if (frame.from() instanceof From.Group group) {
+            requireGranted(frame.topics(), frame.projection());
+            if (caller().grant().isPresent() && !(frame.from() instanceof From.At)) {
+                throw noGroups();
+            } else if (frame.from() instanceof From.Group group) {
                 caller().require(Operation.READ, Resource.group(group.group()));
             } else if (frame.from() instanceof From.Share share) {
                 caller().require(Operation.READ, Resource.group(share.group()));
@@ -169,9 +183,32 @@ final class SocketLogic extends GuardedLogic {
         }
     }
 
+    private GrantedReads requireGranted(List<TopicSelection> topics, Projection projection) {
+        return GrantedReads.require(caller(), topics, projection.keyEncoding(), projection.valueEncoding());
+    }
+
+    private ProblemException noGroups() {
+        return caller().forbidden("A grant allows no groups and no queues.");
+    }
+
+    @Override
+    void onGrantChanged(Grant before, Grant now) {
+        session.judge(FrameError.FORBIDDEN, this::denial);
+        session.judge(FrameError.GRANT_CHANGED, frame -> frame.topics().stream()
+                .map(TopicSelection::topic)
+                .filter(topic -> !before.read(topic).equals(now.read(topic)))
+                .findFirst()
+                .map(topic -> "the new grant allows other records of " + topic + ": subscribe again"));
+        if (!before.query().equals(now.query())) {
+            queries.failAll(
+                    now.query().isPresent() ? FrameError.GRANT_CHANGED : FrameError.FORBIDDEN,
+                    "the new grant does not have this query");
+        }
+    }
+
     @Override
     void onRightsChanged() {
-        session.judge(this::denial);
+        session.judge(FrameError.FORBIDDEN, this::denial);
         queues.judge(this::denial);
     }
 
@@ -391,7 +428,7 @@ final class SocketLogic extends GuardedLogic {
         try {
             subscription.control = subscriptions
                     .decoding(decoder(projection))
-                    .subscribe(request)
+                    .subscribe(requireGranted(request.topics(), projection).restrict(request))
                     .to(subscription.inlet.sink())
                     .run(subFusingMaterializer());
             subscription.control.onReassigned(subscription::reassigned);

@@ -8,9 +8,10 @@ import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.SinkQueueWithCancel;
 import akka.util.ByteString;
 import io.sluice.actors.subscription.Positions;
-import io.sluice.cluster.security.acl.Access;
+import io.sluice.http.grant.GrantedQuery;
 import io.sluice.http.query.QueryEvent;
 import io.sluice.http.query.QuerySource;
+import io.sluice.http.route.Caller;
 import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemException;
 import io.sluice.http.route.ProblemKind;
@@ -71,8 +72,8 @@ final class SocketQueries {
         return queries.keySet();
     }
 
-    void open(ClientFrame.Query frame, Access caller, Materializer materializer) {
-        var running = source.open(caller, frame.request(), frame.position())
+    void open(ClientFrame.Query frame, Caller caller, Materializer materializer) {
+        var running = GrantedQuery.open(source, caller, frame.request(), frame.position())
                 .watchTermination(Keep.right())
                 .toMat(Sink.<QueryEvent>queue().withAttributes(Attributes.inputBuffer(1, 1)), Keep.both())
                 .run(materializer);
@@ -169,6 +170,11 @@ final class SocketQueries {
 
     void onKeepAlive() {
         queries.values().forEach(query -> query.signDue = true);
+    }
+
+    void failAll(FrameError code, String reason) {
+        List.copyOf(queries.values())
+                .forEach(query -> end(query, new ServerFrame.Error(query.id, code.name(), reason, true)));
     }
 
     void close() {

@@ -138,11 +138,11 @@ public final class SocketSession {
     }
 
     /** Ends the subscriptions for which {@code denial} returns a reason. */
-    void judge(Function<ClientFrame.Subscribe, Optional<String>> denial) {
+    void judge(FrameError code, Function<ClientFrame.Subscribe, Optional<String>> denial) {
         for (SocketSubscription subscription : List.copyOf(subscriptions.values())) {
             denial.apply(subscription.frame()).ifPresent(reason -> {
                 unsubscribe(subscription);
-                error(subscription.id(), FrameError.FORBIDDEN, reason, true);
+                error(subscription.id(), code, reason, true);
             });
         }
     }

@@ -70,7 +70,10 @@ public final class WebSocketRoute implements Routes {
 
     private Endpoint endpoint(String path, String needs, SocketHandshake.Upgrade upgrade) {
         return Endpoint.of(
-                        HttpMethods.GET, path, Right.inHandler(needs), exchange -> handshake.answer(exchange, upgrade))
+                        HttpMethods.GET,
+                        path,
+                        Right.inHandler(needs).orGrant(),
+                        exchange -> handshake.answer(exchange, upgrade))
                 .with(Tickets.PARAMETER);
     }
 }

@@ -22,6 +22,7 @@ import io.sluice.cluster.quota.QuotaType;
 import io.sluice.cluster.security.acl.Operation;
 import io.sluice.cluster.security.acl.Resource;
 import io.sluice.http.forward.OtherNodes;
+import io.sluice.http.grant.GrantedReads;
 import io.sluice.http.record.SchemaRecords;
 import io.sluice.http.route.Answers;
 import io.sluice.http.route.Caller;
@@ -73,14 +74,19 @@ public final class StreamRoutes implements Routes {
 
     @Override
     public List<Endpoint> endpoints() {
-        return List.of(
-                Endpoint.of(HttpMethods.GET, "/v1/topics/{topic}/stream", Right.onTopic(Operation.READ), this::stream)
-                        .with(StreamQuery.PARAMETERS));
+        return List.of(Endpoint.of(
+                        HttpMethods.GET,
+                        "/v1/topics/{topic}/stream",
+                        Right.onGrantedTopic(Operation.READ),
+                        this::stream)
+                .with(StreamQuery.PARAMETERS));
     }
 
     /** What is wrong from the beginning is told as such, before the first byte of the stream. */
     private CompletionStage<HttpResponse> stream(Exchange exchange) {
         StreamQuery query = StreamQuery.of(exchange, exchange.path("topic"));
+        GrantedReads granted =
+                GrantedReads.require(exchange.caller(), query.request().topics(), query.key(), query.value());
         if (query.isDone()) {
             // a browser takes up again what has ended, unless it is told so
             return CompletableFuture.completedFuture(Answers.nothing(204));
@@ -88,7 +94,7 @@ public final class StreamRoutes implements Routes {
         Pair<SubscriptionControl, Source<SubscriptionEvent, NotUsed>> running = subscriptions
                 .get()
                 .decoding(schemas.decoder(query.key(), query.value()))
-                .subscribe(query.request())
+                .subscribe(granted.restrict(query.request()))
                 .preMaterialize(SystemMaterializer.get(system).materializer());
         // the client may go before it has asked for the first byte
         Runnable forget = exchange.peer().onClose(running.first()::stop);

@@ -232,12 +232,11 @@ final class ClientFrameReader {
         return switch (type) {
             case "subscribe" -> subscribe();
             case "query" -> {
-                require("sql");
                 if (seen.contains("run") || seen.contains("position") || seen.contains("delivered")) {
                     require("run");
                     require("position");
                 }
-                yield query.frame(id, credit);
+                yield (query == null ? new QueryReader(in, tokens) : query).frame(id, credit);
             }
             case "credit" -> {
                 if (!seen.contains("records") && !seen.contains("bytes")) {

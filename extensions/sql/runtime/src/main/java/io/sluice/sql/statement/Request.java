@@ -13,6 +13,7 @@ import java.util.Objects;
  * @param run of a live query that is resumed
  * @param query whose errors are wanted
  * @param connectors for {@code read} and {@code change}, why the node refuses them to this request, or the empty text
+ * @param granted whether the answer is for the holder of a grant, who may see nothing but the rows of one SELECT
  */
 public record Request(
         String login,
@@ -24,7 +25,8 @@ public record Request(
         String dialect,
         String run,
         String query,
-        Map<String, String> connectors) {
+        Map<String, String> connectors,
+        boolean granted) {
     public Request {
         sql = Objects.requireNonNullElse(sql, "");
         parameters = Objects.requireNonNullElse(parameters, Map.of());

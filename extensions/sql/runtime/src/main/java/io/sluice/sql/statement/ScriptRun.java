@@ -73,6 +73,9 @@ public final class ScriptRun implements AutoCloseable {
                             + " minutes. Send its rest, from this statement on");
                 }
                 Statement statement = session.parse(piece);
+                if (session.request().granted() && (pieces.size() > 1 || !(statement instanceof Statement.Select))) {
+                    throw new SqlException("The query of a grant must be one SELECT");
+                }
                 count(piece.text().length());
                 if (isLive(statement)) {
                     answer.set("error", live(piece, pieces.subList(i + 1, pieces.size())));
@@ -237,7 +240,9 @@ public final class ScriptRun implements AutoCloseable {
             count(values.length);
             rows.addRawValue(new RawValue(new String(values, UTF_8)));
         });
-        errors.summary().ifPresent(session::warn);
+        errors.summary()
+                .map(summary -> session.request().granted() ? "Errors have cost a value or a row" : summary)
+                .ifPresent(session::warn);
         return result;
     }
 

@@ -17,6 +17,8 @@ import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sluice.cluster.quota.QuotaType;
 import io.sluice.cluster.security.acl.Operation;
+import io.sluice.http.auth.Tickets;
+import io.sluice.http.grant.GrantedQuery;
 import io.sluice.http.query.QueryEvent;
 import io.sluice.http.route.Answers;
 import io.sluice.http.route.Caller;
@@ -60,9 +62,10 @@ final class EventRoutes implements Routes {
 
     @Override
     public List<Endpoint> endpoints() {
-        Right right = Right.inHandler("READ on the topics of the query");
+        Right right = Right.inHandler("READ on the topics of the query").orGrant();
         return List.of(
-                Endpoint.of(HttpMethods.GET, PATH, right, this::get).with("sql", "parameters", "settings", "variables"),
+                Endpoint.of(HttpMethods.GET, PATH, right, this::get)
+                        .with("sql", "parameters", "settings", "variables", Tickets.PARAMETER),
                 Endpoint.of(HttpMethods.POST, PATH, right, this::post));
     }
 
@@ -73,7 +76,7 @@ final class EventRoutes implements Routes {
             exchange.query(name)
                     .ifPresent(json -> given.set(name, parse(json, ProblemKind.BAD_PARAMETER, "parameter " + name)));
         }
-        return stream(exchange, request(given, ProblemKind.BAD_PARAMETER));
+        return stream(exchange, request(exchange, given, ProblemKind.BAD_PARAMETER));
     }
 
     private CompletionStage<HttpResponse> post(Exchange exchange) {
@@ -82,7 +85,7 @@ final class EventRoutes implements Routes {
             String text = new String(TextDecoder.utf8(exchange, bytes), StandardCharsets.UTF_8);
             JsonNode given = parse(text, ProblemKind.BAD_BODY, "body");
             members(given);
-            return stream(exchange, request((ObjectNode) given, ProblemKind.BAD_BODY));
+            return stream(exchange, request(exchange, (ObjectNode) given, ProblemKind.BAD_BODY));
         });
     }
 
@@ -101,8 +104,8 @@ final class EventRoutes implements Routes {
         }
     }
 
-    private static ObjectNode request(ObjectNode given, ProblemKind kind) {
-        if (!given.path("sql").isTextual()) {
+    private static ObjectNode request(Exchange exchange, ObjectNode given, ProblemKind kind) {
+        if (!given.path("sql").isTextual() && exchange.caller().grant().isEmpty()) {
             throw Problem.of(kind, "Give the text of the query in sql.").asException();
         }
         for (String name : OBJECTS) {
@@ -130,9 +133,7 @@ final class EventRoutes implements Routes {
         }
         OptionalLong position = last.isEmpty() ? OptionalLong.empty() : resume(last, request);
         var writer = new EventWriter(request.path("delivered").asLong());
-        return http.node()
-                .service(QueryStreams.class)
-                .open(exchange.caller().access(), request, position)
+        return GrantedQuery.open(http.node().service(QueryStreams.class), exchange.caller(), request, position)
                 .prefixAndTail(1)
                 .runWith(Sink.head(), http.system())
                 .thenApply(started -> response(exchange, writer, started.first().get(0), started.second()));

@@ -8,6 +8,7 @@ import akka.http.javadsl.model.HttpResponse;
 import akka.util.ByteString;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.sluice.http.grant.GrantedQuery;
 import io.sluice.http.route.Answers;
 import io.sluice.http.route.Bodies;
 import io.sluice.http.route.Endpoint;
@@ -32,7 +33,7 @@ record StatementRoutes(SqlCalls calls, Bodies bodies) implements Routes {
                 Endpoint.of(
                         POST,
                         "/v1/sql",
-                        Right.inHandler("the rights of each statement"),
+                        Right.inHandler("the rights of each statement").orGrant(),
                         exchange -> bodies.whole(exchange, body -> run(exchange, body))),
                 Endpoint.of(GET, "/v1/sql/sources", visible, exchange -> list("sources", exchange, newObject())),
                 Endpoint.of(GET, "/v1/sql/queries", visible, exchange -> list("queries", exchange, newObject())),
@@ -45,9 +46,11 @@ record StatementRoutes(SqlCalls calls, Bodies bodies) implements Routes {
 
     private CompletionStage<HttpResponse> run(Exchange exchange, ByteString bytes) {
         JsonBody.mediaType(exchange, "application/json");
-        ObjectNode body = SqlCalls.object(TextDecoder.utf8(exchange, bytes));
+        boolean hasGrant = exchange.caller().grant().isPresent();
+        ObjectNode body = GrantedQuery.request(exchange.caller(), SqlCalls.object(TextDecoder.utf8(exchange, bytes)));
         ObjectNode request = newObject()
                 .put("dialect", "sluice")
+                .put("granted", hasGrant)
                 .put(
                         "sql",
                         JsonBody.of(body, "sql", "parameters", "settings", "variables")
@@ -60,7 +63,16 @@ record StatementRoutes(SqlCalls calls, Bodies bodies) implements Routes {
             }
             request.set("parameters", body.get("parameters"));
         }
-        return calls.run(exchange, request).thenApply(answer -> respond(request, answer));
+        return calls.run(exchange, request).thenApply(answer -> {
+            if (hasGrant) {
+                // The body or the lookup may have taken longer than a revocation.
+                exchange.caller().requireSession();
+                if (answer.has("error")) {
+                    throw GrantedQuery.redacted(SqlProcess.problem(answer.get("error")));
+                }
+            }
+            return respond(request, answer);
+        });
     }
 
     private static HttpResponse respond(ObjectNode request, JsonNode answer) {

@@ -1,0 +1,81 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.http.grant;
+
+import akka.stream.javadsl.Source;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.NumericNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.sluice.http.query.QueryEvent;
+import io.sluice.http.query.QuerySource;
+import io.sluice.http.route.Caller;
+import io.sluice.http.route.Problem;
+import io.sluice.http.route.ProblemException;
+import java.util.List;
+import java.util.OptionalLong;
+
+/** The one query that a grant lets its holder run. Nothing changes for a client without a grant. */
+public final class GrantedQuery {
+    private static final List<String> FIXED = List.of("sql", "parameters", "settings", "variables");
+
+    private GrantedQuery() {}
+
+    /** As {@link QuerySource#open}. A refusal fails the source. */
+    public static Source<QueryEvent, ?> open(
+            QuerySource source, Caller caller, ObjectNode asked, OptionalLong position) {
+        if (caller.grant().isEmpty()) {
+            return source.open(caller.access(), asked, position);
+        }
+        try {
+            ObjectNode request = request(caller, asked);
+            // A run with a LIMIT starts at 0, so the page need not be trusted with the count of its rows.
+            position.ifPresent(next -> request.put("delivered", next).set("run", asked.get("run")));
+            return source.open(caller.access(), request, position)
+                    .mapError(ProblemException.class, failure -> redacted(failure.problem()));
+        } catch (ProblemException refused) {
+            return Source.failed(refused);
+        }
+    }
+
+    /**
+     * The request that runs in place of the one that a client has sent.
+     *
+     * @throws ProblemException if the grant has no query, or another one
+     */
+    public static ObjectNode request(Caller caller, ObjectNode asked) {
+        if (caller.grant().isEmpty()) {
+            return asked;
+        }
+        ObjectNode granted = caller.grant()
+                .flatMap(Grant::query)
+                .orElseThrow(() -> caller.forbidden("The grant allows no query."))
+                .request();
+        for (String name : FIXED) {
+            JsonNode given = asked.path(name);
+            boolean leftOut = !asked.hasNonNull(name) || (given.isObject() && given.isEmpty());
+            if (!leftOut && !given.equals(GrantedQuery::compare, granted.path(name))) {
+                throw caller.forbidden("The grant allows only its own query: leave out " + name + ".");
+            }
+        }
+        return granted;
+    }
+
+    /** JavaScript writes 2.10 as 2.1, and settings may be given as texts or not. */
+    private static int compare(JsonNode one, JsonNode other) {
+        boolean equal = (isFinite(one) && isFinite(other))
+                ? one.decimalValue().compareTo(other.decimalValue()) == 0
+                : other.isValueNode() && one.asText().equals(other.asText());
+        return equal ? 0 : 1;
+    }
+
+    private static boolean isFinite(JsonNode node) {
+        return node instanceof NumericNode number && !number.isNaN();
+    }
+
+    /** A failure as the holder of a grant may see it. The reason could quote a record that the query leaves out. */
+    public static ProblemException redacted(Problem problem) {
+        return Problem.of(
+                        problem.kind(),
+                        problem.kind().title() + ". The reason is shown if the grant's issuer runs the query.")
+                .asException();
+    }
+}
