@@ -1,20 +1,21 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
 # The ways out that are not Kafka's protocol, and the way in over HTTP; for fan-out NATS (2.9, with its WebSocket listener) in the same run.
-# Usage: bench/ways-out.sh [--what "fanout backlog idle slow publisher produce"] [--scale S] [--runs N] [--peers "sluice nats"] [--out DIR]
+# Usage: bench/ways-out.sh [--what "fanout pages snapshots backlog idle slow publisher produce"] [--scale S] [--runs N] [--peers "sluice nats"] [--out DIR]
 #   --what   fanout: 500 WebSocket subscribers of one partition, 1,000 records/s of 100 B, 60 s; backlog: one subscriber reads 2 M x 100 B
+#            pages: 10,000 records/s over 50,000 keys, PAGES ("20 2000 10000") that follow one key each; snapshots: of one key among a million
 #            idle: 5,000 subscriptions for which nothing comes; slow: 10 MB/s to 100 readers, alone and with 900 that read nothing, 2 minutes each
 #            publisher: inside the JVM, against Kafka's consumer; produce: batches of 100 x 1 KiB over HTTP. Default: all
 #   --scale  multiplies subscribers, records and seconds, e.g. 0.1 for a trial (1)
-#   --runs   how often fanout (A B A B) and produce (1)
-#   --peers  of fanout ("sluice nats"); nats-server must be on the PATH (Debian: apt install nats-server), or in NATS_SERVER
+#   --runs   how often fanout and pages (A B A B), snapshots and produce (1)
+#   --peers  of fanout and pages ("sluice nats"); nats-server must be on the PATH (Debian: apt install nats-server), or in NATS_SERVER
 #   --out    folder for figures.jsonl and every tool's own output (default bench/target/ways-out/TIME)
-# FORMATS ("json cbor") of fanout's frames, RATE (1000) and SIZE (10240) of slow's records, WARMUP (60) seconds before both.
-# DURATION (60) of fanout in seconds; LINGER sets sluice.subscription.linger.ms.
+# FORMATS ("json cbor") of fanout's frames, RATE (1000) and SIZE (10240) of slow's records, WARMUP (60) seconds before both and pages.
+# DURATION (60) of fanout and pages in seconds; LINGER sets sluice.subscription.linger.ms.
 # PROFILE=1 records each with JFR, below --out: bench/hot.sh reads it. Other work on the machine spoils the times; read the server's CPU first.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-what="fanout backlog idle slow publisher produce" scale=1 runs=1 peers="sluice nats" out=
+what="fanout pages snapshots backlog idle slow publisher produce" scale=1 runs=1 peers="sluice nats" out=
 while [ $# -gt 0 ]; do
   case $1 in
   --what) what=$2 ;;
@@ -22,7 +23,7 @@ while [ $# -gt 0 ]; do
   --runs) runs=$2 ;;
   --peers) peers=$2 ;;
   --out) out=$2 ;;
-  *) sed -n '3,14s/^# //p' "$0" >&2; exit 2 ;;
+  *) sed -n '3,15s/^# //p' "$0" >&2; exit 2 ;;
   esac
   shift 2
 done
@@ -101,6 +102,27 @@ fanout() {
   done
 }
 
+pages() {
+  local run count peer
+  for run in $(seq "$runs"); do
+    for count in ${PAGES:-20 2000 10000}; do
+      for peer in $peers; do
+        if [ "$peer" = nats ]; then nats "pages-nats-$count-$run"; else sluice "pages-$count-$run"; fi
+        load Pages label="$peer" peer="$peer" address="$http" kafka="${kafka:-none}" pid="$pid" pages="$(n "$count")" \
+          seconds="$(n "${DURATION:-60}")" warmup="${WARMUP:-60}"
+      done
+    done
+  done
+}
+
+snapshots() {
+  local run
+  for run in $(seq "$runs"); do
+    sluice "snapshots-$run"
+    load Snapshots label=sluice address="$http" kafka="$kafka" pid="$pid" keys="$(n 1000000)" pages="$(n 1000)"
+  done
+}
+
 backlog() {
   sluice backlog
   load Backlog label=sluice-cbor address="$http" kafka="$kafka" pid="$pid" gclog="$data/gc.log" records="$(n 2000000)" format=cbor
@@ -140,7 +162,7 @@ produce() {
 
 for w in $what; do
   case $w in
-  fanout | backlog | idle | slow | publisher | produce) echo "$w" >&2; "$w"; stop ;;
+  fanout | pages | snapshots | backlog | idle | slow | publisher | produce) echo "$w" >&2; "$w"; stop ;;
   *) echo "unknown: $w" >&2; exit 2 ;;
   esac
 done

@@ -30,7 +30,6 @@ import java.util.concurrent.locks.LockSupport;
 public final class FanOut {
     private static final long SECOND_NS = 1_000_000_000L;
     private static final long LATE_NS = 60 * SECOND_NS;
-    private static final long READY_NS = 120 * SECOND_NS;
     private static final long SOON_NS = SECOND_NS / 2;
     private static final long LOOK_NS = 5_000_000;
     /** Of the warm-up, at a tenth of the rate. */
@@ -85,7 +84,7 @@ public final class FanOut {
         int reading = options.number("subscribers", 500);
         int stuck = options.number("stuck", 0);
         List<WebSocket> sockets = subscribe(reading, tally, loop);
-        await(tally, reading, "subscribed");
+        tally.await(tally.ready, reading, loop);
         List<WebSocket> stuckSockets = subscribeAndIgnore(stuck);
         ServerProcess server = ServerProcess.of(options);
         String gcLog = options.text("gclog", null);
@@ -217,17 +216,6 @@ public final class FanOut {
             Publishers.paced(publisher, tally, records);
         } catch (IOException | RuntimeException e) {
             tally.failed("publisher: " + e);
-        }
-    }
-
-    private void await(Tally of, long ready, String what) {
-        long end = System.nanoTime() + READY_NS;
-        while (of.ready.sum() < ready) {
-            check();
-            if (System.nanoTime() > end) {
-                throw new IllegalStateException("only " + of.ready.sum() + " of " + ready + " " + what);
-            }
-            LockSupport.parkNanos(LOOK_NS);
         }
     }
 

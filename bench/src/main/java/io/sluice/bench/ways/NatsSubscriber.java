@@ -21,22 +21,27 @@ final class NatsSubscriber extends Subscriber {
 
     private byte[] rest = {};
 
-    private NatsSubscriber(Tally tally) {
-        super(tally);
+    private NatsSubscriber(Tally tally, long first, int step) {
+        super(tally, first, step);
     }
 
     /** Connects and subscribes; {@link Tally#ready} counts it when the server has taken that. */
     static WebSocket subscribe(InetSocketAddress to, String subject, Tally tally) throws IOException {
-        return connect(to, tally, "SUB " + subject + " 1\r\n");
+        return connect(to, new NatsSubscriber(tally, 0, 1), "SUB " + subject + " 1\r\n");
+    }
+
+    /** Subscribes to the subject of one of {@code keys} keys. */
+    static WebSocket follow(InetSocketAddress to, int key, int keys, Tally tally) throws IOException {
+        return connect(to, new NatsSubscriber(tally, key, keys), "SUB " + Numbered.key(key, keys) + " 1\r\n");
     }
 
     /** A connection to publish on. Its answers need no more than this: errors are told to the tally. */
     static WebSocket publisher(InetSocketAddress to, Tally tally) throws IOException {
-        return connect(to, tally, "");
+        return connect(to, new NatsSubscriber(tally, 0, 1), "");
     }
 
-    private static WebSocket connect(InetSocketAddress to, Tally tally, String then) throws IOException {
-        WebSocket socket = WebSocket.connect(to, "/", null, new NatsSubscriber(tally));
+    private static WebSocket connect(InetSocketAddress to, NatsSubscriber subscriber, String then) throws IOException {
+        WebSocket socket = WebSocket.connect(to, "/", null, subscriber);
         socket.send(line(CONNECT + then + "PING\r\n"));
         return socket;
     }

@@ -16,6 +16,11 @@ final class Numbered {
         return value;
     }
 
+    /** The records take turns through the keys. */
+    static String key(long number, int keys) {
+        return "customer-" + number % keys;
+    }
+
     static void write(long number, byte[] into, int at) {
         long left = number;
         for (int i = DIGITS - 1; i >= 0; i--) {

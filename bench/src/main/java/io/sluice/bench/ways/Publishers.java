@@ -6,11 +6,12 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongFunction;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/** Ways to publish {@link Numbered} records into one partition, or one subject. */
+/** Ways to publish {@link Numbered} records into one partition or subject, or with keys. */
 final class Publishers {
     /** Sends a record; any number of times, from one thread. */
     interface Publisher extends AutoCloseable {
@@ -65,6 +66,34 @@ final class Publishers {
         return template(socket, WebSocket.BINARY, "PUB " + subject + " " + size + "\r\n", size, "\r\n", -1);
     }
 
+    /** Each key is a subject. It sends {@code batch} records together, as Kafka's producer does. */
+    static Publisher natsByKey(InetSocketAddress to, WebSocketLoop loop, int keys, int size, int batch, Tally tally)
+            throws IOException {
+        WebSocket socket = NatsSubscriber.publisher(to, tally);
+        loop.add(socket);
+        StringBuilder lines = new StringBuilder();
+        return new Publisher() {
+            @Override
+            public void send(long number) {
+                String value = new String(Numbered.value(number, size), StandardCharsets.US_ASCII);
+                lines.append("PUB " + Numbered.key(number, keys) + " " + size + "\r\n" + value + "\r\n");
+                if (number % batch == 0) {
+                    flush();
+                }
+            }
+
+            @Override
+            public void close() {
+                flush();
+            }
+
+            private void flush() {
+                socket.send(WebSocket.frame(WebSocket.BINARY, lines.toString().getBytes(StandardCharsets.US_ASCII)));
+                lines.setLength(0);
+            }
+        };
+    }
+
     /** @param idAt where the number stands once more; -1 if nowhere */
     private static Publisher template(WebSocket socket, int opcode, String before, int size, String behind, int idAt) {
         byte[] payload = (before + "x".repeat(size) + behind).getBytes(StandardCharsets.US_ASCII);
@@ -87,6 +116,16 @@ final class Publishers {
 
     /** Kafka's producer, with batches of up to 128 KiB and a linger of 5 ms. */
     static Publisher kafka(String bootstrap, String topic, int size, Tally tally) {
+        return kafka(bootstrap, topic, tally, number -> new ProducerRecord<>(topic, 0, null, Numbered.value(number, size)));
+    }
+
+    /** The same producer, whose records take turns through {@code keys} keys. */
+    static Publisher kafkaByKey(String bootstrap, String topic, int keys, int size, Tally tally) {
+        return kafka(bootstrap, topic, tally, number -> new ProducerRecord<>(
+                topic, Numbered.key(number, keys).getBytes(StandardCharsets.US_ASCII), Numbered.value(number, size)));
+    }
+
+    private static Publisher kafka(String bootstrap, String topic, Tally tally, LongFunction<ProducerRecord<byte[], byte[]>> records) {
         Map<String, Object> config =
                 Map.of("bootstrap.servers", bootstrap, "acks", "all", "batch.size", 128 << 10, "linger.ms", 5);
         var producer = new KafkaProducer<>(config, new ByteArraySerializer(), new ByteArraySerializer());
@@ -94,8 +133,7 @@ final class Publishers {
         return new Publisher() {
             @Override
             public void send(long number) {
-                var unused = producer.send(
-                        new ProducerRecord<>(topic, 0, null, Numbered.value(number, size)), (metadata, failure) -> {
+                var unused = producer.send(records.apply(number), (metadata, failure) -> {
                             if (failure != null) {
                                 tally.failed(failure.toString());
                             }

@@ -29,8 +29,8 @@ final class SluiceSubscriber extends Subscriber {
     private int taken;
     private int apart;
 
-    private SluiceSubscriber(Tally tally, Format format, int size, Window window) {
-        super(tally);
+    private SluiceSubscriber(Tally tally, Format format, int size, Window window, long first, int step) {
+        super(tally, first, step);
         this.format = format;
         this.size = size;
         mark = format.beforeValue(size);
@@ -42,13 +42,25 @@ final class SluiceSubscriber extends Subscriber {
     static WebSocket subscribe(
             InetSocketAddress to, String topic, String from, Format format, int size, Window window, Tally tally)
             throws IOException {
-        WebSocket socket = WebSocket.connect(
-                to, "/v1/subscribe", format.protocol, new SluiceSubscriber(tally, format, size, window));
+        return new SluiceSubscriber(tally, format, size, window, 0, 1).connect(to, topic, window, ordered("from", from));
+    }
+
+    /** Subscribes to one of {@code keys} keys, as a page does. {@link Tally#caughtUp} counts a complete snapshot. */
+    static WebSocket follow(InetSocketAddress to, String topic, String from, int key, int keys, int size, Tally tally)
+            throws IOException {
+        return new SluiceSubscriber(tally, Format.JSON, size, Window.JS, key, keys)
+                .connect(to, topic, Window.JS, ordered("from", from, "filter", "key == '" + Numbered.key(key, keys) + "'"));
+    }
+
+    private WebSocket connect(InetSocketAddress to, String topic, Window window, Map<String, Object> selection)
+            throws IOException {
+        WebSocket socket = WebSocket.connect(to, "/v1/subscribe", format.protocol, this);
         Map<String, Object> credit = window.records() == 0
                 ? ordered("records", ENDLESS)
                 : ordered("records", window.records(), "bytes", window.bytes());
-        socket.send(format.message(
-                ordered("type", "subscribe", "id", ID, "topics", List.of(topic), "from", from, "credit", credit)));
+        Map<String, Object> frame = ordered("type", "subscribe", "id", ID, "topics", List.of(topic), "credit", credit);
+        frame.putAll(selection);
+        socket.send(format.message(frame));
         return socket;
     }
 
@@ -65,6 +77,7 @@ final class SluiceSubscriber extends Subscriber {
         switch (bytes[from + format.kindAt]) {
             case 'r' -> records(socket, bytes, from, to);
             case 's' -> tally().ready.increment();
+            case 'c' -> tally().caughtUp.increment();
             case 'p' -> {} // progress
             default -> tally().failed(new String(bytes, from, to - from, StandardCharsets.UTF_8));
         }

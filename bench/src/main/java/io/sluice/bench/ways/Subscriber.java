@@ -4,15 +4,14 @@ package io.sluice.bench.ways;
 /** One subscriber of a topic of {@link Numbered} values in one partition: it holds that each is the next. */
 abstract class Subscriber implements WebSocket.Listener {
     private final Tally tally;
+    private final int step;
     private long next;
 
-    Subscriber(Tally tally) {
+    /** It expects the number {@code first}, and then numbers that are {@code step} apart. */
+    Subscriber(Tally tally, long first, int step) {
         this.tally = tally;
-    }
-
-    /** Records that have arrived. */
-    final long received() {
-        return next;
+        this.next = first;
+        this.step = step;
     }
 
     final Tally tally() {
@@ -25,7 +24,7 @@ abstract class Subscriber implements WebSocket.Listener {
         if (number != next) {
             tally.wrong.increment();
         }
-        next = number + 1;
+        next = number + step;
         tally.arrived(number, now);
     }
 

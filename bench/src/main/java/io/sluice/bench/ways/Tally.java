@@ -5,6 +5,7 @@ import io.sluice.bench.measure.Histogram;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 
 /**
@@ -14,6 +15,8 @@ import java.util.stream.Collectors;
 final class Tally {
     private static final int TWELFTHS = 12;
     private static final int GENTLE = 10;
+    private static final long WAIT_NS = 120_000_000_000L;
+    private static final long POLL_NS = 200_000;
 
     private final long stepNs;
     private final long gentle;
@@ -27,6 +30,8 @@ final class Tally {
     final LongAdder wrong = new LongAdder();
     /** Subscribers that may count on the next record. */
     final LongAdder ready = new LongAdder();
+
+    final LongAdder caughtUp = new LongAdder();
 
     /** Of the warm-up, and of what counts. */
     private final Histogram[] latencies = {new Histogram(), new Histogram()};
@@ -92,6 +97,19 @@ final class Tally {
     /** The first failure ends the run. */
     void failed(String why) {
         failure.compareAndSet(null, why);
+    }
+
+    /** Waits until one of the counts has reached a number. */
+    void await(LongAdder count, long expected, WebSocketLoop loop) {
+        long end = System.nanoTime() + WAIT_NS;
+        while (count.sum() < expected) {
+            loop.check();
+            check();
+            if (System.nanoTime() > end) {
+                throw new IllegalStateException("only " + count.sum() + " of " + expected + " have arrived");
+            }
+            LockSupport.parkNanos(POLL_NS);
+        }
     }
 
     void check() {
