@@ -44,13 +44,18 @@ public final class Pages {
         long expected = 0;
         for (int page = 0; page < pages; page++) {
             int key = page * (KEYS / pages);
-            expected += LongStream.iterate(key, number -> number < records, number -> number + KEYS).count();
-            loop.add(nats ? NatsSubscriber.follow(to, key, KEYS, tally) : SluiceSubscriber.follow(to, TOPIC, "latest", key, KEYS, SIZE, tally));
+            expected += LongStream.iterate(key, number -> number < records, number -> number + KEYS)
+                    .count();
+            loop.add(
+                    nats
+                            ? NatsSubscriber.follow(to, key, KEYS, tally)
+                            : SluiceSubscriber.follow(to, TOPIC, "latest", key, KEYS, SIZE, tally));
         }
         tally.await(tally.ready, pages, loop);
 
         ServerProcess server = ServerProcess.of(options);
-        Figures figures = new Figures(options.text("label"), "pages").with("pages", pages).with("seconds", seconds);
+        Figures figures =
+                new Figures(options.text("label"), "pages").with("pages", pages).with("seconds", seconds);
         try (Publishers.Publisher publisher = nats
                 ? Publishers.natsByKey(to, loop, KEYS, SIZE, RECORDS_IN_5_MS, tally)
                 : Publishers.kafkaByKey(options.text("kafka"), TOPIC, KEYS, SIZE, tally)) {

@@ -116,16 +116,24 @@ final class Publishers {
 
     /** Kafka's producer, with batches of up to 128 KiB and a linger of 5 ms. */
     static Publisher kafka(String bootstrap, String topic, int size, Tally tally) {
-        return kafka(bootstrap, topic, tally, number -> new ProducerRecord<>(topic, 0, null, Numbered.value(number, size)));
+        return kafka(
+                bootstrap, topic, tally, number -> new ProducerRecord<>(topic, 0, null, Numbered.value(number, size)));
     }
 
     /** The same producer, whose records take turns through {@code keys} keys. */
     static Publisher kafkaByKey(String bootstrap, String topic, int keys, int size, Tally tally) {
-        return kafka(bootstrap, topic, tally, number -> new ProducerRecord<>(
-                topic, Numbered.key(number, keys).getBytes(StandardCharsets.US_ASCII), Numbered.value(number, size)));
+        return kafka(
+                bootstrap,
+                topic,
+                tally,
+                number -> new ProducerRecord<>(
+                        topic,
+                        Numbered.key(number, keys).getBytes(StandardCharsets.US_ASCII),
+                        Numbered.value(number, size)));
     }
 
-    private static Publisher kafka(String bootstrap, String topic, Tally tally, LongFunction<ProducerRecord<byte[], byte[]>> records) {
+    private static Publisher kafka(
+            String bootstrap, String topic, Tally tally, LongFunction<ProducerRecord<byte[], byte[]>> records) {
         Map<String, Object> config =
                 Map.of("bootstrap.servers", bootstrap, "acks", "all", "batch.size", 128 << 10, "linger.ms", 5);
         var producer = new KafkaProducer<>(config, new ByteArraySerializer(), new ByteArraySerializer());
@@ -134,10 +142,10 @@ final class Publishers {
             @Override
             public void send(long number) {
                 var unused = producer.send(records.apply(number), (metadata, failure) -> {
-                            if (failure != null) {
-                                tally.failed(failure.toString());
-                            }
-                        });
+                    if (failure != null) {
+                        tally.failed(failure.toString());
+                    }
+                });
             }
 
             @Override

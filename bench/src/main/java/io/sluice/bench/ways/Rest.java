@@ -22,8 +22,11 @@ public final class Rest {
 
     /** The sum of all series of a metric. */
     static double metric(String hostAndPort, String name) throws IOException, InterruptedException {
-        HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + hostAndPort + "/metrics")).build();
-        return HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofLines()).body()
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + hostAndPort + "/metrics"))
+                .build();
+        return HttpClient.newHttpClient()
+                .send(request, HttpResponse.BodyHandlers.ofLines())
+                .body()
                 .filter(line -> line.startsWith(name + " ") || line.startsWith(name + "{"))
                 .map(line -> Double.valueOf(line.substring(line.lastIndexOf(' ') + 1)))
                 .reduce(Double::sum)

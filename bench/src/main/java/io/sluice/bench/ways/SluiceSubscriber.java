@@ -42,14 +42,19 @@ final class SluiceSubscriber extends Subscriber {
     static WebSocket subscribe(
             InetSocketAddress to, String topic, String from, Format format, int size, Window window, Tally tally)
             throws IOException {
-        return new SluiceSubscriber(tally, format, size, window, 0, 1).connect(to, topic, window, ordered("from", from));
+        return new SluiceSubscriber(tally, format, size, window, 0, 1)
+                .connect(to, topic, window, ordered("from", from));
     }
 
     /** Subscribes to one of {@code keys} keys, as a page does. {@link Tally#caughtUp} counts a complete snapshot. */
     static WebSocket follow(InetSocketAddress to, String topic, String from, int key, int keys, int size, Tally tally)
             throws IOException {
         return new SluiceSubscriber(tally, Format.JSON, size, Window.JS, key, keys)
-                .connect(to, topic, Window.JS, ordered("from", from, "filter", "key == '" + Numbered.key(key, keys) + "'"));
+                .connect(
+                        to,
+                        topic,
+                        Window.JS,
+                        ordered("from", from, "filter", "key == '" + Numbered.key(key, keys) + "'"));
     }
 
     private WebSocket connect(InetSocketAddress to, String topic, Window window, Map<String, Object> selection)

@@ -49,7 +49,8 @@ public final class Snapshots {
         Histogram later = new Histogram();
         for (int page = 1; page <= LATER_PAGES; page++) {
             long asked = System.nanoTime();
-            loop.add(SluiceSubscriber.follow(to, TOPIC, "snapshot", page * (keys / LATER_PAGES) - 1, keys, SIZE, tally));
+            loop.add(
+                    SluiceSubscriber.follow(to, TOPIC, "snapshot", page * (keys / LATER_PAGES) - 1, keys, SIZE, tally));
             tally.await(tally.caughtUp, pages + page, loop);
             later.add((System.nanoTime() - asked) / 1000);
         }
