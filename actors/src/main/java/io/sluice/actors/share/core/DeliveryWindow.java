@@ -10,10 +10,10 @@ import io.sluice.actors.share.ShareResponse.Done;
 import io.sluice.actors.share.core.Locks.Lock;
 import io.sluice.actors.share.core.Runs.Run;
 import io.sluice.log.ErrorCode;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /**
  * The records of a share partition from its start offset on. Not thread-safe.
@@ -44,18 +44,18 @@ public final class DeliveryWindow {
     private final StateWrites writes = new StateWrites(this::committed);
     private final Progress stored;
     private final ShareMetrics metrics;
-    private final InstantSource timeOfDay;
+    private final LongSupplier timeOfDayMs;
     private ShareConfig config;
     private int maxUnfinished;
 
     /** @param stored has a start offset, and belongs to the window from now on */
     public DeliveryWindow(
-            Progress stored, ShareConfig config, int maxUnfinished, ShareMetrics metrics, InstantSource timeOfDay) {
+            Progress stored, ShareConfig config, int maxUnfinished, ShareMetrics metrics, LongSupplier timeOfDayMs) {
         this.stored = stored;
         this.config = config;
         this.maxUnfinished = maxUnfinished;
         this.metrics = metrics;
-        this.timeOfDay = timeOfDay;
+        this.timeOfDayMs = timeOfDayMs;
         available.put(stored.startOffset(), LAST_OFFSET, 0);
         for (StateRange range : stored.ranges(0, Integer.MAX_VALUE)) {
             available.remove(range.first(), range.last());
@@ -99,7 +99,7 @@ public final class DeliveryWindow {
 
     /** How long it is until the next delayed record is due. */
     public long untilDueMs() {
-        return delayed.nextDueMs() - timeOfDay.millis();
+        return delayed.nextDueMs() - timeOfDayMs.getAsLong();
     }
 
     /** The committed progress. A record that is in delivery again does not count as failed. */
@@ -133,7 +133,7 @@ public final class DeliveryWindow {
             metrics.expired.add(run.size());
             retry(run.first(), run.last(), run.value().range.deliveryCount());
         }
-        delayed.removeDue(timeOfDay.millis(), this::makeAvailable);
+        delayed.removeDue(timeOfDayMs.getAsLong(), this::makeAvailable);
         if (logStartOffset > stored.startOffset()) {
             delayed.removeBefore(logStartOffset, this::makeAvailable);
             skip(0, logStartOffset - 1);
@@ -231,7 +231,7 @@ public final class DeliveryWindow {
         long delayMs = requestedDelayMs == Acknowledgement.GROUP_BACKOFF
                 ? config.backoff().delayMs(count)
                 : requestedDelayMs;
-        long dueMs = delayMs == 0 ? StateRange.NO_DELAY : timeOfDay.millis() + delayMs;
+        long dueMs = delayMs == 0 ? StateRange.NO_DELAY : timeOfDayMs.getAsLong() + delayMs;
         writes.add(new StateRange(first, last, DeliveryState.AVAILABLE, count, dueMs));
     }
 

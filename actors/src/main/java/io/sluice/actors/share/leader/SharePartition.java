@@ -381,7 +381,7 @@ final class SharePartition extends AbstractOnMessageBehavior<SharePartition.Comm
         loaded.merge(page.summary().startOffset(), page.ranges());
         if (page.ranges().size() < StateRange.MAX_PER_MESSAGE) {
             window = new DeliveryWindow(
-                    loaded, config(), node.limits().windowRecords(), node.metrics(), node.timeOfDay());
+                    loaded, config(), node.limits().windowRecords(), node.metrics(), node.timeOfDay()::millis);
         } else {
             readOffset = page.ranges().get(page.ranges().size() - 1).last() + 1;
             read();

@@ -15,8 +15,6 @@ import io.sluice.actors.share.ShareConfig;
 import io.sluice.actors.share.ShareMetrics;
 import io.sluice.actors.share.ShareResponse.Delays;
 import io.sluice.log.ErrorCode;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -37,12 +35,11 @@ class DeliveryWindowTest {
     private final List<ErrorCode> replies = new ArrayList<>();
     private DeliveryWindow window;
     private long nowMs;
-    private final InstantSource timeOfDay = () -> Instant.ofEpochMilli(BEGIN_MS + nowMs);
 
     @BeforeEach
     void startAtZero() {
         stored.merge(0, List.of());
-        window = new DeliveryWindow(stored, config(5, 100, ""), SPAN, new ShareMetrics(), timeOfDay);
+        window = new DeliveryWindow(stored, config(5, 100, ""), SPAN, new ShareMetrics(), () -> BEGIN_MS + nowMs);
     }
 
     @Test
@@ -325,7 +322,7 @@ class DeliveryWindowTest {
         acquire(ANN, 3);
         acknowledge(ANN, new Acknowledgement(0, 2, REJECT));
         commit();
-        window = new DeliveryWindow(stored, window.config(), SPAN, new ShareMetrics(), timeOfDay);
+        window = new DeliveryWindow(stored, window.config(), SPAN, new ShareMetrics(), () -> BEGIN_MS + nowMs);
 
         window.archive(window.deadLetters(), 2);
         commit();

@@ -13,7 +13,6 @@ import io.sluice.actors.share.state.StateRequest;
 import io.sluice.actors.share.state.StateResponse;
 import io.sluice.actors.simulation.Violation;
 import io.sluice.log.ErrorCode;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -221,11 +220,7 @@ final class Leader {
             }
             progress.merge(response.summary().startOffset(), ranges);
             window = new DeliveryWindow(
-                    progress,
-                    Simulation.CONFIG,
-                    Simulation.RECORDS / 2,
-                    new ShareMetrics(),
-                    () -> Instant.ofEpochMilli(world.nowMs));
+                    progress, Simulation.CONFIG, Simulation.RECORDS / 2, new ShareMetrics(), () -> world.nowMs);
             incarnation = response.incarnation();
             oracle = life;
         }
