@@ -85,15 +85,31 @@ final class SubscriberProcess implements AutoCloseable {
 
     /** SluiceClient. */
     static SubscriberProcess java(String topic, List<String> nodes) throws IOException {
-        return new SubscriberProcess(List.of(
+        return jvm("Reader.java", topic, String.join(",", nodes));
+    }
+
+    /** Tables of sluice.js, one for each node and filter. Each says {@code NODE/FILTER MS ROWS}, with the indexes of both. */
+    static SubscriberProcess javascriptTables(Path folder, String topic, List<String> nodes, List<String> filters)
+            throws Exception {
+        return node(
+                "tables.mjs", module(folder, nodes.get(0)), topic, String.join(",", nodes), String.join(",", filters));
+    }
+
+    /** The same with SluiceClient. */
+    static SubscriberProcess javaTables(String topic, List<String> nodes, List<String> filters) throws IOException {
+        return jvm("Tables.java", topic, String.join(",", nodes), String.join(",", filters));
+    }
+
+    private static SubscriberProcess jvm(String program, String... arguments) throws IOException {
+        List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx256m",
                 "-XX:+UseSerialGC",
                 "-cp",
                 ClientLibrary.classPath(),
-                program("Reader.java"),
-                topic,
-                String.join(",", nodes)));
+                program(program)));
+        command.addAll(List.of(arguments));
+        return new SubscriberProcess(command);
     }
 
     private static SubscriberProcess node(String program, String... arguments) throws IOException {
