@@ -3,6 +3,10 @@ package io.sluice.actors.subscription;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.testing.Seed;
+import java.util.Random;
+import java.util.Map;
+import java.util.HashMap;
 import io.sluice.actors.Limits;
 import io.sluice.actors.subscription.SubscriptionEvent.Records;
 import io.sluice.actors.subscription.SubscriptionException.Code;
@@ -132,6 +136,40 @@ class SnapshotSourceTest {
 
         // Then
         assertThat(readOn(ann)).containsExactly("a", "c", "d=ann", "d");
+    }
+
+    @Test
+    void readersThatJoinDuringWritesEndWithTheFold() throws Exception {
+        // Given
+        open(16 << 20, LogConfig.DEFAULTS);
+        Random random = new Random(Seed.get());
+        List<String> written = new ArrayList<>();
+        List<Subscriber> readers = new ArrayList<>();
+
+        // When
+        for (int i = 0; i < 500; i++) {
+            written.add(random.nextInt(30) + List.of("", "=ann", "=bob").get(random.nextInt(3)));
+            write(written.get(i));
+            if (i % 10 == 0) {
+                StartPosition from = new StartPosition.Snapshot(random.nextBoolean());
+                SubscriptionRequest request = LogRig.with(SlowReaderPolicy.PAUSE, new ValueIs("ann"), from);
+                readers.add(new Subscriber(snapshots.subscribe(request), rig.kit.system()));
+            }
+        }
+
+        // Then
+        for (Subscriber reader : readers) {
+            List<String> changes = readOn(reader);
+            assertThat(changes).noneMatch(change -> change.endsWith("=bob"));
+            assertThat(foldOfAnn(changes)).isEqualTo(foldOfAnn(written));
+        }
+    }
+
+    private static Map<String, String> foldOfAnn(List<String> records) {
+        Map<String, String> latest = new HashMap<>();
+        records.forEach(record -> latest.put(record.split("=", 2)[0], record));
+        latest.values().removeIf(record -> !record.endsWith("=ann"));
+        return latest;
     }
 
     @Test
