@@ -3,10 +3,6 @@ package io.sluice.actors.subscription;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.testing.Seed;
-import java.util.Random;
-import java.util.Map;
-import java.util.HashMap;
 import io.sluice.actors.Limits;
 import io.sluice.actors.subscription.SubscriptionEvent.Records;
 import io.sluice.actors.subscription.SubscriptionException.Code;
@@ -17,13 +13,17 @@ import io.sluice.log.LogConfig;
 import io.sluice.log.TierConfig;
 import io.sluice.log.batch.BatchBuilder;
 import io.sluice.log.batch.Record;
+import io.sluice.testing.Seed;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;

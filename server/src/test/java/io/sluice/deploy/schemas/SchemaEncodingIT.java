@@ -326,16 +326,22 @@ class SchemaEncodingIT {
         write("key=schema", "{'key':7,'valueBase64':'" + base64("00%08x0670656ef001".formatted(id)) + "'}", 200);
         String path = "/v1/topics/" + topic + "/stream?from=snapshot&key=schema&value=schema";
         try (Stream<String> early = result(stream(path)).body()) {
-            assertThat(early.filter(line -> line.contains("keySchema")).findFirst().orElseThrow()).contains("valueError");
+            assertThat(early.filter(line -> line.contains("keySchema"))
+                            .findFirst()
+                            .orElseThrow())
+                    .contains("valueError");
         }
 
         register("AVRO", ORDER.formatted(""));
 
-        try (Stream<String> late = result(stream(path + "&filter=$.amount%3D%3D120")).body()) {
+        try (Stream<String> late =
+                result(stream(path + "&filter=$.amount%3D%3D120")).body()) {
             var records = late.filter(line -> line.contains("\"key")).iterator();
             assertThat(records.next()).contains(PEN);
             write("key=schema&value=schema", "{'key':7,'value':" + INK + "}", 200);
-            assertThat(records.next()).contains(json("'key':7"), "removed").doesNotContain("ink", "valueSchema", "Error");
+            assertThat(records.next())
+                    .contains(json("'key':7"), "removed")
+                    .doesNotContain("ink", "valueSchema", "Error");
         }
     }
 

@@ -134,8 +134,8 @@ final class Row implements Comparable<Row> {
     public int hashCode() {
         int hash = 1;
         for (int i = 0; i < keyLength; i++) {
-            // With 31, consecutive binary numbers would share few hashes.
-            hash = 257 * hash + data[i];
+            // With a small factor, keys that count up would crowd into few buckets.
+            hash = (hash + data[i]) * 0x9E3779B1;
         }
         return hash;
     }
