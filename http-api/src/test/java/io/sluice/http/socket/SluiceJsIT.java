@@ -50,7 +50,7 @@ class SluiceJsIT {
         }
 
         // Then
-        assertThat(zipped.size()).isLessThanOrEqualTo(9_500);
+        assertThat(zipped.size()).isLessThanOrEqualTo(11_500);
     }
 
     private NodeScript node(String script) throws Exception {
@@ -260,7 +260,7 @@ class SluiceJsIT {
                 .output();
 
         // Then
-        assertThat(lines).containsExactly("SluiceError,position,produce,query,queue,subscribe");
+        assertThat(lines).containsExactly("SluiceError,position,produce,query,queue,subscribe,table");
         assertThat(installed.resolve("sluice.d.ts")).exists();
         assertThat(Files.readString(installed.resolve("package.json"))).contains("\"version\": \"0.1.0\"");
     }
