@@ -69,6 +69,7 @@ class IndexedSubscriptionTest {
             assertThat(filters.get(i).calls()).hasValue(1);
         }
         assertThat(rig.meters.indexRecords.sum()).isEqualTo(2 * CROWD);
+        assertThat(rig.meters.sharedBytes).as("batches that nobody will read").hasValue(0);
         subscribers.forEach(Subscriber::cancel);
         Awaitility.await().untilAsserted(() -> {
             assertThat(rig.partitionMeters.waiters.get()).isZero();

@@ -33,10 +33,12 @@ public final class IndexedReader implements PartitionReader {
 
     private final Scanners scanners;
     private final ReaderSource source;
-    private final PartitionReader log;
     private final RequiredValues required;
     private final Supplier<Optional<Collection<ByteBuffer>>> followedKeys;
     private final MemoryBudget budget;
+
+    /** Null while the index serves it, because batches are cached as long as a partition has several readers. */
+    private volatile PartitionReader log;
 
     private volatile SubscriberIndex.Member member;
     private boolean followsKeys;
@@ -88,12 +90,13 @@ public final class IndexedReader implements PartitionReader {
 
     @Override
     public boolean isClosed() {
-        return member == null && log.isClosed();
+        PartitionReader current = log;
+        return member == null && current != null && current.isClosed();
     }
 
     @Override
     public CompletionStage<Long> offsetOf(StartPosition position) {
-        return log.offsetOf(position);
+        return log().offsetOf(position);
     }
 
     @Override
@@ -107,7 +110,7 @@ public final class IndexedReader implements PartitionReader {
             leave();
         }
         boolean watchesKeys = member != null && followsKeys;
-        return log.read(offset, maxBytes).thenApply(read -> note(read, watchesKeys));
+        return log().read(offset, maxBytes).thenApply(read -> note(read, watchesKeys));
     }
 
     private PartitionRead note(PartitionRead read, boolean watchesKeys) {
@@ -134,9 +137,10 @@ public final class IndexedReader implements PartitionReader {
             attach(offset);
         }
         if (readsIndex()) {
+            closeLog(waiter);
             defersProgress = !member.await(() -> waiter.dataAvailable(source.partition()), offset, offset < urgentUpTo);
         } else {
-            log.await(waiter, offset);
+            log().await(waiter, offset);
         }
     }
 
@@ -176,6 +180,20 @@ public final class IndexedReader implements PartitionReader {
     @Override
     public void close(DataWaiter waiter) {
         leave();
-        log.close(waiter);
+        closeLog(waiter);
+    }
+
+    private PartitionReader log() {
+        if (log == null) {
+            log = source.open();
+        }
+        return log;
+    }
+
+    private void closeLog(DataWaiter waiter) {
+        if (log != null) {
+            log.close(waiter);
+            log = null;
+        }
     }
 }
