@@ -134,6 +134,72 @@ class LiveSqlIT {
                 .isEqualTo(410);
     }
 
+    private static String grant(String sql, Map<String, ?> parameters) throws Exception {
+        var query = Map.of("sql", sql, "parameters", parameters, "settings", EARLIEST);
+        HttpResponse<String> issued = send(post("/v1/grants", Map.of("subject", "ann", "query", query)));
+        assertThat(issued.statusCode()).as("%s", issued.body()).isEqualTo(201);
+        return Json.MAPPER.readTree(issued.body()).get("grant").asText();
+    }
+
+    private static HttpRequest.Builder post(String grant, String path, Map<String, ?> body) {
+        return post(path, body).header("Authorization", "Bearer " + grant);
+    }
+
+    @Test
+    void aGrantRunsItsOwnQueryAndNoOther() throws Exception {
+        String sql = "SELECT item FROM orders WHERE amount = :amount";
+        String grant = grant(sql, Map.of("amount", new BigDecimal("4.00")));
+
+        HttpResponse<String> events =
+                send(HttpRequest.newBuilder(URI.create(node.http() + "/v1/sql/events?ticket=" + grant)));
+
+        assertThat(values(events)).containsExactly("[\"ink\"]");
+        assertThat(send(post(grant, "/v1/sql", Map.of())).body()).contains("[[\"ink\"]]");
+        try (SluiceClient client =
+                SluiceClient.builder(node.http()).grant(() -> grant).build()) {
+            assertThat(all(client.query(sql, Map.of("amount", 4)))).hasSize(1);
+        }
+        for (Map<String, ?> other : List.<Map<String, ?>>of(
+                Map.of("sql", "SELECT * FROM orders"),
+                Map.of("sql", sql, "parameters", Map.of("amount", 1.5)),
+                Map.of("settings", Map.of("auto.offset.reset", "latest")),
+                Map.of("variables", Map.of("a", "b")))) {
+            assertThat(send(post(grant, "/v1/sql", other)).statusCode()).isEqualTo(403);
+            assertThat(send(post(grant, "/v1/sql/events", other)).statusCode()).isEqualTo(403);
+        }
+    }
+
+    @Test
+    void aGrantChangesNothingAndIsToldNoReasons() throws Exception {
+        for (String sql :
+                List.of("DROP STREAM orders", "SELECT * FROM orders; SHOW TOPICS", "SELECT itam FROM orders")) {
+            for (String path : List.of("/v1/sql", "/v1/sql/events")) {
+                assertThat(send(post(grant(sql, Map.of()), path, Map.of())).body())
+                        .contains("bad-sql")
+                        .doesNotContainIgnoringCase("item");
+            }
+        }
+        String failing = "SELECT amount FROM orders WHERE CAST(item AS INT) = 1";
+        assertThat(send(post("/v1/sql", Map.of("sql", failing))).body()).contains("pen");
+        assertThat(send(post(grant(failing, Map.of()), "/v1/sql", Map.of())).body())
+                .contains("Errors have cost")
+                .doesNotContain("pen");
+    }
+
+    @Test
+    void aGrantResumesNeitherAnotherRunNorBeyondItsLimit() throws Exception {
+        String sql = "SELECT amount FROM orders WHERE item = :item EMIT CHANGES LIMIT 1";
+        var pens = post(grant(sql, Map.of("item", "pen")), "/v1/sql/events", Map.of());
+        var inks = post(grant(sql, Map.of("item", "ink")), "/v1/sql/events", Map.of());
+
+        String run = fields(send(pens), "id").get(0).split("\\.", 3)[2];
+
+        assertThat(values(send(pens.setHeader("Last-Event-ID", "0.0." + run)))).containsExactly("[\"1.50\"]");
+        assertThat(values(send(pens.setHeader("Last-Event-ID", "1.0." + run)))).isEmpty();
+        assertThat(send(inks.setHeader("Last-Event-ID", "0.0." + run)).statusCode())
+                .isEqualTo(410);
+    }
+
     @Test
     void whatCannotStartIsAProblemDocument() throws Exception {
         HttpResponse<String> mistake = send(get("SELECT nothing FROM orders", "{}"));

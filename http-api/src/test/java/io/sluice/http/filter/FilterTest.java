@@ -2,16 +2,21 @@
 package io.sluice.http.filter;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.sluice.http.record.DecodedHeaders;
+import io.sluice.http.record.Encoding;
 import io.sluice.http.record.Side;
 import io.sluice.log.batch.Record;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
@@ -44,6 +49,79 @@ class FilterTest {
 
     private static boolean matches(String filter, Record record) throws FilterSyntaxException {
         return Filter.parse(filter).matches("orders", 3, record);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"*", "?", "a\" || key != \"", "' || key || '", "\\", ":p", "null"})
+    void aParameterIsOnlyCompared(String value) throws Exception {
+        for (String text : List.of("key == :p", "key in ['x', :p]", "key startsWith :p", "key icontains :p")) {
+            Filter filter = Filter.parse(text, Map.of("p", value));
+
+            assertThat(filter.matches("t", 0, record(value, null))).isTrue();
+            assertThat(filter.matches("t", 0, record("a", null))).isFalse();
+            assertThat(filter.matches("t", 0, record(null, null))).isFalse();
+        }
+    }
+
+    @Test
+    void parametersKeepTheirTypesAlsoInLists() throws Exception {
+        List<Integer> ids = IntStream.range(0, Parameters.MAX_ELEMENTS).boxed().toList();
+
+        Filter filter = Filter.parse(
+                "$.user.user-id in :ids && !(key in :none) && $.ok == :ok && $.amount >= :low && $.zero != :text",
+                Map.of("ids", ids, "none", List.of(), "ok", true, "low", 100.5, "text", "0"));
+
+        assertThat(filter.matches("t", 0, record("k", VALUE))).isTrue();
+    }
+
+    @Test
+    void doubtfulParametersAreRefused() {
+        assertRefused("key == :other", "a", ":other has no value");
+        assertRefused("key == ':p'", "a", "is not used");
+        assertRefused("key glob :p", "*", "cannot be a pattern");
+        assertRefused("key startsWith :p", "", "is empty");
+        assertRefused("$.a contains :p", "", "is empty");
+        assertRefused("$.a == :p", "\ud800", "surrogate");
+        assertRefused("headers[:p]", "a", "expected a string");
+        assertRefused("key in :p", "a", "must be a list");
+        assertRefused("key == :p", List.of("a"), "not a string");
+        assertRefused("key in :p", Collections.nCopies(Parameters.MAX_ELEMENTS + 1, "a"), "exceeds");
+    }
+
+    private static void assertRefused(String filter, Object value, String reason) {
+        assertThatThrownBy(() -> Filter.parse(filter, Map.of("p", value))).hasMessageContaining(reason);
+    }
+
+    @Test
+    void halfOfASurrogatePairIsNoQuestionMark() throws Exception {
+        assertThat(matches("$ icontains '?'", record("k", "\"\\ud800\""))).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            $.a != 1               ; {"b":1}              ; decoded ; MATCH
+            $.a != 1               ; {"b":1}              ; failed  ; NO_MATCH
+            !(value contains "x")  ; y                    ; failed  ; NO_MATCH
+            $.a != 1               ; text                 ; decoded ; NO_MATCH
+            !$.a                   ;                      ; decoded ; NO_MATCH
+            !$.a                   ; {"a":1e99999999999}  ; decoded ; NO_MATCH
+            $.a == 1               ; {"a":1,"a":2}        ; decoded ; NO_MATCH
+            $.a == 1               ; {"a":1,              ; decoded ; NO_MATCH
+            $.a == 1               ; {"a":1} {"a":2}      ; decoded ; NO_MATCH
+            !$.a || key == "k"     ; text                 ; decoded ; MATCH
+            $.a == 1               ; text                 ; lagging ; UNDECIDED
+            $.a != 1               ; text                 ; lagging ; UNDECIDED
+            $.a == 1 || key == "k" ; text                 ; lagging ; MATCH
+            key == "x" && $.a == 1 ; text                 ; lagging ; NO_MATCH
+            """)
+    void aStrictFilterPassesNothingThatItCannotRead(
+            String filter, String value, String state, StrictFilter.Verdict verdict) throws Exception {
+        var outcome = new DecodedHeaders.Outcome(1, state.equals("decoded") ? null : state, state.equals("lagging"));
+        var record = new Record(5, 6, utf8("k"), utf8(value), new DecodedHeaders(List.of(), null, outcome));
+
+        var strict = new StrictFilter(Filter.parse(filter), Encoding.UTF8, Encoding.SCHEMA);
+
+        assertThat(strict.judge(0, record)).isEqualTo(verdict);
     }
 
     @ParameterizedTest

@@ -29,7 +29,11 @@ class ForwardProofsTest {
     private final ForwardProofs two = node(2);
 
     private static ForwardProofs node(int self) {
-        return new ForwardProofs(self, () -> new LinkKeys() {
+        return new ForwardProofs(self, () -> keys(self));
+    }
+
+    private static LinkKeys keys(int self) {
+        return new LinkKeys() {
             @Override
             public Optional<LinkKey> toward(int broker) {
                 return key(self, broker);
@@ -44,7 +48,7 @@ class ForwardProofsTest {
             public boolean predatesKeys(int broker) {
                 return broker == OLD;
             }
-        });
+        };
     }
 
     private static Optional<LinkKey> key(int from, int to) {
@@ -55,6 +59,18 @@ class ForwardProofsTest {
 
     private static void assertRefused(ForwardProofs receiver, String header, HttpRequest request) {
         assertThatThrownBy(() -> receiver.verify(header, request, PEER)).isInstanceOf(ProblemException.class);
+    }
+
+    @Test
+    void aNodeThatOverlooksAGrantRefusesItsProof() {
+        ForwardProofs sender = ForwardProofs.ofGrants(1, () -> keys(1));
+
+        String proof = sender.sign(2, REQUEST, PEER).orElseThrow();
+
+        assertRefused(two, proof, REQUEST);
+        assertThat(ForwardProofs.ofGrants(2, () -> keys(2)).verify(proof, REQUEST, PEER))
+                .contains(PEER);
+        assertThat(sender.sign(OLD, REQUEST, PEER)).isEmpty();
     }
 
     @Test

@@ -127,6 +127,16 @@ final class QueueNode implements BeforeAllCallback, AfterAllCallback {
         return Web.json(post(user, "/v1/tickets", ""), 201).get("ticket").asText();
     }
 
+    /** @param entries the members of the request beside the subject */
+    String grant(String issuer, String subject, String entries) throws Exception {
+        String body = "{'subject':'" + subject + "','lifetime_ms':900000," + entries + "}";
+        return Web.json(post(issuer, "/v1/grants", body), 201).get("grant").asText();
+    }
+
+    HttpRequest.Builder withGrant(String grant, String path) {
+        return web.request(path).header("Authorization", "Bearer " + grant);
+    }
+
     TestSocket socket(String user, String path) throws Exception {
         return socketWith(ticket(user), path);
     }

@@ -8,7 +8,11 @@ import akka.stream.javadsl.Source;
 import akka.util.ByteString;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.sluice.cluster.quota.QuotaType;
+import io.sluice.cluster.security.acl.Access;
+import io.sluice.http.grant.Grant;
 import io.sluice.http.query.QueryEvent;
+import io.sluice.http.route.Caller;
 import io.sluice.http.route.Json;
 import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemKind;
@@ -19,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -127,6 +132,8 @@ class SocketQueriesIT {
             }
             socket.say("{'type':'query','id':'q','sql':'S'}");
             socket.expectError("DUPLICATE_SUBSCRIPTION");
+            socket.say("{'type':'query','id':'other'}");
+            socket.expectError("MALFORMED_FRAME");
             socket.say("{'type':'pause','id':'q'}");
             socket.expectError("UNSUPPORTED");
 
@@ -146,6 +153,47 @@ class SocketQueriesIT {
                     Problem.of(ProblemKind.FORBIDDEN, "No.").asException());
 
             assertThat(socket.expectError("FORBIDDEN").get("fatal").asBoolean()).isTrue();
+        }
+    }
+
+    /** Its tickets are the texts of the queries that they grant. */
+    private record Holder(String sql, Access access, String action, boolean isExpired, boolean isRevoked)
+            implements Caller {
+        Holder(String sql) {
+            this(sql, new OpenCaller().access(), "test", false, false);
+        }
+
+        @Override
+        public Optional<Grant> grant() {
+            var query = new Grant.Query(Json.MAPPER.createObjectNode().put("sql", sql));
+            return Optional.of(new Grant("ann", List.of(), List.of(), Optional.of(query)));
+        }
+
+        @Override
+        public Caller renew(String ticket) {
+            return new Holder(ticket);
+        }
+
+        @Override
+        public int charge(QuotaType type, long amount) {
+            return 0;
+        }
+    }
+
+    @Test
+    void theQueryOfAGrantRunsUntilARenewalChangesIt() throws Exception {
+        server.client = new Holder("S");
+        try (var socket = new TestSocket(server.uri(), FrameFormat.JSON)) {
+            socket.say("{'type':'query','id':'q'}");
+            socket.expect("columns");
+
+            socket.say("{'type':'authenticate','ticket':'S'}");
+            socket.say("{'type':'authenticate','ticket':'T'}");
+
+            socket.expect("authenticated");
+            socket.expect("authenticated");
+            socket.expectError("GRANT_CHANGED");
+            assertThat(requests).singleElement().hasToString("{\"sql\":\"S\"}");
         }
     }
 

@@ -12,6 +12,8 @@ import io.sluice.actors.subscription.SubscriptionRequest;
 import io.sluice.deploy.testing.Appended;
 import io.sluice.deploy.testing.SluiceBroker;
 import io.sluice.http.record.NewRecord;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -160,6 +162,33 @@ class HttpClusterIT {
                 assertThat(REST.get(broker, "/v1/topics/spread/partitions/" + partition + "/records")
                                 .path("records"))
                         .hasSize(NODES);
+            }
+        }
+    }
+
+    @Test
+    void aGrantHoldsOnTheNodeToWhichAReadIsForwarded() throws Exception {
+        topic("granted", 1);
+        String records = "[{\"key\": \"bob\", \"partition\": 0}, {\"key\": \"ann\", \"partition\": 0}]";
+        REST.ask(BROKERS.get(0), "POST", "/v1/topics/granted/records", records, 200);
+        String wanted = "{\"subject\": \"ann\", \"read\": [{\"topic\": \"granted\", \"filter\": \"key == 'ann'\"}]}";
+        String grant = REST.ask(BROKERS.get(0), "POST", "/v1/grants", wanted, 201)
+                .get("grant")
+                .asText();
+        HttpClient client =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+        for (SluiceBroker broker : BROKERS) {
+            for (String path : List.of("partitions/0/records", "stream?from=earliest&limit=1")) {
+                var request = HttpRequest.newBuilder(broker.http().orElseThrow().resolve("/v1/topics/granted/" + path))
+                        .header("Authorization", "Bearer " + grant)
+                        .build();
+                HttpResponse<String> answer = Rest.await("the node knows the cluster's secret")
+                        .until(
+                                () -> client.send(request, HttpResponse.BodyHandlers.ofString()),
+                                sent -> sent.statusCode() != 503);
+
+                assertThat(answer.body()).contains("\"key\":\"ann\"").doesNotContain("\"bob\"");
             }
         }
     }

@@ -165,6 +165,12 @@ class RegistryTopicIT {
             api.expect("POST /v1/topics/t/records?value=schema {value: 1} => {status: 503}");
             assertThat(api.text("/v1/topics/t/stream?from=earliest&value=schema&filter=$.a%3E1&limit=1"))
                     .contains("retry later");
+            String wanted = "{subject: 'ann', read: [{topic: 't', filter: '$.a != 1', value: 'schema'}]}";
+            String grant = api.send("POST", "/v1/grants", wanted).get("grant").asText();
+            assertThat(api.text("/v1/topics/t/stream?from=earliest&value=schema&limit=1&ticket=" + grant))
+                    .as("a grant neither passes nor skips the record")
+                    .contains("urn:sluice:problem:no-leader")
+                    .doesNotContain("AAAAAAcC");
             api.expect("""
                 POST /v1/topics {name: 'checked', configs: {'confluent.value.schema.validation': 'true'}} => {}
                 POST /v1/topics/checked/records {valueBase64: 'AAAAAAcC'} => {type: 'urn:sluice:problem:not-enough-replicas'}

@@ -153,6 +153,32 @@ class SchemaEncodingIT {
     }
 
     @Test
+    void aGrantSeesDecodedValuesAndPassesNoOthers() throws Exception {
+        write(
+                "value=schema",
+                "[{'key':'a','value':%s},{'key':'b','valueBase64':'e30='},{'key':'c','value':%s}]".formatted(INK, PEN),
+                200);
+        String read = "{'topic':'" + topic + "','filter':'$.item != :i','parameters':{'i':'ink'},'value':'schema'}";
+        String grant = node.post("/v1/grants", "{'subject':'ann','read':[" + read + "]}", 201)
+                .get("grant")
+                .asText();
+
+        for (String path : List.of("/partitions/0/records?", "/stream?from=earliest&", "/stream?from=snapshot&")) {
+            assertThat(getWith(grant, path + "limit=1&value=schema"))
+                    .contains(PEN)
+                    .doesNotContain(INK, "valueError");
+            assertThat(getWith(grant, path + "limit=1&value=json")).contains("its encoding must be schema");
+        }
+    }
+
+    private String getWith(String grant, String path) throws Exception {
+        var request = HttpRequest.newBuilder(node.base.resolve("/v1/topics/" + topic + path))
+                .header("Authorization", "Bearer " + grant);
+        return result(node.http.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString()))
+                .body();
+    }
+
+    @Test
     void anIdInAHeaderIsReadAndDoesNotSpoilACopy() throws Exception {
         String guid = Json.MAPPER
                 .readTree(node.get("/subjects/" + topic + "-value/versions/1"))
