@@ -39,6 +39,11 @@ public final class Exchange {
         return new Exchange(PathPrefix.proven(request), peer, path, query, authenticated);
     }
 
+    /** The same request, whose memory counts for a subject. */
+    Exchange serving(Subject subject) {
+        return new Exchange(request, peer.serving(subject), path, query, caller);
+    }
+
     public Caller caller() {
         return Objects.requireNonNull(caller, "the request has not been authenticated");
     }

@@ -12,7 +12,11 @@ public interface Subject {
         QUERIES;
 
         public String setting() {
-            return "sluice.grants.subject." + Words.of(this) + ".max";
+            return switch (this) {
+                case CONNECTIONS -> "sluice.grants.subject.connections.max";
+                case SUBSCRIPTIONS -> "sluice.grants.subject.subscriptions.max";
+                case QUERIES -> "sluice.grants.subject.queries.max";
+            };
         }
     }
 

@@ -22,6 +22,7 @@ import io.sluice.http.route.Peer;
 import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemException;
 import io.sluice.http.route.ProblemKind;
+import io.sluice.http.route.SubjectLimits;
 import io.sluice.http.stream.EventSources;
 import io.sluice.log.batch.NativeLibraryException;
 import java.util.ArrayList;
@@ -153,7 +154,9 @@ final class Router {
         endpoint.right().check().accept(exchange);
         exchange.caller().requireQuota(QuotaType.REQUEST);
         return CompletableFuture.completedFuture(exchange)
-                .thenComposeAsync(endpoint.handler()::handle, exchange.caller().timed(Runnable::run));
+                .thenComposeAsync(
+                        SubjectLimits.connection(endpoint.handler())::handle,
+                        exchange.caller().timed(Runnable::run));
     }
 
     /** Probes are answered under any name: load balancers have their own, and there is nothing to be learnt. */

@@ -7,6 +7,8 @@ import akka.util.ByteString;
 import io.sluice.cluster.quota.QuotaType;
 import io.sluice.http.grant.Grant;
 import io.sluice.http.route.Caller;
+import io.sluice.http.route.ProblemException;
+import io.sluice.http.route.Subject;
 import io.sluice.http.socket.frame.FrameCodec;
 import io.sluice.http.socket.frame.FrameException;
 import io.sluice.http.socket.frame.ServerFrame;
@@ -36,6 +38,7 @@ abstract class GuardedLogic extends WireLogic {
     private final List<byte[]> deferred = new ArrayList<>();
     private long deferredBytes;
     private Runnable unwatch = () -> {};
+    private Runnable release = () -> {};
 
     GuardedLogic(
             FlowShape<ByteString, ByteString> shape,
@@ -90,12 +93,20 @@ abstract class GuardedLogic extends WireLogic {
             AsyncCallback<SocketLogin> due = createAsyncCallback(same -> step());
             unwatch = sockets.logins().watch(login, due::invoke, materializer());
         }
+        try {
+            caller().subject().ifPresent(subject -> release = subject.acquire(Subject.Limit.CONNECTIONS));
+        } catch (ProblemException takenSinceTheHandshake) {
+            close(
+                    CloseCode.TRY_AGAIN_LATER.code(),
+                    "too many connections (" + Subject.Limit.CONNECTIONS.setting() + ")");
+        }
         super.preStart();
     }
 
     @Override
     public void postStop() {
         unwatch.run();
+        release.run();
         super.postStop();
     }
 

@@ -150,7 +150,9 @@ final class ProduceLogic extends GuardedLogic {
     private void append(long number, ProduceFrame frame) {
         MemoryBudget.Hold hold = null;
         try {
-            hold = memory.hold((long) MESSAGE_FACTOR * frame.sizeBytes(), PARTITIONS);
+            hold = memory.hold(
+                    (long) MESSAGE_FACTOR * frame.sizeBytes(),
+                    caller().subject().map(PARTITIONS::serving).orElse(PARTITIONS));
             IdempotentProducer named =
                     frame.producer() == null ? null : frame.producer().ownedBy(GrantedWrites.producerOwner(caller()));
             TopicInfo topic = GrantedWrites.topic(caller(), producer, frame.topic());
@@ -211,8 +213,11 @@ final class ProduceLogic extends GuardedLogic {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
         if (cause instanceof ProblemException told) {
-            return ProduceOutcome.refused(
-                    told.problem().kind().name(), told.problem().detail());
+            // Clients retry BUSY, whether the memory of the node is used up or that of their subject.
+            ProblemKind kind = told.problem().kind() == ProblemKind.OVER_QUOTA
+                    ? ProblemKind.BUSY
+                    : told.problem().kind();
+            return ProduceOutcome.refused(kind.name(), told.problem().detail());
         }
         if (cause instanceof ProduceException refused) {
             Problem problem = ProduceProblems.of(refused);

@@ -65,6 +65,7 @@ final class SocketLogic extends GuardedLogic {
     private final SocketSession session;
     private final SocketQueues queues;
     private final SocketQueries queries;
+    private final SubjectSubscriptions ofSubject = new SubjectSubscriptions();
     private AsyncCallback<Began> began;
     private AsyncCallback<Runnable> later;
 
@@ -116,6 +117,7 @@ final class SocketLogic extends GuardedLogic {
     @Override
     public void postStop() {
         super.postStop();
+        ofSubject.retain(0, 0);
         sockets.subscriptionsChanged(-counted, -countedCredit, -countedLacking);
     }
 
@@ -128,7 +130,7 @@ final class SocketLogic extends GuardedLogic {
             if (!query.request().has("sql") && caller().grant().isEmpty()) {
                 throw new FrameException(query.id(), "sql: missing");
             }
-            if (admits(query.id())) {
+            if (admits(query.id(), true)) {
                 queries.open(query, caller(), materializer());
             }
         } else if (caller().grant().isPresent()
@@ -144,14 +146,21 @@ final class SocketLogic extends GuardedLogic {
         }
     }
 
-    private boolean admits(String id) {
+    private boolean admits(String id, boolean isQuery) {
         Set<String> others = new HashSet<>(queues.ids());
         others.addAll(queries.ids());
-        return session.admits(id, others);
+        if (!session.admits(id, others)) {
+            return false;
+        }
+        count();
+        Optional<String> refusal = caller().subject().flatMap(subject -> ofSubject.add(subject, isQuery));
+        refusal.ifPresent(reason -> effects.add(new SocketEffect.Send(
+                new ServerFrame.Error(id, FrameError.TOO_MANY_SUBSCRIPTIONS.name(), reason, true))));
+        return refusal.isEmpty();
     }
 
     private void subscribe(ClientFrame.Subscribe frame) {
-        if (!admits(frame.id())) {
+        if (!admits(frame.id(), false)) {
             return;
         }
         Optional<String> denial = denial(frame);
@@ -263,6 +272,7 @@ final class SocketLogic extends GuardedLogic {
 
     private void count() {
         int now = session.subscriptions() + queues.ids().size() + queries.ids().size();
+        ofSubject.retain(now, queries.ids().size());
         long credit = session.recordCredit();
         int lacking = session.lackingCredit();
         if (now != counted || credit != countedCredit || lacking != countedLacking) {

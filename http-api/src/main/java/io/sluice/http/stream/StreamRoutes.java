@@ -33,6 +33,7 @@ import io.sluice.http.route.ProblemException;
 import io.sluice.http.route.Right;
 import io.sluice.http.route.Routes;
 import io.sluice.http.route.StreamGuard;
+import io.sluice.http.route.SubjectLimits;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -78,7 +79,7 @@ public final class StreamRoutes implements Routes {
                         HttpMethods.GET,
                         "/v1/topics/{topic}/stream",
                         Right.onGrantedTopic(Operation.READ),
-                        this::stream)
+                        SubjectLimits.subscription(this::stream))
                 .with(StreamQuery.PARAMETERS));
     }
 

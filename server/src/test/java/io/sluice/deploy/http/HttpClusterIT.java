@@ -121,6 +121,41 @@ class HttpClusterIT {
         }
     }
 
+    @Test
+    void aRevocationEndsTheIdlePagesOfItsSubjectOnAllNodesButNoLaterGrant() throws Exception {
+        topic("granted", 1);
+        List<IdlePage> revoked = new ArrayList<>();
+        List<IdlePage> valid = new ArrayList<>();
+        for (SluiceBroker broker : BROKERS) {
+            revoked.add(new IdlePage(broker, "granted", grant(BROKERS.get(0), "ann")));
+            valid.add(new IdlePage(broker, "granted", grant(BROKERS.get(0), "bob")));
+        }
+
+        REST.ask(BROKERS.get(1), "POST", "/v1/grants/revocations", "{\"subject\": \"ann\"}", 204);
+
+        for (SluiceBroker broker : BROKERS) {
+            valid.add(new IdlePage(BROKERS.get(1), "granted", grant(broker, "ann")));
+        }
+        for (IdlePage page : revoked) {
+            assertThat(page.closeCode.get(90, TimeUnit.SECONDS)).isEqualTo(1008);
+            assertThat(page.streamed()).contains("unauthorized");
+            assertThat(page.statusOfNewStream()).isEqualTo(401);
+        }
+        for (IdlePage page : valid) {
+            assertThat(page.statusOfNewStream()).isEqualTo(200);
+            assertThat(page.closeCode).isNotDone();
+            page.close();
+        }
+    }
+
+    private static String grant(SluiceBroker broker, String subject) throws Exception {
+        String body = """
+                {"subject": "@", "lifetime_ms": 3600000, "read": [{"topic": "granted", "all": true}]}""";
+        return REST.ask(broker, "POST", "/v1/grants", body.replace("@", subject), 201)
+                .get("grant")
+                .asText();
+    }
+
     private static KafkaProducer<String, String> inTransaction(String id) {
         KafkaProducer<String, String> producer = new KafkaProducer<>(
                 Map.of("bootstrap.servers", BROKERS.get(0).bootstrap(), "transactional.id", id),

@@ -12,7 +12,9 @@ import io.sluice.cluster.metadata.ClusterImage;
 import io.sluice.cluster.security.DerivedLogins;
 import io.sluice.cluster.security.EngineResources;
 import io.sluice.cluster.security.Principal;
+import io.sluice.cluster.security.Revocations;
 import io.sluice.cluster.security.Security;
+import io.sluice.cluster.security.SubjectId;
 import io.sluice.cluster.share.queue.QueueService;
 import io.sluice.deploy.testing.SluiceBroker;
 import io.sluice.schemas.client.RegistryClient;
@@ -93,6 +95,22 @@ class StoredDataIT {
             ClusterImage image = (ClusterImage) broker.broker().node().metadata();
             assertThat(image.voters()).contains(new ReplicaSet(2, List.of(1)));
             assertThat(image.topics()).containsKey("orders");
+        }
+    }
+
+    @Test
+    void storedRevocationsEndOnlyEarlierGrants(@TempDir Path data) throws Exception {
+        StoredVersion.unpack("version-1-level-12", data);
+        SubjectId ann = SubjectId.of(Principal.ANONYMOUS, "ann");
+        SubjectId bob = SubjectId.of(Principal.ANONYMOUS, "bob");
+
+        try (SluiceBroker broker = start(data)) {
+            Revocations stored = broker.broker().node().security().image().revocations();
+
+            assertThat(stored.ends(ann, stored.stamp() - 1)).isTrue();
+            assertThat(stored.ends(ann, stored.stamp())).isFalse();
+            assertThat(stored.ends(bob, 0)).isTrue();
+            assertThat(stored.ends(bob, stored.expired())).isFalse();
         }
     }
 

@@ -33,6 +33,7 @@ import io.sluice.http.route.ProblemKind;
 import io.sluice.http.route.Right;
 import io.sluice.http.route.Routes;
 import io.sluice.http.route.StreamGuard;
+import io.sluice.http.route.SubjectLimits;
 import io.sluice.http.route.TextDecoder;
 import io.sluice.http.service.HttpServices;
 import io.sluice.sql.node.process.SqlProcess;
@@ -64,9 +65,9 @@ final class EventRoutes implements Routes {
     public List<Endpoint> endpoints() {
         Right right = Right.inHandler("READ on the topics of the query").orGrant();
         return List.of(
-                Endpoint.of(HttpMethods.GET, PATH, right, this::get)
+                Endpoint.of(HttpMethods.GET, PATH, right, SubjectLimits.query(this::get))
                         .with("sql", "parameters", "settings", "variables", Tickets.PARAMETER),
-                Endpoint.of(HttpMethods.POST, PATH, right, this::post));
+                Endpoint.of(HttpMethods.POST, PATH, right, SubjectLimits.query(this::post)));
     }
 
     private CompletionStage<HttpResponse> get(Exchange exchange) {

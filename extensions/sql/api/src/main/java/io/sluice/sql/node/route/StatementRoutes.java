@@ -17,6 +17,7 @@ import io.sluice.http.route.JsonBody;
 import io.sluice.http.route.Problem;
 import io.sluice.http.route.Right;
 import io.sluice.http.route.Routes;
+import io.sluice.http.route.SubjectLimits;
 import io.sluice.http.route.TextDecoder;
 import io.sluice.sql.node.process.SqlCalls;
 import io.sluice.sql.node.process.SqlProcess;
@@ -34,7 +35,7 @@ record StatementRoutes(SqlCalls calls, Bodies bodies) implements Routes {
                         POST,
                         "/v1/sql",
                         Right.inHandler("the rights of each statement").orGrant(),
-                        exchange -> bodies.whole(exchange, body -> run(exchange, body))),
+                        SubjectLimits.query(exchange -> bodies.whole(exchange, body -> run(exchange, body)))),
                 Endpoint.of(GET, "/v1/sql/sources", visible, exchange -> list("sources", exchange, newObject())),
                 Endpoint.of(GET, "/v1/sql/queries", visible, exchange -> list("queries", exchange, newObject())),
                 Endpoint.of(
