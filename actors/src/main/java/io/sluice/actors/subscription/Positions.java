@@ -71,7 +71,7 @@ public final class Positions {
     }
 
     private static void check(PartitionName partition, long offset) {
-        if (partition.topic().isEmpty() || !partition.topic().chars().allMatch(Positions::isTopicCharacter)) {
+        if (!isTopicName(partition.topic())) {
             throw new IllegalArgumentException("'" + partition.topic() + "' is not a valid topic name");
         }
         if (partition.partition() < 0) {
@@ -80,6 +80,16 @@ public final class Positions {
         if (offset < 0) {
             throw new IllegalArgumentException("offset " + offset + " of " + partition + " is negative");
         }
+    }
+
+    /** This runs for each partition of each keepalive, where a stream would make much garbage. */
+    private static boolean isTopicName(String name) {
+        for (int i = 0; i < name.length(); i++) {
+            if (!isTopicCharacter(name.charAt(i))) {
+                return false;
+            }
+        }
+        return !name.isEmpty();
     }
 
     private static boolean isTopicCharacter(int c) {
