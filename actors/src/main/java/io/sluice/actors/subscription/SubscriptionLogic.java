@@ -495,7 +495,7 @@ final class SubscriptionLogic extends TimerGraphStageLogic {
     }
 
     private void readProgress() {
-        slots.stream().filter(PartitionSlot::defersProgress).forEach(slot -> core.dataAvailable(slot.index));
+        slots.stream().filter(PartitionSlot::readsIndex).forEach(slot -> core.dataAvailable(slot.index));
     }
 
     private void woken(PartitionSlot slot) {

@@ -8,6 +8,7 @@ import io.sluice.actors.subscription.PartitionReader;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Reads the new records of a partition into a {@link SubscriberIndex}. Whatever is not a plain read closes the index: its members then meet the same
@@ -18,9 +19,12 @@ final class PartitionScanner implements DataWaiter {
 
     /** A replica at which too many wait calls at once, so it is asked again only after this pause. */
     private static final long RECHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+    /** Progress gathers for so long, or each batch would cost a wake-up for all who get nothing of it. */
+    private static final long PROGRESS_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     private final ReaderSource source;
     private final Scanners.Timing timing;
+    private final AtomicBoolean reportScheduled = new AtomicBoolean();
     private SubscriberIndex index;
     /** Null before the start and after the end. */
     private PartitionReader reader;
@@ -72,6 +76,12 @@ final class PartitionScanner implements DataWaiter {
             return;
         }
         found.batches().forEach(index::route);
+        if (!found.batches().isEmpty() && !reportScheduled.getAndSet(true)) {
+            timing.after(PROGRESS_NANOS, () -> {
+                reportScheduled.set(false);
+                index.reportProgress();
+            });
+        }
         long pause = found.batches().isEmpty() ? (woken ? RECHECK_NANOS : 0) : timing.pauseNanos(index.size());
         if (!found.endReached()) {
             scanAfter(0, false);

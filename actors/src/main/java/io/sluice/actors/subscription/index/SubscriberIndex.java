@@ -42,6 +42,8 @@ final class SubscriberIndex {
     private final Set<Member> members = new LinkedHashSet<>();
     /** The members that are promised the next progress. */
     private final Set<Member> prompt = new LinkedHashSet<>();
+    /** The members whose progress must not wait for the next report. */
+    private final Set<Member> catchingUp = new LinkedHashSet<>();
     /** The calls to make when the lock is released. */
     private List<Runnable> calls = new ArrayList<>();
 
@@ -130,7 +132,16 @@ final class SubscriberIndex {
             List.copyOf(route.subscribers).forEach(member -> member.offer(selection));
         });
         position = batch.nextOffset();
-        for (Member member : List.copyOf(members.size() <= MAX_PROMPT_MEMBERS ? members : prompt)) {
+        wakeIfBehind(catchingUp);
+    }
+
+    /** Wakes the members that are told of mere progress. */
+    void reportProgress() {
+        change(() -> wakeIfBehind(members.size() <= MAX_PROMPT_MEMBERS ? members : prompt));
+    }
+
+    private void wakeIfBehind(Set<Member> some) {
+        for (Member member : List.copyOf(some)) {
             if (member.from < position) {
                 member.wake();
             }
@@ -219,7 +230,7 @@ final class SubscriberIndex {
                 if (queue.isEmpty() && detachedAt == ATTACHED && !(progress && offset < position)) {
                     waiter = wake;
                     if (progress) {
-                        prompt.add(this);
+                        (urgent ? catchingUp : prompt).add(this);
                     }
                     return progress;
                 }
@@ -276,6 +287,7 @@ final class SubscriberIndex {
 
         private void wake() {
             prompt.remove(this);
+            catchingUp.remove(this);
             if (waiter != null) {
                 calls.add(waiter);
                 waiter = null;
