@@ -11,6 +11,7 @@ import io.sluice.http.route.Json;
 import io.sluice.testing.Patience;
 import io.sluice.testing.QuickJvm;
 import io.sluice.testing.Requirement;
+import java.io.InputStream;
 import java.math.BigDecimal;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -22,6 +23,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -29,6 +31,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Flow;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,16 +49,23 @@ class LiveSqlIT {
 
     private static Distribution.Running node;
 
+    private final List<InputStream> readers = new ArrayList<>();
+
     @BeforeAll
     static void start() throws Exception {
         node = Distribution.start(
                 folder.resolve("data"),
                 Distribution.QUICK_JVM,
+                "--log-level",
+                "info",
+                "-D",
+                "sluice.sql.live.per.subject.max=1",
                 "-D",
                 "sluice.sql.java.options=" + QuickJvm.OPTIONS + QuickJvm.archive("sql"));
         String script = """
                 CREATE STREAM orders (item STRING, amount DECIMAL(10, 2))
                   WITH (kafka_topic = 'orders', value_format = 'JSON', partitions = 1);
+                CREATE STREAM ticks (n INT) WITH (kafka_topic = 'ticks', value_format = 'JSON', partitions = 1);
                 INSERT INTO orders VALUES ('pen', 1.50);
                 INSERT INTO orders VALUES ('ink', 4.00);
                 INSERT INTO orders VALUES ('pen', 2.10);
@@ -63,6 +73,13 @@ class LiveSqlIT {
         HttpResponse<String> answer = await().until(
                         () -> send(post("/v1/sql", Map.of("sql", script))), response -> response.statusCode() < 503);
         assertThat(answer.statusCode()).as("%s", answer.body()).isEqualTo(200);
+    }
+
+    @AfterEach
+    void closeReaders() throws Exception {
+        for (InputStream reader : readers) {
+            reader.close();
+        }
     }
 
     @AfterAll
@@ -135,8 +152,12 @@ class LiveSqlIT {
     }
 
     private static String grant(String sql, Map<String, ?> parameters) throws Exception {
+        return grant("ann", sql, parameters);
+    }
+
+    private static String grant(String subject, String sql, Map<String, ?> parameters) throws Exception {
         var query = Map.of("sql", sql, "parameters", parameters, "settings", EARLIEST);
-        HttpResponse<String> issued = send(post("/v1/grants", Map.of("subject", "ann", "query", query)));
+        HttpResponse<String> issued = send(post("/v1/grants", Map.of("subject", subject, "query", query)));
         assertThat(issued.statusCode()).as("%s", issued.body()).isEqualTo(201);
         return Json.MAPPER.readTree(issued.body()).get("grant").asText();
     }
@@ -200,6 +221,41 @@ class LiveSqlIT {
                 .isEqualTo(410);
     }
 
+    /** Returns "started" and leaves the query open, or returns the problem document. */
+    private String follow(String subject, String sql) throws Exception {
+        var request = post(grant(subject, sql, Map.of()), "/v1/sql/events", Map.of());
+        var answer = HTTP.send(request.timeout(Patience.WITHIN).build(), BodyHandlers.ofInputStream());
+        readers.add(answer.body());
+        return answer.statusCode() == 200
+                ? "started"
+                : new String(answer.body().readAllBytes(), StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void aSubjectThatRepeatsAQueryLeavesRunsForTheOthers() throws Exception {
+        String sql = "SELECT item FROM orders EMIT CHANGES LIMIT 100";
+        assertThat(follow("eve", sql)).isEqualTo("started");
+
+        String refusal = await().until(() -> follow("eve", sql), outcome -> !outcome.equals("started"));
+
+        assertThat(refusal).contains("sql-limit", "sluice.sql.live.per.subject.max");
+        assertThat(follow("bob", sql)).isEqualTo("started");
+        await().untilAsserted(() -> assertThat(node.stderr()).containsPattern("grant for eve.*live.per.subject.max"));
+    }
+
+    @Test
+    void aSharedRunCountsForNoSubjectButEachOfItsReadersDoes() throws Exception {
+        String shared = "SELECT item FROM orders EMIT CHANGES";
+        for (int i = 0; i < 7; i++) {
+            assertThat(follow("cat", shared)).isEqualTo("started");
+        }
+        assertThat(follow("dan", shared)).isEqualTo("started");
+
+        assertThat(follow("cat", shared + " LIMIT 100")).isEqualTo("started");
+        assertThat(follow("cat", shared)).contains("sluice.grants.subject.queries.max");
+        assertThat(follow("cat", "SELECT item FROM orders")).contains("sluice.grants.subject.queries.max");
+    }
+
     @Test
     void whatCannotStartIsAProblemDocument() throws Exception {
         HttpResponse<String> mistake = send(get("SELECT nothing FROM orders", "{}"));
@@ -214,13 +270,7 @@ class LiveSqlIT {
 
     @Test
     void sluiceJsFollowsATableAcrossALostConnection() throws Exception {
-        // Given
-        Requirement.NODE.check();
-        Files.writeString(
-                folder.resolve("sluice.mjs"),
-                send(HttpRequest.newBuilder(URI.create(node.http() + "/sluice.js")))
-                        .body());
-        Files.writeString(folder.resolve("test.mjs"), """
+        List<String> lines = runScript("""
                 import { query } from './sluice.mjs';
                 let socket;
                 class Watched extends WebSocket { constructor(...all) { super(...all); socket = this; } }
@@ -233,9 +283,70 @@ class LiveSqlIT {
                   socket.onerror({});
                 }
                 """);
-        Path output = folder.resolve("output");
 
-        // When
+        assertThat(lines).containsExactly("pen 1.50 -1", "ink 4.00 -1", "pen 3.60 0");
+    }
+
+    @Test
+    void sluiceJsKeepsItsRowsAcrossRenewalsUntilItsSubjectIsRevoked() throws Exception {
+        List<String> lines = runScript("""
+                import { query } from './sluice.mjs';
+                const url = process.argv[2];
+                const post = (path, body) => fetch(url + path,
+                  { method: 'POST', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(body) });
+                const insert = (n) => post('/v1/sql', { sql: `INSERT INTO ticks VALUES (${-n}); INSERT INTO ticks VALUES (${n})` });
+                const sql = 'SELECT n FROM ticks WHERE n > :n EMIT CHANGES';
+                let request = { subject: 'fay', lifetime_ms: 2000, query: { sql, parameters: { n: 0 } } };
+                let token, socket, renewed, lasting;
+                const grant = async () => {
+                  if (lasting) return token;
+                  const asked = request;
+                  token = (await (await post('/v1/grants', asked)).json()).grant;
+                  lasting = !asked.lifetime_ms;
+                  return token;
+                };
+                class Watched extends WebSocket {
+                  constructor(...all) {
+                    super(...all);
+                    socket = this;
+                    this.addEventListener('message', ({ data }) => {
+                      if (lasting && ['authenticated', 'columns'].includes(JSON.parse(data).type)) renewed();
+                    });
+                  }
+                }
+                let rows;
+                await new Promise((onColumns) => {
+                  rows = query(url, { grant, onColumns, WebSocket: Watched, window: { records: 1 } });
+                });
+                const print = async () => console.log(await rows.next().then(({ value }) => value.row.n, ({ code }) => code));
+
+                // The second row waits for credit while the grant is replaced with one that outlasts the test.
+                await insert(1);
+                await insert(2);
+                request = { ...request, lifetime_ms: undefined };
+                await new Promise((resolve) => { renewed = resolve; });
+                await insert(3);
+                for (let i = 0; i < 3; i++) await print();
+
+                socket.onerror({});
+                await insert(4);
+                await print();
+
+                await post('/v1/grants/revocations', { subject: 'fay' });
+                await print();
+                """);
+
+        assertThat(lines).containsExactly("1", "2", "3", "4", "UNAUTHORIZED");
+    }
+
+    private static List<String> runScript(String text) throws Exception {
+        Requirement.NODE.check();
+        Files.writeString(
+                folder.resolve("sluice.mjs"),
+                send(HttpRequest.newBuilder(URI.create(node.http() + "/sluice.js")))
+                        .body());
+        Files.writeString(folder.resolve("test.mjs"), text);
+        Path output = folder.resolve("output");
         Process script = new ProcessBuilder(
                         "node", "--experimental-websocket", "--no-warnings", "test.mjs", node.http())
                 .directory(folder.toFile())
@@ -244,10 +355,8 @@ class LiveSqlIT {
                 .start();
         boolean ended = script.waitFor(Patience.WITHIN.toSeconds(), TimeUnit.SECONDS);
         script.destroyForcibly();
-
-        // Then
-        assertThat(Files.readAllLines(output)).containsExactly("pen 1.50 -1", "ink 4.00 -1", "pen 3.60 0");
-        assertThat(ended).isTrue();
+        assertThat(ended).as("%s", Files.readString(output)).isTrue();
+        return Files.readAllLines(output);
     }
 
     @Test

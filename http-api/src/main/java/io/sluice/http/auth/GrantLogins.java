@@ -159,9 +159,8 @@ final class GrantLogins {
         }
 
         @Override
-        public ProblemException forbidden(String detail) {
+        public void refused(String detail) {
             security.audit().refused(new Session(identity(), address(), peer.listener()), action(), detail);
-            return Caller.super.forbidden(detail);
         }
 
         @Override

@@ -10,7 +10,6 @@ import io.sluice.cluster.security.acl.Access;
 import io.sluice.http.grant.GrantTokens;
 import io.sluice.http.route.Caller;
 import io.sluice.http.route.Problem;
-import io.sluice.http.route.ProblemException;
 import io.sluice.http.route.ProblemKind;
 import java.util.concurrent.Executor;
 
@@ -51,9 +50,8 @@ record SessionCaller(Node node, Tickets tickets, Access access, String action, S
     }
 
     @Override
-    public ProblemException forbidden(String detail) {
+    public void refused(String detail) {
         node.security().audit().refused(access.session(), action, detail);
-        return Caller.super.forbidden(detail);
     }
 
     @Override

@@ -10,12 +10,16 @@ import io.sluice.http.query.QuerySource;
 import io.sluice.http.route.Caller;
 import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemException;
+import io.sluice.http.route.ProblemKind;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The one query that a grant lets its holder run. Nothing changes for a client without a grant. */
 public final class GrantedQuery {
     private static final List<String> FIXED = List.of("sql", "parameters", "settings", "variables");
+    private static final Pattern LIMIT = Pattern.compile("\\((sluice\\.[a-z.]+)\\)");
 
     private GrantedQuery() {}
 
@@ -26,11 +30,12 @@ public final class GrantedQuery {
             return source.open(caller.access(), asked, position);
         }
         try {
-            ObjectNode request = request(caller, asked);
+            ObjectNode request =
+                    request(caller, asked).put("subject", caller.grant().get().subject());
             // A run with a LIMIT starts at 0, so the page need not be trusted with the count of its rows.
             position.ifPresent(next -> request.put("delivered", next).set("run", asked.get("run")));
             return source.open(caller.access(), request, position)
-                    .mapError(ProblemException.class, failure -> redacted(failure.problem()));
+                    .mapError(ProblemException.class, failure -> redacted(caller, failure.problem()));
         } catch (ProblemException refused) {
             return Source.failed(refused);
         }
@@ -71,11 +76,21 @@ public final class GrantedQuery {
         return node instanceof NumericNode number && !number.isNaN();
     }
 
-    /** A failure as the holder of a grant may see it. The reason could quote a record that the query leaves out. */
-    public static ProblemException redacted(Problem problem) {
-        return Problem.of(
-                        problem.kind(),
-                        problem.kind().title() + ". The reason is shown if the grant's issuer runs the query.")
-                .asException();
+    /**
+     * A failure as the holder of a grant may see it. The reason could quote a record that the query leaves out. A limit
+     * is written to the audit log, because the issuer may not reach it when it runs the query itself.
+     */
+    public static ProblemException redacted(Caller caller, Problem problem) {
+        String hint = "The reason is shown if the grant's issuer runs the query.";
+        Matcher limit = LIMIT.matcher(problem.detail());
+        if (limit.find()) {
+            String reason = "The query has reached " + limit.group(1) + ".";
+            caller.refused(reason);
+            // In other kinds, the match could be part of a record.
+            if (problem.kind() == ProblemKind.SQL_LIMIT) {
+                hint = reason;
+            }
+        }
+        return Problem.of(problem.kind(), problem.kind().title() + ". " + hint).asException();
     }
 }

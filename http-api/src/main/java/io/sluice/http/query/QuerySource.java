@@ -15,7 +15,8 @@ public interface QuerySource {
      * protocol.
      *
      * @param request has {@code sql}, and perhaps {@code parameters}, {@code settings} and {@code variables}. To
-     *     resume, it also has {@code run}, and in {@code delivered} the number of rows so far
+     *     resume, it also has {@code run}, and in {@code delivered} the number of rows so far. With a grant, it has
+     *     {@code subject}
      * @param position where to resume the run
      */
     Source<QueryEvent, ?> open(Access caller, ObjectNode request, OptionalLong position);

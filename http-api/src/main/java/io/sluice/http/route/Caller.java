@@ -86,8 +86,12 @@ public interface Caller {
         }
     }
 
-    /** Writes a refusal that no ACL decided to the audit log, and returns its 403 problem. */
+    /** Writes a refusal that no ACL decided to the audit log. */
+    default void refused(String detail) {}
+
+    /** Like {@link #refused}, and returns the 403 problem. */
     default ProblemException forbidden(String detail) {
+        refused(detail);
         return Problem.of(ProblemKind.FORBIDDEN, detail).asException();
     }
 

@@ -30,6 +30,7 @@ public final class Limits {
         QUERIES_PER_USER("sluice.sql.queries.per.user.max", 50),
         LIVE("sluice.sql.live.max", 100),
         LIVE_PER_USER("sluice.sql.live.per.user.max", 20),
+        LIVE_PER_SUBJECT("sluice.sql.live.per.subject.max", 4),
         LIVE_BYTES("sluice.sql.live.bytes.max", 1L << 30),
         LOOKUPS("sluice.sql.lookups.max", 16),
         LOOKUP_TIMEOUT_MS("sluice.sql.lookup.timeout.ms", 30_000),

@@ -64,9 +64,13 @@ public final class LiveRuns {
         private volatile boolean stopped;
         private boolean stalled;
 
-        private LiveRun(String job, Caller caller, LiveQuery query) {
+        /** Empty unless only one subject has asked for the run. */
+        private String subject;
+
+        private LiveRun(String job, Caller caller, String subject, LiveQuery query) {
             this.job = job;
             this.caller = caller;
+            this.subject = subject;
             this.query = query;
             this.topicIds = topicIds(caller, query);
         }
@@ -104,9 +108,13 @@ public final class LiveRuns {
         this.resources = resources;
     }
 
-    /** Returns when the offsets are fixed, so the reader misses no later record. The caller has checked the rights. */
-    public Reading open(Caller caller, LiveQuery query) {
-        LiveRun fresh = new LiveRun(jobPrefix() + UUID.randomUUID(), caller, query);
+    /**
+     * Returns when the offsets are fixed, so the reader misses no later record. The caller has checked the rights.
+     *
+     * @param subject empty for a reader without a grant
+     */
+    public Reading open(Caller caller, String subject, LiveQuery query) {
+        LiveRun fresh = new LiveRun(jobPrefix() + UUID.randomUUID(), caller, subject, query);
         LiveRun run = share(fresh, other -> true);
         if (!run.equals(fresh) && !query.canJoinAtEnd() && !isComplete(run)) {
             LiveRun incomplete = run;
@@ -145,25 +153,35 @@ public final class LiveRuns {
                 .max(Comparator.comparing(run -> run.shared.left()));
         if (equal.isPresent()) {
             equal.get().lease = Deadline.after(LEASE);
+            if (!equal.get().subject.equals(fresh.subject)) {
+                // Other readers must not keep the place of a subject that has left.
+                equal.get().subject = "";
+            }
             return equal.get();
         }
-        // A run that has stopped keeps its topic until its lease ends.
-        if (runs.values().stream()
-                        .filter(run -> run.caller.principal().equals(fresh.caller.principal()))
-                        .count()
-                >= (1L + ENDED_PER_RUN) * resources.limits().get(Limit.LIVE_PER_USER)) {
-            throw new RequestException(
-                    Reason.LIMIT,
-                    "Too many live queries were started in the last minute: "
-                            + resources.limits().describe(Limit.LIVE_PER_USER) + " times " + ENDED_PER_RUN);
+        Predicate<LiveRun> ofUser = run -> run.caller.principal().equals(fresh.caller.principal());
+        requireFewStarts(Limit.LIVE_PER_USER, ofUser);
+        if (!fresh.subject.isEmpty()) {
+            Predicate<LiveRun> ofSubject = ofUser.and(run -> run.subject.equals(fresh.subject));
+            requireFewStarts(Limit.LIVE_PER_SUBJECT, ofSubject);
+            requireRoom(Limit.LIVE_PER_SUBJECT, ofSubject, "of this subject");
         }
-        requireRoom(
-                Limit.LIVE_PER_USER,
-                run -> run.caller.principal().equals(fresh.caller.principal()),
-                "of " + fresh.caller.principal());
+        // The runs of subjects count too, or a user could fill the node by issuing grants.
+        requireRoom(Limit.LIVE_PER_USER, ofUser, "of " + fresh.caller.principal());
         requireRoom(Limit.LIVE, run -> true, "on this node");
         runs.put(fresh.job, fresh);
         return fresh;
+    }
+
+    /** A run that has stopped keeps its topic until its lease ends. */
+    private void requireFewStarts(Limit limit, Predicate<LiveRun> counted) {
+        if (runs.values().stream().filter(counted).count()
+                >= (1L + ENDED_PER_RUN) * resources.limits().get(limit)) {
+            throw new RequestException(
+                    Reason.LIMIT,
+                    "Too many live queries were started in the last minute: "
+                            + resources.limits().describe(limit) + " times " + ENDED_PER_RUN);
+        }
     }
 
     /** Somebody who tries one query after another must not wait for the leases of the earlier ones. */

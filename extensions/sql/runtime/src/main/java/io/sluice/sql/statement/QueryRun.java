@@ -99,8 +99,9 @@ public record QueryRun(Session session, Consumer<byte[]> lines) {
     private void follow(ObjectNode header, LiveQuery query) {
         LiveRuns runs = session.services().live();
         String resumed = session.request().run();
-        LiveRuns.Reading reading =
-                resumed == null ? runs.open(session.caller(), query) : runs.resume(session.caller(), query, resumed);
+        LiveRuns.Reading reading = resumed == null
+                ? runs.open(session.caller(), session.request().subject(), query)
+                : runs.resume(session.caller(), query, resumed);
         ObjectNode live = header.putObject("live")
                 .put("run", reading.run())
                 .put("topic", reading.topic())

@@ -14,6 +14,7 @@ import java.util.Objects;
  * @param query whose errors are wanted
  * @param connectors for {@code read} and {@code change}, why the node refuses them to this request, or the empty text
  * @param granted whether the answer is for the holder of a grant, who may see nothing but the rows of one SELECT
+ * @param subject of the grant with which a live query is started
  */
 public record Request(
         String login,
@@ -26,8 +27,10 @@ public record Request(
         String run,
         String query,
         Map<String, String> connectors,
-        boolean granted) {
+        boolean granted,
+        String subject) {
     public Request {
+        subject = Objects.requireNonNullElse(subject, "");
         sql = Objects.requireNonNullElse(sql, "");
         parameters = Objects.requireNonNullElse(parameters, Map.of());
         settings = Objects.requireNonNullElse(settings, Map.of());

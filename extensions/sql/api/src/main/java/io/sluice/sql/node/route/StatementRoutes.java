@@ -69,7 +69,7 @@ record StatementRoutes(SqlCalls calls, Bodies bodies) implements Routes {
                 // The body or the lookup may have taken longer than a revocation.
                 exchange.caller().requireSession();
                 if (answer.has("error")) {
-                    throw GrantedQuery.redacted(SqlProcess.problem(answer.get("error")));
+                    throw GrantedQuery.redacted(exchange.caller(), SqlProcess.problem(answer.get("error")));
                 }
             }
             return respond(request, answer);
