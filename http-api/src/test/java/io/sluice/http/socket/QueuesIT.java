@@ -293,6 +293,32 @@ class QueuesIT {
     }
 
     @Test
+    void aDelayedRecordDoesNotMakeItsQueueLate() throws Exception {
+        NODE.queue("punctual", 0);
+        for (long hours : List.of(5L, 2L)) {
+            long timeMs = System.currentTimeMillis() - hours * 3_600_000;
+            NODE.post("/v1/topics/punctual/records", "[{'value':'job','timestamp':" + timeMs + "}]");
+        }
+
+        NODE.post(
+                "/v1/queues/punctual/acks",
+                "{'lease':" + NODE.lease("punctual", 1).at("/0/lease")
+                        + ",'topic':'punctual','partition':0,'release':[[0,0]],'delay':3600000}");
+
+        awaitOverview("punctual", 2, 2);
+        Web.json(NODE.settle(NODE.lease("punctual", 1).get(0), "accept"), 200);
+        awaitOverview("punctual", 1, 0);
+    }
+
+    private static void awaitOverview(String group, int waiting, int hoursLate) {
+        await().untilAsserted(() -> {
+            JsonNode row = NODE.get("/v1/overview/groups?name=" + group).at("/groups/0");
+            assertThat(row.path("lag").asInt()).isEqualTo(waiting);
+            assertThat(row.path("lagSeconds").asInt() / 3_600).isEqualTo(hoursLate);
+        });
+    }
+
+    @Test
     void sluiceJsReleasesWithADelay() throws Exception {
         NODE.queue("js-delay", 1);
 

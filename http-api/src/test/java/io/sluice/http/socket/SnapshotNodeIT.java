@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.http.socket.frame.FrameFormat;
+import io.sluice.http.testing.NodeScript;
 import io.sluice.http.testing.Web;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -36,7 +37,7 @@ class SnapshotNodeIT {
 
     @BeforeAll
     static void start(@TempDir Path data) throws Exception {
-        web = Web.start(data, Map.of());
+        web = Web.start(data, Map.of("sluice.snapshot.max.bytes", "500000"));
     }
 
     @AfterAll
@@ -156,6 +157,73 @@ class SnapshotNodeIT {
         String body = web.send(stream("from=earliest&limit=1")).body();
 
         assertThat(body).contains(json("'value':null")).doesNotContain("caught_up", "snapshot", "removed");
+    }
+
+    @Test
+    void aTopicThatDoesNotFitIsRefusedWithTheNameOfTheLimit(@TempDir Path folder) throws Exception {
+        put("ann", "a".repeat(300_000));
+        put("bob", "b".repeat(300_000));
+
+        String body = web.send(stream("from=snapshot")).body();
+        List<String> output = script(folder, """
+                const store = table(url, { topic });
+                store.subscribe(() => {
+                  const { status, rows, error } = store.getSnapshot();
+                  console.log(status, rows.size, error.code, error.message.includes('sluice.snapshot.max.bytes'));
+                });
+                """);
+
+        assertThat(body)
+                .contains("snapshot-too-large", json("'status':507"), "sluice.snapshot.max.bytes")
+                .doesNotContain("caught_up");
+        assertThat(output).containsExactly("failed 0 SNAPSHOT_TOO_LARGE true");
+    }
+
+    @Test
+    void twoTopicsCatchUpTogetherAndKeepTheirKeysApart(@TempDir Path folder) throws Exception {
+        post("/v1/topics", "{'name':'second','partitions':1}", 201);
+        post("/v1/topics/second/records", "[{'key':'ann','value':'paid'},{'key':'ann','value':'open'}]", 200);
+        put("ann", "open");
+
+        List<String> output = script(folder, """
+                const change = (name, value) => produce(url, name, [{ partition: 0, key: 'ann', value }]);
+                const onCaughtUp = (ends) => {
+                  console.log('caught up', ends[topic][0], ends.second[0]);
+                  change('second', 'paid');
+                };
+                const options = { topics: [topic, 'second'], from: 'snapshot', filter: 'value == "open"', onCaughtUp };
+                for await (const record of subscribe(url, options)) {
+                  console.log(record.removed ? `left ${record.topic}` : record.value);
+                  if (record.removed && record.topic === topic) break;
+                  if (record.removed) await change(topic, null);
+                }
+                """);
+
+        assertThat(output).containsExactly("open", "open", "caught up 1 2", "left second", "left " + topic);
+    }
+
+    @Test
+    void aSlowLoopSkipsReplacedValuesWithConflate(@TempDir Path folder) throws Exception {
+        put("ann", "0");
+
+        List<String> output = script(folder, """
+                const records = subscribe(url, { topic, from: 'snapshot', conflate: true, window: { records: 1 } });
+                await records.next();
+                let written = 0, read = 1;
+                const change = () => ({ partition: 0, key: 'ann', value: String(++written) });
+                while (written < 200) await produce(url, topic, Array.from({ length: 10 }, change));
+                while ((await records.next()).value.value !== '200') read++;
+                records.close();
+                console.log(read);
+                """);
+
+        assertThat(Integer.parseInt(String.join("\n", output))).isLessThan(200);
+    }
+
+    private List<String> script(Path folder, String text) throws Exception {
+        String start = "import { produce, subscribe, table } from './sluice.mjs';\n"
+                + "const url = '%s', topic = '%s';\n".formatted(web.uri("/"), topic);
+        return NodeScript.start(folder, start + text).output();
     }
 
     private static String json(String singleQuoted) {

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.Source;
+import akka.stream.javadsl.StreamConverters;
 import io.sluice.client.Positions;
 import io.sluice.client.Produce;
 import io.sluice.client.Record;
@@ -36,6 +37,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.AfterAll;
@@ -130,6 +132,32 @@ class GrantClientsIT {
             // Then
             assertThatThrownBy(table::get).hasMessageContainingAll("REFUSED", "401");
             assertThat(keys).containsExactly(Set.of("bob/1", "bob/2"), Set.of("bob/2"));
+        }
+    }
+
+    @Test
+    void aSlowJavaReaderSkipsReplacedValuesWithConflate() {
+        try (SluiceClient client = client(() -> grant("eve", LONG_MS))) {
+            // Given
+            write(client, Source.single(Record.of("orders", "eve/1", "open")));
+            var values = Source.fromPublisher(
+                            client.subscribe(ORDERS.from(StartFrom.snapshot()).conflate()))
+                    .map(Record::valueAsString)
+                    .runWith(StreamConverters.asJavaStream(), broker.broker().actorSystem())
+                    .iterator();
+            assertThat(values.next()).isEqualTo("open");
+
+            // When
+            for (int batch = 0; batch < 20; batch++) {
+                write(
+                        client,
+                        Source.repeat(Record.of("orders", "eve/1", "paid")).take(100));
+            }
+            write(client, Source.single(Record.of("orders", "eve/1", "sent")));
+
+            // Then
+            assertThat(Stream.generate(values::next).takeWhile("paid"::equals).count())
+                    .isLessThan(2_000);
         }
     }
 
