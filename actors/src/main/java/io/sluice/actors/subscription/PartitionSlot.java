@@ -34,6 +34,12 @@ final class PartitionSlot {
     /** Progress up to this offset is reported without delay. */
     long urgentUpTo;
 
+    /** It started beyond its end, so the subscriber waits for an event that says where it really is. */
+    boolean owesPosition;
+
+    /** A follower cannot tell whether an offset is beyond the end of the log. */
+    boolean readsFollower;
+
     PartitionSlot(int index, SubscribedPartition partition, DataWaiter waiter, boolean added) {
         this.index = index;
         this.partition = partition;

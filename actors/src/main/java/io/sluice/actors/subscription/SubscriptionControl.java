@@ -13,7 +13,8 @@ public interface SubscriptionControl {
 
     /**
      * The ends that the subscription's partitions have at their leaders now, in its isolation. The events up to these ends come without delay, also those
-     * that only report progress. Fails if the stream ends before they are known.
+     * that only report progress. A partition that started beyond its end gets at least one event, unless the stream fails.
+     * Fails if the stream ends before they are known.
      */
     default CompletionStage<Positions> ends() {
         return CompletableFuture.failedStage(new SubscriptionException(

@@ -224,12 +224,19 @@ final class SubscriptionLogic extends TimerGraphStageLogic {
                 return;
             }
             for (PartitionSlot slot : slots) {
-                slot.urgentUpTo =
-                        Math.max(slot.urgentUpTo, slot.partition.placeIn(ends).orElse(0));
+                slot.partition.placeIn(ends).ifPresent(end -> endsAt(slot, end));
             }
             readProgress();
             result.complete(ends);
         });
+    }
+
+    private void endsAt(PartitionSlot slot, long end) {
+        slot.urgentUpTo = Math.max(slot.urgentUpTo, end);
+        if (starts.getOrDefault(slot.partition.name(), 0L) > end) {
+            slot.owesPosition = true;
+            core.dataAvailable(slot.index);
+        }
     }
 
     void pauseAll() {
@@ -260,8 +267,10 @@ final class SubscriptionLogic extends TimerGraphStageLogic {
     private void lookUp(PartitionSlot slot) {
         PartitionDirectory directory = engine.directory();
         SubscribedPartition partition = slot.partition;
-        boolean avoidsFollower = slot.damage != null && engine.follows(partition);
+        boolean follows = engine.follows(partition);
+        boolean avoidsFollower = follows && (slot.damage != null || slot.owesPosition);
         ReaderSource local = avoidsFollower ? null : engine.local(partition, request.isolation());
+        slot.readsFollower = follows && local != null;
         if (local != null) {
             found(slot, local);
             return;
@@ -425,7 +434,7 @@ final class SubscriptionLogic extends TimerGraphStageLogic {
         if (broken != null) {
             core.lost(order);
             readFailed(slot, broken);
-        } else if (read == PartitionRead.Moved.INSTANCE) {
+        } else if (read == PartitionRead.Moved.INSTANCE || (slot.owesPosition && slot.readsFollower)) {
             core.lost(order);
             lost(slot);
         } else if (!current) {
@@ -478,6 +487,9 @@ final class SubscriptionLogic extends TimerGraphStageLogic {
         slot.damage = null;
         boolean vain = slot.woken && read.batches().isEmpty() && !slot.readsIndex();
         slot.woken = false;
+        if (slot.owesPosition) {
+            slot.owesPosition = !core.reportPosition(slot.index);
+        }
         if (core.readDone(order, read.batches(), read.endReached())) {
             if (vain) {
                 scheduleOnce(new PartitionSlot.Recheck(slot), SubscriptionSettings.RECHECK_INTERVAL);

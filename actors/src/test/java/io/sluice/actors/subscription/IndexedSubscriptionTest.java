@@ -175,4 +175,21 @@ class IndexedSubscriptionTest {
         assertThat(committed.ends()).isEqualTo(positions(0));
         assertThat(committed.isQuiet(50)).isTrue();
     }
+
+    @Test
+    void aStartInsideAnOpenTransactionIsConfirmed() throws Exception {
+        // Given
+        rig = rigs.open(1);
+        LogRig.appendAsCoordinator(
+                rig.handle(0),
+                BatchBuilder.create().producer(7, (short) 0, 0).transactional().add(1, null, LogRig.bytes("open")));
+        Subscriber subscriber = rig.subscribe(LogRig.all(StartPosition.resumed(positions(1))));
+
+        // When
+        Positions ends = subscriber.ends();
+
+        // Then
+        assertThat(ends).isEqualTo(positions(0));
+        assertThat(subscriber.next().nextOffset()).isOne();
+    }
 }

@@ -455,4 +455,21 @@ class RemoteSubscriptionTest implements PartitionDirectory, RemoteLogs {
             assertThat(ends).isEqualTo(positions(2));
         }
     }
+
+    @Test
+    void aFollowerLeavesAStartBeyondTheEndsToTheLeader(@TempDir Path replica) throws Exception {
+        try (LogRig here = new LogRig(replica, 1)) {
+            // Given
+            there.append(0, "a", "b");
+            followIn(here);
+            Subscriber subscriber = subscribe(StartPosition.resumed(positions(9)));
+
+            // When
+            subscriber.ends();
+
+            // Then
+            assertThat(subscriber.next().nextOffset()).isZero();
+            assertThat(subscriber.values(2)).containsExactly("a", "b");
+        }
+    }
 }

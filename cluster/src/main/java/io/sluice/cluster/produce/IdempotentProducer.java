@@ -64,7 +64,7 @@ public record IdempotentProducer(String name, long sequence, Principal owner) im
     }
 
     /** As partitions know it. */
-    long id() {
+    public long id() {
         String domain =
                 owner.isAnonymous() ? DOMAIN : OWNED_DOMAIN + owner.toString().length() + " " + owner;
         byte[] hash = Fingerprint.sha256().digest((domain + name).getBytes(StandardCharsets.UTF_8));

@@ -4,6 +4,7 @@ package io.sluice.http.grant;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
+import io.sluice.cluster.produce.IdempotentProducer;
 import io.sluice.cluster.produce.ProducerRecord;
 import io.sluice.cluster.produce.RecordProducer;
 import io.sluice.cluster.quota.QuotaType;
@@ -47,8 +48,13 @@ public final class GrantedWrites {
                 .orElse(login);
     }
 
-    /** Checks records in the form in which they are stored, and adds the subject to each. */
-    public static List<ProducerRecord> records(Caller caller, TopicInfo topic, List<ProducerRecord> records) {
+    /**
+     * Checks records in the form in which they are stored, and adds the subject to each.
+     *
+     * @param named counts against the subject's limit; null if the producer has no name
+     */
+    public static List<ProducerRecord> records(
+            Caller caller, TopicInfo topic, List<ProducerRecord> records, IdempotentProducer named) {
         Grant.Write write = entry(caller, topic.name()).orElse(null);
         if (write == null) {
             return records;
@@ -68,6 +74,9 @@ public final class GrantedWrites {
             List<Record.Header> headers = new ArrayList<>(record.headers());
             headers.add(new Record.Header(Grant.SUBJECT_HEADER, ByteBuffer.wrap(subject)));
             marked.add(new ProducerRecord(record.partition(), record.timestampMs(), key, record.value(), headers));
+        }
+        if (named != null) {
+            caller.subject().orElseThrow().useProducer(named.id());
         }
         return marked;
     }

@@ -32,6 +32,7 @@ public final class Subjects {
 
     private final Node node;
     private final SubjectUsage usage;
+    private final ProducerNames producers;
     private final double readRate;
     private final double writeRate;
     private final double quotaShare;
@@ -42,6 +43,7 @@ public final class Subjects {
     public Subjects(Node node, MeterRegistry meters, InstantSource clock) {
         this.node = node;
         this.usage = new SubjectUsage(limit -> node.settings().intValue(limit.setting()), meters, clock);
+        this.producers = new ProducerNames(node.settings().intValue(ProducerNames.SETTING), meters, clock);
         this.readRate = node.settings().intValue(READ_RATE);
         this.writeRate = node.settings().intValue(WRITE_RATE);
         this.quotaShare = node.settings().intValue(QUOTA_PERCENT) / 100.0;
@@ -153,6 +155,11 @@ public final class Subjects {
         @Override
         public void addMemory(long bytes) {
             usage.addMemory(id, bytes, Long.MAX_VALUE);
+        }
+
+        @Override
+        public void useProducer(long producerId) {
+            producers.use(id, producerId);
         }
 
         @Override

@@ -214,7 +214,7 @@ public final class ProduceRoutes implements Routes {
 
     private ProduceRequest prepare(
             Caller caller, TopicInfo topic, List<ProducerRecord> records, IdempotentProducer named) {
-        return producer.prepare(topic, GrantedWrites.records(caller, topic, records), named);
+        return producer.prepare(topic, GrantedWrites.records(caller, topic, records, named), named);
     }
 
     /** A record that names a topic only says where it came from. */

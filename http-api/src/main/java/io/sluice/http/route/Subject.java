@@ -35,6 +35,9 @@ public interface Subject {
     /** Corrects that count, and never refuses. */
     void addMemory(long bytes);
 
+    /** Counts a write of a named producer, or throws a 429 problem if the subject has used too many other names. */
+    void useProducer(long producerId);
+
     /**
      * Counts one more against a limit, and returns the action that releases it. That action may run several times.
      *

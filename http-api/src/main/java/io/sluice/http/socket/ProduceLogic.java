@@ -174,7 +174,8 @@ final class ProduceLogic extends GuardedLogic {
 
     private CompletionStage<ProduceOutcome> write(
             TopicInfo topic, List<ProducerRecord> records, IdempotentProducer named, Acks acks) {
-        ProduceRequest production = producer.prepare(topic, GrantedWrites.records(caller(), topic, records), named);
+        ProduceRequest production =
+                producer.prepare(topic, GrantedWrites.records(caller(), topic, records, named), named);
         return ProduceProblems.afterWrite(production.send(acks, TIMEOUT_MS)).thenApply(done -> outcome(production));
     }
 

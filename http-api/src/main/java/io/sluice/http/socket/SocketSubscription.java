@@ -290,7 +290,11 @@ final class SocketSubscription {
 
     /** Moves past offsets without a record for it. The next sign of life tells the client. */
     void advanceTo(Positions further) {
-        further.offsets().forEach((name, next) -> moveTo(name.topic(), name.partition(), next));
+        further.offsets().forEach((name, next) -> {
+            if (!next.equals(positions.get(name))) {
+                moveTo(name.topic(), name.partition(), next);
+            }
+        });
     }
 
     boolean hasMoved() {

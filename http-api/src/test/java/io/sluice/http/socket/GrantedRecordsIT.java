@@ -8,6 +8,7 @@ import io.sluice.cluster.security.Principal;
 import io.sluice.cluster.security.acl.Acl;
 import io.sluice.cluster.security.acl.Operation;
 import io.sluice.cluster.security.acl.Resource;
+import io.sluice.http.socket.frame.FrameFormat;
 import io.sluice.http.testing.Web;
 import io.sluice.testing.Checkout;
 import io.sluice.testing.Seed;
@@ -277,6 +278,26 @@ class GrantedRecordsIT {
         assertThat(stored("carts")).hasSize(3).allSatisfy(record -> {
             assertThat(record.get("key").asText()).isEqualTo("z/1");
             assertThat(record.get("headers")).hasToString("[{\"key\":\"sluice.subject\",\"value\":\"zoë\"}]");
+        });
+    }
+
+    @Test
+    void aWriteOverCborFollowsTheGrant() throws Exception {
+        NODE.queue("binary", 0);
+        String frame = "{'type':'produce','id':'p','topic':'binary','records':[{@}]}";
+        try (TestSocket socket =
+                NODE.socketWith(writing("ann", "binary", "'key':'a'"), WebSocketRoute.PRODUCE, FrameFormat.CBOR)) {
+            for (String outside : List.of("'k':'b'", "'h':[['sluice.subject','bob']]")) {
+                socket.say(frame.replace("@", outside));
+                socket.expectError("FORBIDDEN");
+            }
+            socket.say(frame.replace("@", "'v':'x'"));
+            socket.expect("produced");
+        }
+
+        assertThat(stored("binary")).singleElement().satisfies(record -> {
+            assertThat(record.findValuesAsText("key")).containsExactly("a", "sluice.subject");
+            assertThat(record.findValuesAsText("value")).containsExactly("x", "ann");
         });
     }
 

@@ -142,8 +142,11 @@ final class QueueNode implements BeforeAllCallback, AfterAllCallback {
     }
 
     TestSocket socketWith(String ticket, String path) {
-        return new TestSocket(
-                URI.create("ws://" + web.uri("/").getAuthority() + path + "?ticket=" + ticket), FrameFormat.JSON);
+        return socketWith(ticket, path, FrameFormat.JSON);
+    }
+
+    TestSocket socketWith(String ticket, String path, FrameFormat format) {
+        return new TestSocket(URI.create("ws://" + web.uri("/").getAuthority() + path + "?ticket=" + ticket), format);
     }
 
     /** Creates a topic with records, and a group of the same name that starts at the first. */

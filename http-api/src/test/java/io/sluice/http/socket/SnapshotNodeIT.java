@@ -141,6 +141,21 @@ class SnapshotNodeIT {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", "&filter=key==%22ann%22"})
+    void aStreamThatResumesBeyondTheEndsCatchesUpAfterReadingAgain(String filter) throws Exception {
+        put("ann", "first");
+        put("ann", "last");
+
+        try (Stream<String> body =
+                lines(stream("caught_up=true" + filter).header("Last-Event-ID", topic + ":0=9,1=9"))) {
+            Iterator<String> lines = body.iterator();
+
+            assertThat(upTo("caught_up", lines)).containsSubsequence("first", "last");
+            assertThat(lines.next()).contains(":0=2,1=0");
+        }
+    }
+
     @Test
     void aStreamOfAnEmptyTopicCatchesUp() throws Exception {
         try (Stream<String> body = lines(stream("caught_up=true"))) {

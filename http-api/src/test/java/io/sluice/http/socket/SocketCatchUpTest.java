@@ -81,6 +81,27 @@ class SocketCatchUpTest {
     }
 
     @Test
+    void aStartBeyondTheEndCountsOnlyWhenAnEventConfirmsIt() throws Exception {
+        open("'caught_up':true", 0);
+        session.onEnds("a", Positions.of("orders", 0, 3));
+        assertThat(drain()).isEmpty();
+
+        session.onEvent("a", new SubscriptionEvent.Progress("orders", 0, 5));
+
+        assertThat(drain()).containsExactly(caughtUp(AT_5));
+    }
+
+    @Test
+    void eventsMayPassTheEndsBeforeTheseAreKnown() throws Exception {
+        open("'caught_up':true", 0);
+        session.onEvent("a", new SubscriptionEvent.Progress("orders", 0, 8));
+
+        session.onEnds("a", AT_5);
+
+        assertThat(drain()).containsExactly(caughtUp(AT_8));
+    }
+
+    @Test
     void aClientThatHasNotAskedCostsNoLookup() throws Exception {
         open("'from':'earliest'", 0);
 

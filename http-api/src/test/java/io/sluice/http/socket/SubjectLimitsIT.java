@@ -25,8 +25,10 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -38,6 +40,7 @@ class SubjectLimitsIT {
     private static final String READ = "/v1/topics/t/partitions/0/records";
     private static final String STREAM = "/v1/topics/t/stream";
     private static final String ONE_RECORD = STREAM + "?from=earliest&limit=1";
+    private static final AtomicLong SKIPPED_SECONDS = new AtomicLong();
     private static Web web;
 
     @BeforeAll
@@ -47,9 +50,11 @@ class SubjectLimitsIT {
                 Map.of(
                         PREFIX + "connections.max", "3",
                         PREFIX + "subscriptions.max", "2",
+                        PREFIX + "producers.max", "2",
                         PREFIX + "read.bytes.per.second", "1000",
                         PREFIX + "write.bytes.per.second", "1000",
-                        PREFIX + "memory.max.bytes", "3000000"));
+                        PREFIX + "memory.max.bytes", "3000000"),
+                () -> Instant.now().plusSeconds(SKIPPED_SECONDS.get()));
         await().until(web.node::isReady);
         json(web.send("POST", "/v1/topics", "{\"name\": \"t\", \"partitions\": 1}"), 201);
     }
@@ -77,7 +82,11 @@ class SubjectLimitsIT {
     }
 
     private static HttpResponse<String> write(String subject, int bytes) throws Exception {
-        return web.send(request(subject, "/v1/topics/t/records")
+        return write(subject, bytes, "");
+    }
+
+    private static HttpResponse<String> write(String subject, int bytes, String query) throws Exception {
+        return web.send(request(subject, "/v1/topics/t/records" + query)
                 .header("Content-Type", "application/json")
                 .POST(BodyPublishers.ofString("[{\"value\": \"" + "x".repeat(bytes) + "\"}]")));
     }
@@ -185,5 +194,79 @@ class SubjectLimitsIT {
         assertThatThrownBy(() -> fay.requireQuota(QuotaType.PRODUCE)).hasMessageContaining(PREFIX + "quota.percent");
         assertThat(subjects.of(Principal.user("shop"), "gus").charge(QuotaType.PRODUCE, 900))
                 .isZero();
+    }
+
+    @Test
+    void socketsAndRequestsShareTheProducerNames() throws Exception {
+        String frame = "{'type':'produce','id':'@','topic':'t','producer':'@','sequence':0,'records':[{}]}";
+        json(write("hal", 1, "?producer=a&sequence=0"), 200);
+        try (TestSocket socket = socket("hal", "/v1/produce")) {
+            socket.say(frame.replace("@", "b"));
+            socket.expect("produced");
+
+            socket.say(frame.replace("@", "c"));
+
+            assertThat(socket.expectError("TOO_MANY").toString()).contains(PREFIX + "producers.max");
+        }
+        assertRefused(write("hal", 1, "?producer=c&sequence=0"), "too-many", "producers.max");
+        assertThat(web.metric(PREFIX + "refused", "limit", "producers")).isEqualTo(2);
+        assertThat(json(get("hal", "/v1/topics/t/producer?name=c"), 200)
+                        .get("next")
+                        .asInt())
+                .isZero();
+        json(write("hal", 1, "?producer=a&sequence=1"), 200);
+        json(write("hal", 1), 200);
+        json(write("other", 1, "?producer=c&sequence=0"), 200);
+    }
+
+    @Test
+    void theReadRatePausesASocketWithoutLoss() throws Exception {
+        try (TestSocket socket = socket("ida", "/v1/subscribe")) {
+            socket.subscribe("a", "t", "\"latest\"", 10);
+            socket.expect("subscribed");
+            append("ida", "x".repeat(400_000));
+            socket.expect("records");
+
+            append("ida", "1");
+            append("ida", "2");
+
+            assertPausedThenSkipThePause(socket);
+            List<String> values = new ArrayList<>();
+            while (values.size() < 2) {
+                values.addAll(socket.expect("records").findValuesAsText("v"));
+            }
+            assertThat(values).containsExactly("1", "2");
+        }
+    }
+
+    @Test
+    void theWriteRatePausesASocketWithoutLoss() throws Exception {
+        String frame = "{'type':'produce','id':'p','topic':'t','records':[{'v':'@'}]}";
+        try (TestSocket socket = socket("jon", "/v1/produce")) {
+            socket.say(frame.replace("@", "x".repeat(400_000)));
+            long offset = socket.expect("produced").findValue("o").asLong();
+
+            socket.say(frame.replace("@", "1"));
+            socket.say(frame.replace("@", "2"));
+
+            assertPausedThenSkipThePause(socket);
+            socket.expect("produced");
+            socket.expect("produced");
+            assertThat(json(web.get(READ + "?offset=" + (offset + 1)), 200).get("records"))
+                    .extracting(record -> record.get("value").asText())
+                    .containsExactly("1", "2");
+        }
+    }
+
+    private static void append(String key, String value) throws Exception {
+        json(web.send("POST", "/v1/topics/t/records", "{\"key\":\"%s\",\"value\":\"%s\"}".formatted(key, value)), 200);
+    }
+
+    /** A paused socket checks its rate again and again, and the metric counts each check. */
+    private static void assertPausedThenSkipThePause(TestSocket socket) {
+        double checks = web.metric(PREFIX + "throttled");
+        await().until(() -> web.metric(PREFIX + "throttled") > checks);
+        assertThat(socket.frames).allMatch(frame -> frame.get("type").asText().equals("progress"));
+        SKIPPED_SECONDS.addAndGet(500);
     }
 }

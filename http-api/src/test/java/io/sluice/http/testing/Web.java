@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.sluice.cluster.NodeOptions;
 import io.sluice.cluster.SluiceNode;
 import io.sluice.cluster.backup.job.BackupService;
 import io.sluice.cluster.scrub.ScrubService;
@@ -43,10 +44,10 @@ public final class Web implements AutoCloseable {
             .connectTimeout(Patience.WITHIN)
             .build();
 
-    private Web(Path data, Map<String, String> settings, InstantSource clock) throws Exception {
-        node = Nodes.start(Nodes.options(data, settings)
-                .withServices(List.of(ShareGroups.SERVICE, ScrubService.SERVICE, BackupService.SERVICE))
-                .withMetrics(meters));
+    private Web(NodeOptions options, InstantSource clock) throws Exception {
+        node = Nodes.start(
+                options.withServices(List.of(ShareGroups.SERVICE, ScrubService.SERVICE, BackupService.SERVICE))
+                        .withMetrics(meters));
         server = HttpServer.start(
                 node,
                 HttpOptions.of(node.settings(), "127.0.0.1", 0, meters)
@@ -60,7 +61,11 @@ public final class Web implements AutoCloseable {
 
     /** @param clock of the routes alone */
     public static Web start(Path data, Map<String, String> settings, InstantSource clock) throws Exception {
-        return new Web(data, settings, clock);
+        return new Web(Nodes.options(data, settings), clock);
+    }
+
+    public static Web start(NodeOptions options) throws Exception {
+        return new Web(options, InstantSource.system());
     }
 
     /** {@code http://HOST:PORT} and a path. */

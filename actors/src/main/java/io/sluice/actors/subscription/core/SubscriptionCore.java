@@ -102,6 +102,16 @@ public final class SubscriptionCore {
         return partitions.get(index).readAt;
     }
 
+    /** Queues the position as progress, even if it has not moved. Returns false if the partition is paused. */
+    public boolean reportPosition(int index) {
+        PartitionQueue partition = partitions.get(index);
+        if (!partition.paused) {
+            partition.progress(partition.readAt);
+            deliverable(partition);
+        }
+        return !partition.paused;
+    }
+
     /** Goes on elsewhere. */
     public void seek(int index, long offset) {
         move(partitions.get(index), offset);
