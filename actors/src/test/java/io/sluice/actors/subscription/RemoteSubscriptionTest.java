@@ -199,11 +199,12 @@ class RemoteSubscriptionTest implements PartitionDirectory, RemoteLogs {
     }
 
     private void followIn(LogRig here) {
+        PartitionHandle replica = here.handle(0);
         follower = (PartitionHandle) Proxy.newProxyInstance(
                 getClass().getClassLoader(),
                 new Class<?>[] {PartitionHandle.class},
                 (self, method, arguments) ->
-                        method.getName().equals("leads") ? false : method.invoke(here.handle(0), arguments));
+                        method.getName().equals("leads") ? false : method.invoke(replica, arguments));
     }
 
     // ---- tests

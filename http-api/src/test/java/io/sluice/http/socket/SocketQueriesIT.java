@@ -193,7 +193,7 @@ class SocketQueriesIT {
             socket.expect("authenticated");
             socket.expect("authenticated");
             socket.expectError("GRANT_CHANGED");
-            assertThat(requests).singleElement().hasToString("{\"sql\":\"S\"}");
+            assertThat(requests).singleElement().hasToString("{\"sql\":\"S\",\"subject\":\"ann\"}");
         }
     }
 

@@ -182,7 +182,7 @@ class ConfigsTest {
         assertThat(describe(4, 2, "not legal").errorCode()).isEqualTo(ErrorCode.INVALID_TOPIC_EXCEPTION.code());
         assertThat(describe(4, 4, "7").errorCode()).isEqualTo(ErrorCode.INVALID_REQUEST.code());
         assertThat(describe(4, 99, "x").errorCode()).isEqualTo(ErrorCode.INVALID_REQUEST.code());
-        assertThat(describe(4, 32, "g").configs()).hasSize(19);
+        assertThat(describe(4, 32, "g").configs()).hasSize(21);
         assertThat(describe(4, 8, "1").configs()).isEmpty();
         assertThat(describe(4, 16, "m").configs()).isEmpty();
     }

@@ -203,10 +203,10 @@ class HttpClusterIT {
 
     @Test
     void aGrantHoldsOnTheNodeToWhichAReadIsForwarded() throws Exception {
-        topic("granted", 1);
+        topic("narrowed", 1);
         String records = "[{\"key\": \"bob\", \"partition\": 0}, {\"key\": \"ann\", \"partition\": 0}]";
-        REST.ask(BROKERS.get(0), "POST", "/v1/topics/granted/records", records, 200);
-        String wanted = "{\"subject\": \"ann\", \"read\": [{\"topic\": \"granted\", \"filter\": \"key == 'ann'\"}]}";
+        REST.ask(BROKERS.get(0), "POST", "/v1/topics/narrowed/records", records, 200);
+        String wanted = "{\"subject\": \"cyd\", \"read\": [{\"topic\": \"narrowed\", \"filter\": \"key == 'ann'\"}]}";
         String grant = REST.ask(BROKERS.get(0), "POST", "/v1/grants", wanted, 201)
                 .get("grant")
                 .asText();
@@ -215,7 +215,7 @@ class HttpClusterIT {
 
         for (SluiceBroker broker : BROKERS) {
             for (String path : List.of("partitions/0/records", "stream?from=earliest&limit=1")) {
-                var request = HttpRequest.newBuilder(broker.http().orElseThrow().resolve("/v1/topics/granted/" + path))
+                var request = HttpRequest.newBuilder(broker.http().orElseThrow().resolve("/v1/topics/narrowed/" + path))
                         .header("Authorization", "Bearer " + grant)
                         .build();
                 HttpResponse<String> answer = Rest.await("the node knows the cluster's secret")
