@@ -28,7 +28,10 @@ function partitionTable() {
     { title: 'Topic', sort: (row) => row.topic, cell: (row, before) => link(before, `#/topics/${encodeURIComponent(row.topic)}`, row.topic) },
     { title: 'Partition', sort: (row) => row.partition, cell: (row) => `${row.partition}${row.error ? ' (no answer)' : ''}` },
     { title: 'Start', hint: 'All records before this offset are done', kind: 'number wide', sort: (row) => row.start, cell: (row) => count(row.start < 0 ? null : row.start) },
-    ...FIGURES.map(([key, title, hint]) => ({ title, hint, kind: 'number', sort: (row) => row[key], cell: (row) => count(row[key]) })),
+    ...FIGURES.map(([key, title, hint]) => ({
+      title, hint, kind: key === 'delayed' ? 'number wide' : 'number',
+      sort: (row) => row[key], cell: (row) => count(row[key]),
+    })),
     {
       title: 'Next due', hint: 'When the first delayed record can be delivered again', kind: 'number wide',
       sort: (row) => row.nextDue ?? Infinity, cell: (row) => (row.nextDue ? moment(row.nextDue) : count(null)),
