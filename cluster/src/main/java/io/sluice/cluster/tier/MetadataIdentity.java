@@ -24,6 +24,16 @@ record MetadataIdentity(MetadataPublisher images, ControllerClient controller) i
     }
 
     @Override
+    public void awaitChanges() throws IOException {
+        ErrorCode error =
+                controller.awaitChanges(TIMEOUT_MS).toCompletableFuture().join().error();
+        if (error != ErrorCode.NONE) {
+            throw new IOException("the controller has not said whether it belongs to this cluster (" + error
+                    + "). See sluice cluster status");
+        }
+    }
+
+    @Override
     public UUID propose(UUID id) throws IOException {
         if (MetadataLevels.of(images.image()) < MetadataLevels.TIERING) {
             throw new IOException(

@@ -57,7 +57,12 @@ final class StoreCheck {
 
     /** With {@code sluice.cluster.id}, a new cluster may have the id of a lost one, whose backup it would overwrite. */
     private void requireNoBackup() throws IOException {
-        if (!store.list(identity.clusterId() + "/backup/", "").isEmpty() && identity.storeId() == null) {
+        if (store.list(identity.clusterId() + "/backup/", "").isEmpty()) {
+            return;
+        }
+        // Another node may have adopted the store and written this backup a moment ago.
+        identity.awaitChanges();
+        if (identity.storeId() == null) {
             throw new IOException("it has the backup of an earlier cluster with the id " + identity.clusterId()
                     + ". Start with --restore and an empty data folder, or set another sluice.tier.store");
         }

@@ -8,8 +8,11 @@ import java.util.UUID;
 interface StoreIdentity {
     String clusterId();
 
-    /** Null until the first node has used a store. */
+    /** Null until this node has heard that a node has used a store. */
     UUID storeId();
+
+    /** Blocks until this node has the controller's metadata. */
+    void awaitChanges() throws IOException;
 
     /** Offers an id, and blocks until the metadata has one. The first offer in the cluster wins. */
     UUID propose(UUID id) throws IOException;

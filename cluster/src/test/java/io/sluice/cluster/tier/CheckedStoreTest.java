@@ -37,7 +37,12 @@ class CheckedStoreTest {
 
         @Override
         public UUID storeId() {
-            return storeId;
+            return lags ? null : storeId;
+        }
+
+        @Override
+        public void awaitChanges() {
+            lags = false;
         }
 
         @Override
@@ -58,6 +63,7 @@ class CheckedStoreTest {
     private final CheckedStore store = node(1, STORE, bucket);
     private Runnable beforeProposal = () -> {};
     private UUID storeId;
+    private boolean lags;
     private long nowMs;
 
     private CheckedStore node(int id, String setting, FaultyStore its) {
@@ -119,6 +125,31 @@ class CheckedStoreTest {
 
         assertThat(failure == null).isEqualTo(same);
         assertThat(store.isWrong()).isEqualTo(!same);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aNodeWhoseMetadataLagsAcceptsTheBackupOfItsCluster(boolean inspectsFirst) throws IOException {
+        store.put("backup/metadata", CONTENT);
+        CheckedStore other = node(2, STORE, bucket);
+        lags = true;
+
+        if (inspectsFirst) {
+            other.inspect();
+        }
+
+        assertThat(other.list("backup/", "")).containsExactly("backup/metadata");
+        assertThat(log.containing(STORE)).isEmpty();
+    }
+
+    @Test
+    void aStoreWithTheBackupOfAnEarlierClusterIsNotAdopted() throws IOException {
+        bucket.objects.put("c/backup/metadata", CONTENT);
+
+        assertRefused(store, "the backup of an earlier cluster");
+
+        assertThat(storeId).isNull();
+        assertThat(bucket.objects.keys()).containsExactly("c/backup/metadata");
     }
 
     @ParameterizedTest

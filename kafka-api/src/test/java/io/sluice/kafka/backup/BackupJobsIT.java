@@ -12,16 +12,20 @@ import io.sluice.cluster.backup.job.BackupException.Reason;
 import io.sluice.cluster.backup.job.BackupJob;
 import io.sluice.cluster.backup.job.BackupJob.State;
 import io.sluice.cluster.backup.job.BackupService;
+import io.sluice.cluster.metadata.MetadataPublisher;
+import io.sluice.cluster.service.Service;
 import io.sluice.cluster.share.ShareGroups;
 import io.sluice.kafka.testing.Cluster;
 import io.sluice.log.tier.FolderStore;
 import io.sluice.log.tier.ObjectStore;
 import io.sluice.testing.LiveFiles;
 import io.sluice.testing.Patience;
+import io.sluice.testing.node.Nodes;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -30,6 +34,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.FutureTask;
 import java.util.function.IntFunction;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -46,6 +51,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class BackupJobsIT {
     private static final int RECORD_BYTES = 100_000;
     private static final String KEY = "a key that is long enough";
+
+    private record Images(MetadataPublisher publisher) implements Service.Instance {}
 
     @TempDir
     Path folder;
@@ -171,7 +178,8 @@ class BackupJobsIT {
                 .service(BackupService.class);
         gates.put(lost, new CompletableFuture<>());
         BackupJob job = remote.create("half").get();
-        await().until(() -> held.contains(lost));
+        await().failFast(() -> assertThat(remote.job(job.id()).get().error()).isNull())
+                .until(() -> held.contains(lost));
         assertRefused(remote.create("another"), Reason.CONFLICT, job.id());
 
         // When
@@ -225,6 +233,31 @@ class BackupJobsIT {
         assertThat(job.error()).contains("node 2", "the same key").doesNotContain(KEY);
     }
 
+    @Tag("slow")
+    @Test
+    void aNodeWhoseMetadataLagsFindsTheFirstBackup() throws Exception {
+        // Given a node that has not heard that its cluster uses the store
+        start(2, id -> Map.of("sluice.cluster.voters", "1"));
+        holdMetadata(2);
+        BackupService controller = cluster.member(1).node().service(BackupService.class);
+        BackupInfo first = succeed(controller.create("first"));
+        String saved = cluster.member(1).node().metadata().clusterId() + "/backup/";
+        await().until(() -> Files.exists(folder.resolve("store/" + saved + "metadata")));
+        ObjectStore store = cluster.member(2).node().tier().orElseThrow().store();
+
+        // When
+        CompletableFuture<List<BackupInfo>> listed = service().list();
+        FutureTask<List<String>> keys = new FutureTask<>(() -> store.list("backup/", ""));
+        Thread reader = new Thread(keys);
+        reader.start();
+        await().until(() -> reader.getState() != Thread.State.RUNNABLE);
+        openGates();
+
+        // Then
+        assertThat(keys.get()).containsExactly("backup/metadata");
+        assertThat(listed.get()).containsExactly(first);
+    }
+
     @Test
     void theDefaultStoreIsRefused() throws Exception {
         start(1, id -> Map.of("sluice.tier.store", ""));
@@ -242,7 +275,8 @@ class BackupJobsIT {
             all.putAll(own.apply(id));
             return all;
         });
-        cluster.withNodes(options -> options.withServices(List.of(ShareGroups.SERVICE, BackupService.SERVICE))
+        Service images = (node, context) -> new Images(context.images());
+        cluster.withNodes(options -> options.withServices(List.of(ShareGroups.SERVICE, BackupService.SERVICE, images))
                         .withBuckets(settings -> store(settings.nodeId())))
                 .startWithoutInternalTopics(size);
     }
@@ -264,6 +298,17 @@ class BackupJobsIT {
                         throw failure.getCause();
                     }
                 });
+    }
+
+    /** The node replays one more change, and then none until the gates open. */
+    private void holdMetadata(int node) {
+        gates.put(node, new CompletableFuture<>());
+        cluster.member(node).node().service(Images.class).publisher().subscribe(image -> {
+            held.add(node);
+            gates.get(node).exceptionally(opened -> null).join();
+        });
+        Nodes.await(cluster.otherThan(node).node().controller().allocateProducerIds(1));
+        await().until(() -> held.contains(node));
     }
 
     private void openGates() {

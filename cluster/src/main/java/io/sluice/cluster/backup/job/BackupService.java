@@ -45,6 +45,7 @@ public final class BackupService implements Service.Instance {
     private static final Duration TICK = Duration.ofSeconds(1);
 
     private static final int TIMEOUT_MS = 15_000;
+    private static final int CATCH_UP_TIMEOUT_MS = 5_000;
     private static final long STOP_TIMEOUT_SECONDS = 5;
     private static final long IDLE_THREAD_SECONDS = 5;
 
@@ -196,6 +197,18 @@ public final class BackupService implements Service.Instance {
 
     /** The complete backups, the oldest first. */
     public CompletableFuture<List<BackupInfo>> list() {
+        if (here.usesStore() || here.isController() || !here.node().settings().hasTierStore()) {
+            return listStored();
+        }
+        // The first backup may be complete before this node hears that the cluster uses the store.
+        return here.node()
+                .controller()
+                .awaitChanges(CATCH_UP_TIMEOUT_MS)
+                .toCompletableFuture()
+                .thenCompose(outcome -> listStored());
+    }
+
+    private CompletableFuture<List<BackupInfo>> listStored() {
         if (!here.usesStore()) {
             return CompletableFuture.completedFuture(List.of());
         }
