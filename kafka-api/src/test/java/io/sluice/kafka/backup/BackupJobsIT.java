@@ -239,6 +239,7 @@ class BackupJobsIT {
         // Given a node that has not heard that its cluster uses the store
         start(2, id -> Map.of("sluice.cluster.voters", "1"));
         holdMetadata(2);
+        assertRefused(service().list(), Reason.UNAVAILABLE, "node 2 can't learn from the controller");
         BackupService controller = cluster.member(1).node().service(BackupService.class);
         BackupInfo first = succeed(controller.create("first"));
         String saved = cluster.member(1).node().metadata().clusterId() + "/backup/";
@@ -300,15 +301,17 @@ class BackupJobsIT {
                 });
     }
 
-    /** The node replays one more change, and then none until the gates open. */
+    /** The node stops at one change of the metadata, and lacks the next until the gates open. */
     private void holdMetadata(int node) {
         gates.put(node, new CompletableFuture<>());
         cluster.member(node).node().service(Images.class).publisher().subscribe(image -> {
             held.add(node);
             gates.get(node).exceptionally(opened -> null).join();
         });
-        Nodes.await(cluster.otherThan(node).node().controller().allocateProducerIds(1));
+        var controller = cluster.otherThan(node).node().controller();
+        Nodes.await(controller.allocateProducerIds(1));
         await().until(() -> held.contains(node));
+        Nodes.await(controller.allocateProducerIds(1));
     }
 
     private void openGates() {

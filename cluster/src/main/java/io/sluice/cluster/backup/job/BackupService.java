@@ -14,6 +14,7 @@ import io.sluice.cluster.metrics.Meters;
 import io.sluice.cluster.relay.RequestRelay;
 import io.sluice.cluster.service.Service;
 import io.sluice.cluster.service.ServiceContext;
+import io.sluice.log.ErrorCode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -205,7 +206,16 @@ public final class BackupService implements Service.Instance {
                 .controller()
                 .awaitChanges(CATCH_UP_TIMEOUT_MS)
                 .toCompletableFuture()
-                .thenCompose(outcome -> listStored());
+                .thenCompose(outcome -> {
+                    // A cluster that is too old for this request has no store either.
+                    if (outcome.error() != ErrorCode.NONE && outcome.error() != ErrorCode.UNSUPPORTED_VERSION) {
+                        throw new BackupException(
+                                Reason.UNAVAILABLE,
+                                "node " + here.node().id()
+                                        + " can't learn from the controller whether there are backups. Try again");
+                    }
+                    return listStored();
+                });
     }
 
     private CompletableFuture<List<BackupInfo>> listStored() {
