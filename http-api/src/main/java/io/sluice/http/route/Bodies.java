@@ -22,7 +22,7 @@ import java.util.function.Function;
  */
 public final class Bodies {
     /** Bytes thrown away before a client is cut off after all. */
-    private static final long DISCARDED_MAX = 64L << 20;
+    public static final long DISCARDED_MAX = 64L << 20;
 
     private final Materializer materializer;
     private final MemoryBudget memory;

@@ -182,7 +182,7 @@ public final class HttpServer implements Protocol.Server {
             List<Endpoint> all = AllRoutes.of(services, overview, options.apis());
             Function<List<Endpoint>, BiFunction<Peer, HttpRequest, CompletionStage<HttpResponse>>> serve = routes -> {
                 Router router = new Router(routes, metrics, hosts(node), pages, logins, bodies::discard);
-                return (peer, request) -> router.handle(peer, proxies.resolve(request));
+                return (peer, request) -> router.handle(peer, LingeringBody.around(proxies.resolve(request)));
             };
             Admission admission = new Admission(limits, metrics, proxies::contains, node.quotas()::admitConnection);
             HttpListener bound =

@@ -44,14 +44,14 @@ public final class Web implements AutoCloseable {
             .connectTimeout(Patience.WITHIN)
             .build();
 
-    private Web(NodeOptions options, InstantSource clock) throws Exception {
+    private Web(NodeOptions options, InstantSource clock, List<HttpApi> apis) throws Exception {
         node = Nodes.start(
                 options.withServices(List.of(ShareGroups.SERVICE, ScrubService.SERVICE, BackupService.SERVICE))
                         .withMetrics(meters));
         server = HttpServer.start(
                 node,
                 HttpOptions.of(node.settings(), "127.0.0.1", 0, meters)
-                        .withApis(APIS)
+                        .withApis(apis)
                         .withClock(clock));
     }
 
@@ -61,11 +61,15 @@ public final class Web implements AutoCloseable {
 
     /** @param clock of the routes alone */
     public static Web start(Path data, Map<String, String> settings, InstantSource clock) throws Exception {
-        return new Web(Nodes.options(data, settings), clock);
+        return new Web(Nodes.options(data, settings), clock, APIS);
+    }
+
+    public static Web start(Path data, Map<String, String> settings, List<HttpApi> apis) throws Exception {
+        return new Web(Nodes.options(data, settings), InstantSource.system(), apis);
     }
 
     public static Web start(NodeOptions options) throws Exception {
-        return new Web(options, InstantSource.system());
+        return new Web(options, InstantSource.system(), APIS);
     }
 
     /** {@code http://HOST:PORT} and a path. */
