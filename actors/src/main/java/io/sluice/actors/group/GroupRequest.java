@@ -5,6 +5,9 @@ import io.sluice.actors.coordinator.EventFormat;
 import io.sluice.actors.partition.Enrolment;
 import io.sluice.log.ErrorCode;
 import java.util.Collection;
+import io.sluice.actors.group.streams.Endpoint;
+import io.sluice.actors.group.streams.Tasks;
+import io.sluice.actors.group.streams.Topology;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -320,6 +323,54 @@ public sealed interface GroupRequest<R extends GroupResponse> {
         @Override
         public GroupResponse.EpochGroupDescribed failed(ErrorCode error, String message) {
             return GroupResponse.EpochGroupDescribed.refused(error, message);
+        }
+    }
+
+    /**
+     * StreamsGroupHeartbeat. Epochs and unchanged fields are as in {@link EpochHeartbeat}.
+     *
+     * @param topology only in a join
+     * @param owned the tasks that the member has now
+     * @param endpointsEpoch from the last response
+     * @param shutdown asks all members to stop
+     */
+    record StreamsHeartbeat(
+            String groupId,
+            String memberId,
+            int memberEpoch,
+            String rackId,
+            String clientId,
+            String clientHost,
+            int rebalanceTimeoutMs,
+            Topology topology,
+            Tasks owned,
+            String processId,
+            Endpoint endpoint,
+            Map<String, String> tags,
+            int endpointsEpoch,
+            boolean shutdown)
+            implements GroupRequest<GroupResponse.TasksAssigned> {
+        @Override
+        public GroupResponse.TasksAssigned failed(ErrorCode error) {
+            return failed(error, null);
+        }
+
+        @Override
+        public GroupResponse.TasksAssigned failed(ErrorCode error, String message) {
+            return GroupResponse.TasksAssigned.refused(error, message);
+        }
+    }
+
+    /** StreamsGroupDescribe, of one group. A group of another type is {@code GROUP_ID_NOT_FOUND}. */
+    record DescribeStreamsGroup(String groupId) implements GroupRequest<GroupResponse.StreamsGroupDescribed> {
+        @Override
+        public GroupResponse.StreamsGroupDescribed failed(ErrorCode error) {
+            return failed(error, null);
+        }
+
+        @Override
+        public GroupResponse.StreamsGroupDescribed failed(ErrorCode error, String message) {
+            return GroupResponse.StreamsGroupDescribed.refused(error, message);
         }
     }
 

@@ -4,6 +4,11 @@ package io.sluice.actors.group;
 import io.sluice.actors.coordinator.Response;
 import io.sluice.actors.group.GroupRequest.PartitionKey;
 import io.sluice.log.ErrorCode;
+import io.sluice.actors.group.streams.Endpoint;
+import io.sluice.actors.group.streams.Status;
+import io.sluice.actors.group.streams.StreamsProfile;
+import io.sluice.actors.group.streams.Tasks;
+import io.sluice.actors.group.streams.Topology;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -246,6 +251,74 @@ public sealed interface GroupResponse extends Response {
             PartitionSet assignment,
             PartitionSet target,
             boolean classic) {}
+
+    /**
+     * The response to a heartbeat in a streams group.
+     *
+     * @param message explains the error; may be null
+     * @param tasks all tasks that the member may run now; null if they are unchanged
+     * @param endpoints null if the member knows those of {@code endpointsEpoch}
+     * @param missingTopics the internal topics to create with the member's rights
+     */
+    record TasksAssigned(
+            ErrorCode error,
+            String message,
+            String memberId,
+            int memberEpoch,
+            int heartbeatIntervalMs,
+            List<Status> statuses,
+            Tasks tasks,
+            int endpointsEpoch,
+            List<Endpoint.Partitions> endpoints,
+            List<Topology.InternalTopic> missingTopics)
+            implements GroupResponse {
+        @Override
+        public GroupResponse failed(ErrorCode failure) {
+            return refused(failure, null);
+        }
+
+        public static TasksAssigned refused(ErrorCode error, String message) {
+            return new TasksAssigned(error, message, "", 0, 0, List.of(), null, 0, null, List.of());
+        }
+    }
+
+    /**
+     * A streams group.
+     *
+     * @param message explains the error; may be null
+     * @param topology with the planned numbers of partitions if the group is ready; null after an error
+     * @param statuses those that all members get
+     */
+    record StreamsGroupDescribed(
+            ErrorCode error,
+            String message,
+            String state,
+            int groupEpoch,
+            int assignmentEpoch,
+            Topology topology,
+            List<Status> statuses,
+            List<StreamsMemberDescribed> members)
+            implements GroupResponse {
+        @Override
+        public GroupResponse failed(ErrorCode failure) {
+            return refused(failure, null);
+        }
+
+        public static StreamsGroupDescribed refused(ErrorCode error, String message) {
+            return new StreamsGroupDescribed(error, message, "", 0, 0, null, List.of(), List.of());
+        }
+    }
+
+    /** A member of a streams group. The rack may be null. */
+    record StreamsMemberDescribed(
+            String memberId,
+            String rackId,
+            int memberEpoch,
+            String clientId,
+            String clientHost,
+            StreamsProfile profile,
+            Tasks assignment,
+            Tasks target) {}
 
     /** The outcome for each topic; the map is empty if the whole request failed. */
     record ShareOffsetsDeleted(ErrorCode error, Map<String, ErrorCode> topics) implements GroupResponse {

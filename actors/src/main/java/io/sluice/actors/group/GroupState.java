@@ -16,7 +16,9 @@ public enum GroupState {
     /** Every member has its assignment. */
     STABLE("Stable"),
     /** Deleted. */
-    DEAD("Dead");
+    DEAD("Dead"),
+    /** The topics of a streams group are missing or do not fit its topology, so it has no tasks. */
+    NOT_READY("NotReady");
 
     private final String label;
 

@@ -10,7 +10,9 @@ public enum GroupType {
     /** The coordinator assigns partitions, and each member follows at its own pace (KIP-848). */
     CONSUMER,
     /** Members share partitions and acknowledge single records (KIP-932). */
-    SHARE;
+    SHARE,
+    /** The coordinator assigns the tasks of a Kafka Streams application (KIP-1071). */
+    STREAMS;
 
     /** The name that clients and tools see. */
     public String label() {
