@@ -136,7 +136,7 @@ final class Group {
             case COMPLETING_REBALANCE, EMPTY -> from == GroupState.PREPARING_REBALANCE;
             case STABLE -> from == GroupState.COMPLETING_REBALANCE;
             case DEAD -> from == GroupState.EMPTY;
-            case ASSIGNING, RECONCILING -> false;
+            case ASSIGNING, RECONCILING, NOT_READY -> false;
         };
     }
 
