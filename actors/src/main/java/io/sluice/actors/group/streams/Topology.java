@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.group.streams;
 
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
@@ -20,6 +22,47 @@ public record Topology(int epoch, List<Subtopology> subtopologies) {
         /** Its sources and its repartition sources. */
         public List<String> inputs() {
             return Stream.concat(sources.stream(), repartitionSources.stream().map(InternalTopic::name))
+                    .toList();
+        }
+
+        /** Its repartition sources and its changelogs. */
+        public List<InternalTopic> internalTopics() {
+            return Stream.concat(repartitionSources.stream(), changelogs.stream())
+                    .toList();
+        }
+
+        List<String> topicsOf(CopartitionGroup group) {
+            return Stream.concat(
+                            group.sources().stream().map(sources::get),
+                            group.repartitionSources().stream()
+                                    .map(repartitionSources::get)
+                                    .map(InternalTopic::name))
+                    .toList();
+        }
+
+        /** Its contents in a form that does not depend on their order. */
+        private List<Object> contents() {
+            List<String> inputs = List.copyOf(new TreeSet<>(inputs()));
+            SortedSet<String> groups = new TreeSet<>();
+            for (CopartitionGroup group : copartitionGroups) {
+                groups.add(topicsOf(group).stream()
+                        .map(topic -> Collections.binarySearch(inputs, topic))
+                        .sorted()
+                        .toList()
+                        .toString());
+            }
+            return List.of(
+                    id,
+                    new TreeSet<>(sources),
+                    byName(repartitionSources),
+                    new TreeSet<>(repartitionSinks),
+                    byName(changelogs),
+                    groups);
+        }
+
+        private static List<InternalTopic> byName(List<InternalTopic> topics) {
+            return topics.stream()
+                    .sorted(Comparator.comparing(InternalTopic::name))
                     .toList();
         }
     }
@@ -44,5 +87,17 @@ public record Topology(int epoch, List<Subtopology> subtopologies) {
             subtopology.changelogs().forEach(changelog -> topics.add(changelog.name()));
         }
         return topics;
+    }
+
+    /** Whether the two differ at most in the order of their lists. Both must have passed {@link TopologyCheck}. */
+    public boolean sameAs(Topology other) {
+        return equals(other) || (epoch == other.epoch && contents().equals(other.contents()));
+    }
+
+    private List<List<Object>> contents() {
+        return subtopologies.stream()
+                .sorted(Comparator.comparing(Subtopology::id))
+                .map(Subtopology::contents)
+                .toList();
     }
 }
