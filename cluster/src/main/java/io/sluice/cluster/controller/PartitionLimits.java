@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.LongAdder;
  */
 public final class PartitionLimits {
     /** Partitions that one request may make, as in Kafka. */
-    static final int PER_REQUEST_MAX = 10_000;
+    public static final int PER_REQUEST_MAX = 10_000;
 
     /** A replica with records keeps 11 kB alive, and a third of the heap is for young objects. */
     private static final int HEAP_BYTES_PER_REPLICA = 18_000;

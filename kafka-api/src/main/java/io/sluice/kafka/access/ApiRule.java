@@ -84,6 +84,13 @@ public enum ApiRule {
     SHARE_ACKNOWLEDGE(79, HANDLER, "", Right.READ_GROUP, Right.READ_TOPIC),
     ADD_RAFT_VOTER(80, Right.ALTER_CLUSTER),
     REMOVE_RAFT_VOTER(81, Right.ALTER_CLUSTER),
+    STREAMS_GROUP_HEARTBEAT(
+            88,
+            GUARD,
+            "on all topics of the topology; creating its internal topics needs CREATE",
+            Right.READ_GROUP,
+            Right.DESCRIBE_TOPIC),
+    STREAMS_GROUP_DESCRIBE(89, GUARD, "on all topics of the topology", Right.DESCRIBE_GROUP, Right.DESCRIBE_TOPIC),
     DESCRIBE_SHARE_GROUP_OFFSETS(
             90, GUARD, "a list of all topics is filtered", Right.DESCRIBE_GROUP, Right.DESCRIBE_TOPIC),
     ALTER_SHARE_GROUP_OFFSETS(91, Right.READ_GROUP, Right.READ_TOPIC),

@@ -43,6 +43,8 @@ interface Guard<Q extends ApiMessage, R extends ApiMessage> {
             case DESCRIBE_SHARE_GROUP_OFFSETS -> guard(ShareGroupGuards::describeOffsets);
             case ALTER_SHARE_GROUP_OFFSETS -> guard(ShareGroupGuards::alterOffsets);
             case DELETE_SHARE_GROUP_OFFSETS -> guard(ShareGroupGuards::deleteOffsets);
+            case STREAMS_GROUP_HEARTBEAT -> guard(StreamsGroupGuards::heartbeat);
+            case STREAMS_GROUP_DESCRIBE -> guard(StreamsGroupGuards::describe);
             case INIT_PRODUCER_ID -> guard(TransactionGuards::initProducerId);
             case ADD_PARTITIONS_TO_TXN -> guard(TransactionGuards::addPartitions);
             case ADD_OFFSETS_TO_TXN -> guard(TransactionGuards::addOffsets);

@@ -25,6 +25,7 @@ record GuardedHandler<Q extends ApiMessage, R extends ApiMessage>(ApiRule rule, 
             ApiRule.LEAVE_GROUP,
             ApiRule.CONSUMER_GROUP_HEARTBEAT,
             ApiRule.SHARE_GROUP_HEARTBEAT,
+            ApiRule.STREAMS_GROUP_HEARTBEAT,
             ApiRule.INIT_PRODUCER_ID);
 
     @Override

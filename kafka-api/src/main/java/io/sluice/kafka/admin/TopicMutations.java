@@ -44,7 +44,7 @@ final class TopicMutations {
         if (validateOnly || partitions <= 0) {
             return true;
         }
-        if (strict && pause() > 0) {
+        if (strict && isOverQuota()) {
             anyRefused = true;
             return false;
         }
@@ -85,6 +85,10 @@ final class TopicMutations {
                 charge(-partitions);
             }
         }
+    }
+
+    boolean isOverQuota() {
+        return pause() > 0;
     }
 
     private void charge(int partitions) {

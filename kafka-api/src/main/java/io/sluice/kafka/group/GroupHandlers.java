@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.group;
 
+import io.sluice.kafka.admin.StreamsTopicCreator;
 import io.sluice.kafka.api.Api;
 import io.sluice.kafka.api.HandlerServices;
 import java.util.List;
@@ -29,6 +30,8 @@ public final class GroupHandlers {
                 new ShareGroupDescribeHandler(services.node(), coordinators),
                 new AlterShareGroupOffsetsHandler(services.node(), coordinators),
                 new DeleteShareGroupOffsetsHandler(services.node(), coordinators),
+                new StreamsGroupHeartbeatHandler(coordinators, new StreamsTopicCreator(services)),
+                new StreamsGroupDescribeHandler(coordinators),
                 new OffsetDeleteHandler(services.node(), coordinators));
     }
 }

@@ -3,11 +3,13 @@ package io.sluice.kafka.group;
 
 import io.sluice.actors.group.GroupResponse.Listed;
 import io.sluice.actors.group.GroupResponse.ListedGroup;
+import io.sluice.actors.group.GroupState;
 import io.sluice.kafka.api.ApiHandler;
 import io.sluice.kafka.api.RequestContext;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.message.ListGroupsRequestData;
 import org.apache.kafka.common.message.ListGroupsResponseData;
 
@@ -27,10 +29,15 @@ final class ListGroupsHandler implements ApiHandler<ListGroupsRequestData, ListG
     @Override
     public CompletionStage<ListGroupsResponseData> handle(RequestContext context, ListGroupsRequestData request) {
         CompletableFuture<Listed> listed = new CompletableFuture<>();
-        coordinators
-                .node()
-                .list(Set.copyOf(request.statesFilter()), Set.copyOf(request.typesFilter()), listed::complete);
+        coordinators.node().list(states(request), Set.copyOf(request.typesFilter()), listed::complete);
         return listed.thenApply(ListGroupsHandler::response);
+    }
+
+    /** Kafka reports the state {@code NotReady}, but its filter knows it as {@code not_ready}. Both work here. */
+    private static Set<String> states(ListGroupsRequestData request) {
+        return request.statesFilter().stream()
+                .map(state -> state.equalsIgnoreCase("not_ready") ? GroupState.NOT_READY.label() : state)
+                .collect(Collectors.toSet());
     }
 
     private static ListGroupsResponseData response(Listed listed) {

@@ -27,9 +27,9 @@ final class OffloadPolicy {
             // These have no arrays, and use the state of the login.
             case API_VERSIONS, SASL_HANDSHAKE, SASL_AUTHENTICATE -> false;
             // Running clients send these all the time, and their work grows only with the request.
-            case HEARTBEAT, CONSUMER_GROUP_HEARTBEAT, SHARE_GROUP_HEARTBEAT, OFFSET_COMMIT -> isLarge(body);
+            case HEARTBEAT, CONSUMER_GROUP_HEARTBEAT, SHARE_GROUP_HEARTBEAT, STREAMS_GROUP_HEARTBEAT -> isLarge(body);
             case INIT_PRODUCER_ID, ADD_PARTITIONS_TO_TXN, ADD_OFFSETS_TO_TXN, END_TXN -> isLarge(body);
-            case TXN_OFFSET_COMMIT, FIND_COORDINATOR, LIST_OFFSETS -> isLarge(body);
+            case OFFSET_COMMIT, TXN_OFFSET_COMMIT, FIND_COORDINATOR, LIST_OFFSETS -> isLarge(body);
             default -> true;
         };
     }

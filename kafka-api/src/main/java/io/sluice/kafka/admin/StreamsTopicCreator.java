@@ -1,0 +1,111 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.kafka.admin;
+
+import io.micrometer.core.instrument.Counter;
+import io.sluice.actors.group.streams.Topology.InternalTopic;
+import io.sluice.cluster.Node;
+import io.sluice.cluster.config.GroupConfigs;
+import io.sluice.cluster.controller.PartitionLimits;
+import io.sluice.cluster.metadata.Controller.NewTopic;
+import io.sluice.cluster.security.acl.Operation;
+import io.sluice.cluster.security.acl.Resource;
+import io.sluice.kafka.api.HandlerServices;
+import io.sluice.kafka.api.RequestContext;
+import io.sluice.log.ErrorCode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** Creates the changelogs and repartition topics of streams groups, with the rights and the quota of the member whose heartbeat found them missing. */
+public final class StreamsTopicCreator {
+    private static final int TIMEOUT_MS = 10_000;
+
+    private final Node node;
+    private final GroupConfigs configs;
+    private final CreationAttempts attempts;
+    private final Counter failed;
+
+    public StreamsTopicCreator(HandlerServices services) {
+        this.node = services.node();
+        this.configs = new GroupConfigs(node.settings());
+        this.attempts = new CreationAttempts(
+                services.clock(), services.meters().counter("sluice.kafka.streams.create.postponed"));
+        this.failed = services.meters().counter("sluice.kafka.streams.create.failed");
+    }
+
+    /** Starts to create the topics, and does not wait. Returns what is known to prevent it, as a sentence for the member. */
+    public Optional<String> create(RequestContext context, String group, List<InternalTopic> missing) {
+        List<InternalTopic> topics = firstBatch(missing);
+        // Denials are not remembered, because another member may have the right or the quota.
+        for (InternalTopic topic : topics) {
+            Resource resource = Resource.topic(topic.name());
+            if (!context.access().checkOrCluster("StreamsGroupHeartbeat", Operation.CREATE, resource)) {
+                return Optional.of("Creation is denied: " + context.access().denial(Operation.CREATE, resource));
+            }
+        }
+        var mutations = new TopicMutations(node, context, true, false);
+        if (mutations.isOverQuota()) {
+            return Optional.of("Creation waits, because the quota controller_mutation_rate is exceeded.");
+        }
+        if (attempts.start(group, topics)) {
+            // An exception must also end the attempt, so the request is sent inside the stage.
+            var unused = CompletableFuture.completedFuture(topics)
+                    .thenCompose(all -> submit(all, mutations))
+                    .exceptionally(failure -> Optional.of("Creation failed: " + failure))
+                    .thenAccept(reason -> finish(group, topics, reason));
+        }
+        return attempts.failure(group, topics);
+    }
+
+    /** As many topics as one request to the controller may hold. Later heartbeats bring the others. */
+    private List<InternalTopic> firstBatch(List<InternalTopic> missing) {
+        List<InternalTopic> batch = new ArrayList<>();
+        int topicsMax = node.settings().autoCreateTopicsRequestMax();
+        long partitions = 0;
+        for (InternalTopic topic : missing) {
+            partitions += topic.partitions();
+            if (batch.size() == topicsMax || (partitions > PartitionLimits.PER_REQUEST_MAX && !batch.isEmpty())) {
+                break;
+            }
+            batch.add(topic);
+        }
+        return batch;
+    }
+
+    /** Completes with the first failure. It does not pause the connection, because the member's session could expire. */
+    private CompletionStage<Optional<String>> submit(List<InternalTopic> topics, TopicMutations mutations) {
+        List<NewTopic> admitted = new ArrayList<>();
+        for (InternalTopic topic : topics) {
+            if (mutations.admit(topic.name(), topic.partitions())) {
+                admitted.add(newTopic(topic));
+            }
+        }
+        return node.controller().createTopics(admitted, false, TIMEOUT_MS).thenApply(results -> {
+            mutations.settle(results);
+            return results.stream()
+                    .filter(result ->
+                            result.error() != ErrorCode.NONE && result.error() != ErrorCode.TOPIC_ALREADY_EXISTS)
+                    .findFirst()
+                    .map(result -> "Creation failed for " + result.name() + ": " + result.message());
+        });
+    }
+
+    private NewTopic newTopic(InternalTopic topic) {
+        short factor = topic.replicationFactor() > 0
+                ? topic.replicationFactor()
+                : node.settings().defaultReplicationFactor();
+        return new NewTopic(topic.name(), topic.partitions(), factor, List.of(), topic.configs());
+    }
+
+    private void finish(String group, List<InternalTopic> topics, Optional<String> failure) {
+        if (failure.isEmpty()) {
+            attempts.succeeded(group);
+            return;
+        }
+        failed.increment();
+        long pauseMs = 2L * configs.of(node.metadata(), group).intValue("streams.heartbeat.interval.ms");
+        attempts.failed(group, topics, failure.get(), pauseMs);
+    }
+}
