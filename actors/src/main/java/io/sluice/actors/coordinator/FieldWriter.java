@@ -85,6 +85,10 @@ public final class FieldWriter {
         return this;
     }
 
+    public FieldWriter emptyArray() {
+        return unsignedVarint(1);
+    }
+
     /** Ends a structure of a flexible version with its tagged fields. */
     public FieldWriter tags(Map<Integer, FieldWriter> fields) {
         unsignedVarint(fields.size());

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** What consumer and share groups need from one version of the cluster's metadata. Immutable. */
+/** What consumer, share and streams groups need from one version of the cluster's metadata. Immutable. */
 public interface ClusterView {
     /** A cluster without topics, whose groups have the default settings. */
     ClusterView EMPTY = new ClusterView() {
@@ -39,6 +39,11 @@ public interface ClusterView {
         public static final Timing DEFAULTS = new Timing(45_000, 5_000, 1_000);
     }
 
+    /** The settings that only a streams group has. */
+    record StreamsSettings(int initialDelayMs, int standbys) {
+        public static final StreamsSettings DEFAULTS = new StreamsSettings(3_000, 0);
+    }
+
     /** Grows with every change. */
     long offset();
 
@@ -52,4 +57,8 @@ public interface ClusterView {
     }
 
     Timing timing(GroupType type, String groupId);
+
+    default StreamsSettings streams(String groupId) {
+        return StreamsSettings.DEFAULTS;
+    }
 }

@@ -4,7 +4,7 @@ package io.sluice.actors.group;
 import java.util.List;
 
 /**
- * The settings of consumer and share groups that are the same for all groups of a node.
+ * The settings of consumer, share and streams groups that are the same for all groups of a node.
  *
  * @param consumerMaxSize {@code group.consumer.max.size}
  * @param shareMaxSize {@code group.share.max.size}
@@ -12,6 +12,8 @@ import java.util.List;
  * @param migration {@code group.consumer.migration.policy}
  * @param maxRegexes {@code sluice.group.regex.max}
  * @param maxUnitBytes {@code sluice.group.unit.max.bytes}
+ * @param streamsMaxSize {@code group.streams.max.size}
+ * @param maxTasks {@code sluice.group.streams.tasks.max}
  */
 public record EpochSettings(
         int consumerMaxSize,
@@ -19,9 +21,18 @@ public record EpochSettings(
         List<String> assignors,
         MigrationPolicy migration,
         int maxRegexes,
-        int maxUnitBytes) {
+        int maxUnitBytes,
+        int streamsMaxSize,
+        int maxTasks) {
     public static final EpochSettings DEFAULTS = new EpochSettings(
-            Integer.MAX_VALUE, 200, List.of("uniform", "range"), MigrationPolicy.BIDIRECTIONAL, 100, 16 << 20);
+            Integer.MAX_VALUE,
+            200,
+            List.of("uniform", "range"),
+            MigrationPolicy.BIDIRECTIONAL,
+            100,
+            16 << 20,
+            Integer.MAX_VALUE,
+            100_000);
 
     /** The directions in which a group with members may change between the classic and the consumer protocol. */
     public enum MigrationPolicy {
@@ -36,6 +47,10 @@ public record EpochSettings(
     }
 
     public int maxSize(GroupType type) {
-        return type == GroupType.SHARE ? shareMaxSize : consumerMaxSize;
+        return switch (type) {
+            case SHARE -> shareMaxSize;
+            case STREAMS -> streamsMaxSize;
+            case CLASSIC, CONSUMER -> consumerMaxSize;
+        };
     }
 }

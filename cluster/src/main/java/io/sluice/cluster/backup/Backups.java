@@ -41,7 +41,8 @@ public final class Backups {
     private static final Logger LOG = LoggerFactory.getLogger(Backups.class);
     private static final long TICK_MS = 1_000;
     private static final long COORDINATOR_TIMEOUT_MS = 10_000;
-    private static final Set<String> TYPES = Set.of(GroupType.CLASSIC.label(), GroupType.CONSUMER.label());
+    private static final Set<String> TYPES =
+            Set.of(GroupType.CLASSIC.label(), GroupType.CONSUMER.label(), GroupType.STREAMS.label());
 
     private final ServiceContext node;
     private final Supplier<Tier> tier;

@@ -11,10 +11,12 @@ import java.util.Optional;
 public final class GroupConfigs {
     public static final String BACKOFF = "share.retry.backoff.ms";
     public static final String MAX_BACKOFF = "share.retry.backoff.max.ms";
+    public static final String STANDBYS = "streams.num.standby.replicas";
 
     /** The broker's bound of both backoff settings, and of a delay that a worker chooses. */
     public static final String MAX_DELAY = "sluice.share.delay.max.ms";
 
+    private static final String MAX_STANDBYS = "group.streams.max.standby.replicas";
     private static final String DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
 
     /** Group keys whose broker key may be changed while the broker runs. */
@@ -74,7 +76,7 @@ public final class GroupConfigs {
             }
         }
         GroupConfig effective = of(after);
-        for (String kind : List.of("consumer", "share")) {
+        for (String kind : List.of("consumer", "share", "streams")) {
             String heartbeat = kind + ".heartbeat.interval.ms";
             String session = kind + ".session.timeout.ms";
             if ((after.containsKey(heartbeat) || after.containsKey(session))
@@ -94,17 +96,19 @@ public final class GroupConfigs {
     /** The bounds of {@code share.X} are the broker keys {@code group.share.min.X} and {@code group.share.max.X}. */
     private Optional<String> violatedBound(String key, String value) {
         if (key.equals(BACKOFF) || key.equals(MAX_BACKOFF)) {
-            return Integer.parseInt(value) > settings.intValue(MAX_DELAY) ? Optional.of(MAX_DELAY) : Optional.empty();
+            return exceeded(MAX_DELAY, value);
+        } else if (key.equals(STANDBYS)) {
+            return exceeded(MAX_STANDBYS, value);
         }
         String min = "group." + key.replaceFirst("\\.", ".min.");
         String max = "group." + key.replaceFirst("\\.", ".max.");
         if (ConfigCatalog.BROKER.find(min).isEmpty()) {
             return Optional.empty();
         }
-        int number = Integer.parseInt(value);
-        if (number < settings.intValue(min)) {
-            return Optional.of(min);
-        }
-        return number > settings.intValue(max) ? Optional.of(max) : Optional.empty();
+        return Integer.parseInt(value) < settings.intValue(min) ? Optional.of(min) : exceeded(max, value);
+    }
+
+    private Optional<String> exceeded(String max, String value) {
+        return Integer.parseInt(value) > settings.intValue(max) ? Optional.of(max) : Optional.empty();
     }
 }

@@ -156,7 +156,7 @@ final class EpochGroupCodec {
                 in.i8() != 0);
     }
 
-    private static <T> void writeOptional(ByteWriter out, T value, BiConsumer<ByteWriter, T> fields) {
+    static <T> void writeOptional(ByteWriter out, T value, BiConsumer<ByteWriter, T> fields) {
         out.i8(value == null ? 0 : 1);
         if (value != null) {
             fields.accept(out, value);

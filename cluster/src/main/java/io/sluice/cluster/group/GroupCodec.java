@@ -10,6 +10,7 @@ import io.sluice.actors.group.GroupRequest.DeleteOffsets;
 import io.sluice.actors.group.GroupRequest.DeleteShareOffsets;
 import io.sluice.actors.group.GroupRequest.Describe;
 import io.sluice.actors.group.GroupRequest.DescribeEpochGroup;
+import io.sluice.actors.group.GroupRequest.DescribeStreamsGroup;
 import io.sluice.actors.group.GroupRequest.EpochHeartbeat;
 import io.sluice.actors.group.GroupRequest.FetchOffsets;
 import io.sluice.actors.group.GroupRequest.Heartbeat;
@@ -19,6 +20,7 @@ import io.sluice.actors.group.GroupRequest.Leaver;
 import io.sluice.actors.group.GroupRequest.NewOffset;
 import io.sluice.actors.group.GroupRequest.PartitionKey;
 import io.sluice.actors.group.GroupRequest.Protocol;
+import io.sluice.actors.group.GroupRequest.StreamsHeartbeat;
 import io.sluice.actors.group.GroupRequest.Sync;
 import io.sluice.actors.group.GroupRequest.TransactionalCommit;
 import io.sluice.actors.group.GroupResponse;
@@ -33,6 +35,7 @@ import io.sluice.actors.group.GroupResponse.Left;
 import io.sluice.actors.group.GroupResponse.LeftMember;
 import io.sluice.actors.group.GroupResponse.Outcome;
 import io.sluice.actors.group.GroupResponse.ShareOffsetsDeleted;
+import io.sluice.actors.group.GroupResponse.StreamsGroupDescribed;
 import io.sluice.actors.group.GroupResponse.Synced;
 import io.sluice.actors.group.GroupType;
 import io.sluice.actors.partition.Enrolment;
@@ -87,7 +90,7 @@ import java.util.stream.Collectors;
  *   partition   string topic, i32 partition
  * </pre>
  *
- * <p>{@link EpochGroupCodec} has the types 11 to 14. The member of a FetchOffsets is not sent: only Kafka clients name one, and they ask the coordinator directly.
+ * <p>{@link EpochGroupCodec} has the types 11 to 14, and {@link StreamsGroupCodec} 15. The member of a FetchOffsets is not sent: only Kafka clients name one, and they ask the coordinator directly.
  *
  * <p>Fields in brackets are left out if they are false or empty. A node without transactions ignores them, and all its offsets are stable.
  *
@@ -109,6 +112,7 @@ final class GroupCodec {
     private static final int DESCRIBE_EPOCH_GROUP = 12;
     private static final int ALTER_SHARE_OFFSETS = 13;
     private static final int DELETE_SHARE_OFFSETS = 14;
+    private static final int DESCRIBE_STREAMS_GROUP = 15;
 
     private GroupCodec() {}
 
@@ -176,6 +180,10 @@ final class GroupCodec {
             return ALTER_SHARE_OFFSETS;
         } else if (request instanceof DeleteShareOffsets) {
             return DELETE_SHARE_OFFSETS;
+        } else if (request instanceof DescribeStreamsGroup) {
+            return DESCRIBE_STREAMS_GROUP;
+        } else if (request instanceof StreamsHeartbeat) {
+            throw new IllegalArgumentException("A member of a streams group must ask its coordinator directly");
         }
         return request instanceof DeleteGroup ? DELETE_GROUP : DESCRIBE;
     }
@@ -269,6 +277,7 @@ final class GroupCodec {
             case DELETE_OFFSETS -> new DeleteOffsets(group, in.list(GroupCodec::partition));
             case DELETE_GROUP -> new DeleteGroup(group);
             case DESCRIBE -> new Describe(group);
+            case DESCRIBE_STREAMS_GROUP -> new DescribeStreamsGroup(group);
             case EPOCH_HEARTBEAT -> EpochGroupCodec.heartbeat(in, group);
             case DESCRIBE_EPOCH_GROUP -> new DescribeEpochGroup(group, GroupType.valueOf(in.string()));
             case ALTER_SHARE_OFFSETS ->
@@ -353,6 +362,8 @@ final class GroupCodec {
             }
         } else if (response instanceof Described described) {
             describe(out, described);
+        } else if (response instanceof StreamsGroupDescribed described) {
+            StreamsGroupCodec.write(out, described);
         } else {
             EpochGroupCodec.write(out, response);
         }
@@ -430,6 +441,7 @@ final class GroupCodec {
                                 buffer.hasRemaining() ? GroupType.valueOf(in.string()) : GroupType.CLASSIC);
                     case EPOCH_HEARTBEAT -> EpochGroupCodec.assigned(in, error);
                     case DESCRIBE_EPOCH_GROUP -> EpochGroupCodec.described(in, error);
+                    case DESCRIBE_STREAMS_GROUP -> StreamsGroupCodec.described(in, error);
                     case DELETE_SHARE_OFFSETS ->
                         new ShareOffsetsDeleted(error, toMap(in.list(one -> Map.entry(one.string(), error(one)))));
                     default -> new Outcome(error);

@@ -5,7 +5,9 @@ import io.sluice.actors.group.GroupRequest;
 import io.sluice.actors.group.GroupRequest.AlterShareOffsets;
 import io.sluice.actors.group.GroupRequest.DeleteShareOffsets;
 import io.sluice.actors.group.GroupRequest.DescribeEpochGroup;
+import io.sluice.actors.group.GroupRequest.DescribeStreamsGroup;
 import io.sluice.actors.group.GroupRequest.EpochHeartbeat;
+import io.sluice.actors.group.GroupRequest.StreamsHeartbeat;
 import io.sluice.actors.group.GroupResponse;
 import io.sluice.actors.group.GroupType;
 import io.sluice.cluster.config.BrokerSettings;
@@ -14,7 +16,7 @@ import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.log.ErrorCode;
 import java.util.Optional;
 
-/** Keeps the requests of consumer and share groups from their coordinators while the cluster's feature is off. Older nodes would skip their records. */
+/** Keeps the requests of consumer, share and streams groups from their coordinators while the cluster's feature is off. Older nodes would skip their records. */
 public final class GroupFeatures {
     private static final String PROTOCOLS = "group.coordinator.rebalance.protocols";
 
@@ -23,7 +25,12 @@ public final class GroupFeatures {
     /** The response {@code UNSUPPORTED_VERSION}, or empty if the request may be served. */
     public static <R extends GroupResponse> Optional<R> refusal(GroupRequest<R> request, MetadataImage image) {
         GroupType type = typeOf(request);
-        ClusterFeature feature = type == GroupType.SHARE ? ClusterFeature.SHARE : ClusterFeature.GROUP;
+        ClusterFeature feature =
+                switch (type) {
+                    case SHARE -> ClusterFeature.SHARE;
+                    case STREAMS -> ClusterFeature.STREAMS;
+                    case CLASSIC, CONSUMER -> ClusterFeature.GROUP;
+                };
         if (type == GroupType.CLASSIC || feature.of(image) > 0) {
             return Optional.empty();
         }
@@ -46,8 +53,10 @@ public final class GroupFeatures {
     public static Optional<String> whyTurnedOff(GroupType type, BrokerSettings settings) {
         if (type == GroupType.SHARE && !settings.booleanValue("group.share.enable")) {
             return Optional.of("Share groups are disabled, because this broker has group.share.enable=false.");
-        } else if (type == GroupType.CONSUMER && !settings.string(PROTOCOLS).contains("consumer")) {
-            return Optional.of("The consumer protocol is disabled, because it is not in " + PROTOCOLS + ".");
+        } else if ((type == GroupType.CONSUMER || type == GroupType.STREAMS)
+                && !settings.string(PROTOCOLS).contains(type.label())) {
+            return Optional.of(
+                    "The " + type.label() + " protocol is disabled, because it is not in " + PROTOCOLS + ".");
         }
         return Optional.empty();
     }
@@ -57,6 +66,8 @@ public final class GroupFeatures {
             return heartbeat.type();
         } else if (request instanceof DescribeEpochGroup describe) {
             return describe.type();
+        } else if (request instanceof StreamsHeartbeat || request instanceof DescribeStreamsGroup) {
+            return GroupType.STREAMS;
         }
         return request instanceof AlterShareOffsets || request instanceof DeleteShareOffsets
                 ? GroupType.SHARE

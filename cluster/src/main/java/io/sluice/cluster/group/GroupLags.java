@@ -98,7 +98,10 @@ public final class GroupLags {
 
     private CompletableFuture<List<String>> list() {
         CompletableFuture<Listed> listed = new CompletableFuture<>();
-        coordinators.list(Set.of(), Set.of(GroupType.CLASSIC.label(), GroupType.CONSUMER.label()), listed::complete);
+        coordinators.list(
+                Set.of(),
+                Set.of(GroupType.CLASSIC.label(), GroupType.CONSUMER.label(), GroupType.STREAMS.label()),
+                listed::complete);
         return listed.thenApply(answer -> {
             if (answer.error() != ErrorCode.NONE) {
                 throw new IllegalStateException("a group coordinator answered " + answer.error());

@@ -46,7 +46,7 @@ final class GroupMeters {
         count(
                 registry,
                 "sluice.group.limit.refused",
-                "requests refused by a limit of one consumer or share group",
+                "requests refused by a limit of one group",
                 metrics.refusedForLimit());
         count(
                 registry,

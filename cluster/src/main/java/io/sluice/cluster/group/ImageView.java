@@ -51,4 +51,11 @@ public record ImageView(MetadataImage image, GroupConfigs configs) implements Cl
                 config.intValue(type.label() + ".heartbeat.interval.ms"),
                 config.intValue(type.label() + ".assignment.interval.ms"));
     }
+
+    @Override
+    public StreamsSettings streams(String groupId) {
+        GroupConfig config = configs.of(image, groupId);
+        return new StreamsSettings(
+                config.intValue("streams.initial.rebalance.delay.ms"), config.intValue(GroupConfigs.STANDBYS));
+    }
 }

@@ -97,7 +97,9 @@ public final class NodeGroups {
                 MigrationPolicy.valueOf(
                         settings.string("group.consumer.migration.policy").toUpperCase(Locale.ROOT)),
                 settings.intValue("sluice.group.regex.max"),
-                settings.intValue("sluice.group.unit.max.bytes"));
+                settings.intValue("sluice.group.unit.max.bytes"),
+                settings.intValue("group.streams.max.size"),
+                settings.intValue("sluice.group.streams.tasks.max"));
     }
 
     /** A configuration that was written for Kafka may name classes, including custom ones. It must not keep the node from starting. */

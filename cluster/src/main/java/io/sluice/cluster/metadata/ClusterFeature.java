@@ -14,7 +14,9 @@ public enum ClusterFeature {
     /** Version 1 enables the consumer group protocol (KIP-848). */
     GROUP("group.version", 1, MetadataLevels.GROUP_PROTOCOLS, "Groups with the consumer protocol"),
     /** Version 1 enables share groups (KIP-932), and version 2 their dead-letter queues (KIP-1191). */
-    SHARE("share.version", 2, MetadataLevels.GROUP_PROTOCOLS, "Share groups");
+    SHARE("share.version", 2, MetadataLevels.GROUP_PROTOCOLS, "Share groups"),
+    /** Version 1 enables streams groups (KIP-1071). */
+    STREAMS("streams.version", 1, MetadataLevels.STREAMS_GROUPS, "Streams groups");
 
     private final String feature;
     private final short max;

@@ -19,6 +19,7 @@ package io.sluice.cluster.metadata;
  *   level 10  tiered topics
  *   level 11  the voters are in the metadata, and can change
  *   level 12  grants and their revocations; jobs that wait before their next delivery
+ *   level 13  streams groups
  * </pre>
  *
  * @param min lowest that it can work at
@@ -32,7 +33,7 @@ public record MetadataLevels(short min, short max) {
     public static final MetadataLevels FIRST = new MetadataLevels(1, 1);
 
     /** Of this program. */
-    public static final MetadataLevels KNOWN = new MetadataLevels(1, 12);
+    public static final MetadataLevels KNOWN = new MetadataLevels(1, 13);
 
     /** From this level on a registered broker has an address for each of its listeners. */
     public static final short LISTENERS = 2;
@@ -72,6 +73,9 @@ public record MetadataLevels(short min, short max) {
 
     /** From this level on a released job can wait before its next delivery. */
     public static final short DELAYED_JOBS = 12;
+
+    /** From this level on clients can use streams groups. An older node would skip their records. */
+    public static final short STREAMS_GROUPS = 13;
 
     public MetadataLevels {
         if (min < 1 || max < min) {

@@ -13,6 +13,7 @@ import io.sluice.actors.group.GroupRequest.DeleteOffsets;
 import io.sluice.actors.group.GroupRequest.DeleteShareOffsets;
 import io.sluice.actors.group.GroupRequest.Describe;
 import io.sluice.actors.group.GroupRequest.DescribeEpochGroup;
+import io.sluice.actors.group.GroupRequest.DescribeStreamsGroup;
 import io.sluice.actors.group.GroupRequest.EpochHeartbeat;
 import io.sluice.actors.group.GroupRequest.FetchOffsets;
 import io.sluice.actors.group.GroupRequest.Heartbeat;
@@ -22,6 +23,7 @@ import io.sluice.actors.group.GroupRequest.Leaver;
 import io.sluice.actors.group.GroupRequest.NewOffset;
 import io.sluice.actors.group.GroupRequest.PartitionKey;
 import io.sluice.actors.group.GroupRequest.Protocol;
+import io.sluice.actors.group.GroupRequest.StreamsHeartbeat;
 import io.sluice.actors.group.GroupRequest.Sync;
 import io.sluice.actors.group.GroupRequest.TransactionalCommit;
 import io.sluice.actors.group.GroupResponse;
@@ -39,10 +41,18 @@ import io.sluice.actors.group.GroupResponse.Left;
 import io.sluice.actors.group.GroupResponse.LeftMember;
 import io.sluice.actors.group.GroupResponse.Outcome;
 import io.sluice.actors.group.GroupResponse.ShareOffsetsDeleted;
+import io.sluice.actors.group.GroupResponse.StreamsGroupDescribed;
+import io.sluice.actors.group.GroupResponse.StreamsMemberDescribed;
 import io.sluice.actors.group.GroupResponse.Synced;
 import io.sluice.actors.group.GroupType;
 import io.sluice.actors.group.PartitionSet;
 import io.sluice.actors.group.TopicRights;
+import io.sluice.actors.group.streams.Endpoint;
+import io.sluice.actors.group.streams.Status;
+import io.sluice.actors.group.streams.StreamsProfile;
+import io.sluice.actors.group.streams.Tasks;
+import io.sluice.actors.group.streams.Topology;
+import io.sluice.actors.group.streams.Topology.Subtopology;
 import io.sluice.actors.partition.Enrolment;
 import io.sluice.cluster.relay.Envelope;
 import io.sluice.log.ErrorCode;
@@ -126,6 +136,7 @@ class GroupCodecTest {
                         "range",
                         List.of(new DescribedMember("m", null, "c", "/h", BYTES, Bytes.EMPTY))));
         addEpochGroups(all);
+        addStreamsGroups(all);
         return all;
     }
 
@@ -167,10 +178,27 @@ class GroupCodecTest {
                 new ShareOffsetsDeleted(ErrorCode.NONE, Map.of("t", ErrorCode.UNKNOWN_TOPIC_OR_PARTITION)));
     }
 
+    private static void addStreamsGroups(Map<GroupRequest<?>, GroupResponse> all) {
+        var topology = new Topology(
+                1, List.of(new Subtopology("0", List.of("t"), List.of(), List.of(), List.of(), List.of())));
+        var tasks = new Tasks(Map.of("0", List.of(1, 2)), Map.of("0", List.of(3)));
+        var full = new StreamsProfile(1, "p", new Endpoint("h", 80), Map.of("zone", "a"));
+        var bare = new StreamsProfile(0, "q", null, Map.of());
+        var members = List.of(
+                new StreamsMemberDescribed("m", "r", 2, "c", "/h", full, tasks, Tasks.NONE),
+                new StreamsMemberDescribed("n", null, 3, "c", "/h", bare, Tasks.NONE, tasks));
+        var statuses = List.of(new Status(Status.Code.MISSING_SOURCE_TOPICS, "t"));
+        all.put(
+                new DescribeStreamsGroup("g"),
+                new StreamsGroupDescribed(ErrorCode.NONE, null, "NotReady", 3, 2, topology, statuses, members));
+        all.put(new DescribeStreamsGroup("gone"), StreamsGroupDescribed.refused(ErrorCode.GROUP_ID_NOT_FOUND, "why"));
+    }
+
     @Test
-    void everyKindOfRequestIsThere() {
+    void everyKindOfRequestThatNodesSendIsThere() {
         assertThat(all().keySet().stream().map(Object::getClass).collect(Collectors.toSet()))
                 .containsExactlyInAnyOrderElementsOf(Arrays.stream(GroupRequest.class.getPermittedSubclasses())
+                        .filter(kind -> kind != StreamsHeartbeat.class)
                         .collect(Collectors.toSet()));
     }
 

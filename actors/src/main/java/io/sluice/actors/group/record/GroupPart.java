@@ -1,8 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.group.record;
 
+import io.sluice.actors.coordinator.FieldReader;
+import io.sluice.actors.coordinator.FieldWriter;
 import io.sluice.actors.group.GroupRequest.Protocol;
+import io.sluice.actors.group.GroupType;
 import io.sluice.actors.group.PartitionSet;
+import io.sluice.actors.group.streams.StreamsProfile;
+import io.sluice.actors.group.streams.Topology;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -10,7 +16,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 
-/** The value of one record of a consumer or share group. A group is stored in parts, so that a change writes only what it touches. */
+/** The value of one record of a consumer, share or streams group. A group is stored in parts, so that a change writes only what it touches. */
 public sealed interface GroupPart {
     /** The group epoch, and a hash of the subscribed topics that reveals changes while the group was not loaded. */
     record GroupEpoch(int epoch, long topicsHash) implements GroupPart {}
@@ -18,8 +24,39 @@ public sealed interface GroupPart {
     /** The group epoch for which the targets were computed, and when. */
     record TargetEpoch(int epoch, long timeMs) implements GroupPart {}
 
-    /** The partitions that a member should get. */
-    record Target(PartitionSet partitions) implements GroupPart {}
+    /**
+     * The partitions that a member should get.
+     *
+     * @param names as in {@link Current}
+     */
+    record Target(PartitionSet partitions, Map<UUID, String> names) implements GroupPart {
+        public Target(PartitionSet partitions) {
+            this(partitions, Map.of());
+        }
+
+        public Target named(Map<UUID, String> subtopologies) {
+            return new Target(partitions, subtopologies);
+        }
+    }
+
+    /** The topology of a streams group, as a member has sent it. */
+    record StoredTopology(Topology topology) implements GroupPart {
+        /** The size of the record's value. */
+        public static int bytes(Topology topology) {
+            return Short.BYTES + encode(topology).length;
+        }
+
+        /** The record's value without its version. Nodes also send a topology to each other in this form. */
+        public static byte[] encode(Topology topology) {
+            FieldWriter out = new FieldWriter();
+            StreamsCodec.writeTopology(out, topology);
+            return out.toByteArray();
+        }
+
+        public static Topology decode(byte[] bytes) {
+            return StreamsCodec.readTopology(new FieldReader(ByteBuffer.wrap(bytes)));
+        }
+    }
 
     /** The topics that a regular expression has matched. */
     record Matches(Set<String> topics, long metadataOffset, long timeMs) implements GroupPart {}
@@ -37,6 +74,7 @@ public sealed interface GroupPart {
      * @param regex empty for none
      * @param classic null unless the member uses the classic protocol
      * @param permitted the matches of its regular expression that it has the right to see; null for all of them
+     * @param streams null outside a streams group
      */
     record Profile(
             String instanceId,
@@ -48,9 +86,10 @@ public sealed interface GroupPart {
             int rebalanceTimeoutMs,
             String assignor,
             ClassicProfile classic,
-            Set<String> permitted)
+            Set<String> permitted,
+            StreamsProfile streams)
             implements GroupPart {
-        public static final Profile NONE = new Profile(null, null, "", "", Set.of(), "", -1, null, null, null);
+        public static final Profile NONE = new Profile(null, null, "", "", Set.of(), "", -1, null, null, null, null);
 
         public Profile withPermitted(Set<String> visible) {
             return new Profile(
@@ -63,7 +102,8 @@ public sealed interface GroupPart {
                     rebalanceTimeoutMs,
                     assignor,
                     classic,
-                    visible);
+                    visible,
+                    streams);
         }
 
         /** Whether both lead to the same target assignment. */
@@ -82,6 +122,7 @@ public sealed interface GroupPart {
      * How far a member has come towards its target. It owns the partitions that are assigned and those that it is revoking.
      *
      * @param since for each owned partition of a consumer, the member epoch in which it was assigned
+     * @param names the subtopology ids under which a streams group stores its tasks; empty except on the way to the log
      */
     record Current(
             int epoch,
@@ -89,10 +130,25 @@ public sealed interface GroupPart {
             Progress progress,
             PartitionSet assigned,
             PartitionSet revoking,
-            Map<UUID, Map<Integer, Integer>> since)
+            Map<UUID, Map<Integer, Integer>> since,
+            Map<UUID, String> names)
             implements GroupPart {
         public static final Current NONE =
                 new Current(0, -1, Progress.STABLE, PartitionSet.EMPTY, PartitionSet.EMPTY, Map.of());
+
+        public Current(
+                int epoch,
+                int previousEpoch,
+                Progress progress,
+                PartitionSet assigned,
+                PartitionSet revoking,
+                Map<UUID, Map<Integer, Integer>> since) {
+            this(epoch, previousEpoch, progress, assigned, revoking, since, Map.of());
+        }
+
+        public Current named(Map<UUID, String> subtopologies) {
+            return new Current(epoch, previousEpoch, progress, assigned, revoking, since, subtopologies);
+        }
 
         public PartitionSet owned() {
             return assigned.plus(revoking);
@@ -106,23 +162,29 @@ public sealed interface GroupPart {
     /** The state of a member. */
     enum Progress {
         /** It has all that the target of its epoch gives it. */
-        STABLE(0),
+        STABLE(0, 1),
         /** It must give up partitions before it gets the next epoch. */
-        UNREVOKED(1),
+        UNREVOKED(1, 2),
         /** It waits for partitions that others still own. */
-        UNRELEASED(2),
+        UNRELEASED(2, 3),
         /** A later version has written the state. */
-        UNKNOWN(127);
+        UNKNOWN(127, 127);
 
-        final int code;
+        private final int code;
+        private final int streamsCode;
 
-        Progress(int code) {
+        Progress(int code, int streamsCode) {
             this.code = code;
+            this.streamsCode = streamsCode;
         }
 
-        static Progress of(int code) {
+        int code(GroupType type) {
+            return type == GroupType.STREAMS ? streamsCode : code;
+        }
+
+        static Progress of(GroupType type, int code) {
             return Arrays.stream(values())
-                    .filter(progress -> progress.code == code)
+                    .filter(progress -> progress.code(type) == code)
                     .findFirst()
                     .orElse(UNKNOWN);
         }

@@ -11,6 +11,7 @@ import io.sluice.actors.group.record.GroupPart.GroupEpoch;
 import io.sluice.actors.group.record.GroupPart.Matches;
 import io.sluice.actors.group.record.GroupPart.Profile;
 import io.sluice.actors.group.record.GroupPart.ShareTopics;
+import io.sluice.actors.group.record.GroupPart.StoredTopology;
 import io.sluice.actors.group.record.GroupPart.Target;
 import io.sluice.actors.group.record.GroupPart.TargetEpoch;
 import java.nio.ByteBuffer;
@@ -24,20 +25,19 @@ import java.util.UUID;
 import java.util.function.Consumer;
 
 /**
- * The values of the records of consumer and share groups, in Kafka's formats. Each starts with an int16 version of 0. Strings and arrays are compact,
+ * The values of the records of consumer, share and streams groups, in Kafka's formats. Each starts with an int16 version of 0. Strings and arrays are compact,
  * and every structure ends with tagged fields.
  *
  * <pre>
- *  3       group         int32 epoch | tag 0: int64 hash
- *  11      share group   int32 epoch | int64 hash
- *  6, 12   target epoch  int32 epoch | tag 0: int64 time
- *  7, 13   target        array of (uuid topic, int32[] partitions)
- *  16      matches       string[] topics | int64 metadata offset | int64 time
- *  15      share topics  initializing, initialized: array of (uuid, string name, int32[] partitions)
- *                        deleting: array of (uuid, string name)
+ *  3          group         int32 epoch | tag 0: int64 hash
+ *  11, 17     group         int32 epoch | int64 hash
+ *  6, 12, 20  target epoch  int32 epoch | tag 0: int64 time
+ *  16         matches       string[] topics | int64 metadata offset | int64 time
+ *  15         share topics  initializing, initialized: array of (uuid, string name, int32[] partitions)
+ *                           deleting: array of (uuid, string name)
  * </pre>
  *
- * {@link ProfileCodec} has the types 5 and 10, and {@link CurrentCodec} 8 and 14.
+ * {@link ProfileCodec} has the types 5 and 10, {@link StreamsCodec} 19 and 23, and {@link AssignmentCodec} the others.
  */
 final class GroupPartCodec {
     private static final int VERSION = 0;
@@ -47,15 +47,14 @@ final class GroupPartCodec {
     static byte[] value(GroupType type, GroupPart part) {
         FieldWriter out = new FieldWriter().int16(VERSION);
         if (part instanceof Current current) {
-            CurrentCodec.write(out, type, current);
+            AssignmentCodec.write(out, type, current);
+        } else if (part instanceof Profile profile && type == GroupType.STREAMS) {
+            StreamsCodec.writeMember(out, profile);
         } else if (part instanceof Profile profile) {
             ProfileCodec.write(out, type, profile);
         } else if (part instanceof Target target) {
-            out.compactArray(target.partitions().byTopic().entrySet(), (w, topic) -> w.uuid(topic.getKey())
-                            .compactArray(topic.getValue(), FieldWriter::int32)
-                            .noTags())
-                    .noTags();
-        } else if (part instanceof GroupEpoch group && type == GroupType.SHARE) {
+            AssignmentCodec.write(out, type, target);
+        } else if (part instanceof GroupEpoch group && type != GroupType.CONSUMER) {
             out.int32(group.epoch()).int64(group.topicsHash()).noTags();
         } else if (part instanceof GroupEpoch group) {
             out.int32(group.epoch()).tags(asTag(group.topicsHash()));
@@ -68,6 +67,8 @@ final class GroupPartCodec {
                     .noTags();
         } else if (part instanceof ShareTopics topics) {
             write(out, topics);
+        } else if (part instanceof StoredTopology stored) {
+            StreamsCodec.writeTopology(out, stored.topology());
         }
         return out.toByteArray();
     }
@@ -86,14 +87,16 @@ final class GroupPartCodec {
 
     private static GroupPart part(PartKey key, FieldReader in) {
         return switch (key.kind()) {
-            case GROUP -> new GroupEpoch(in.int32(), key.type() == GroupType.SHARE ? in.int64() : taggedLong(in));
-            case MEMBER -> ProfileCodec.read(in, key.type());
+            case GROUP -> new GroupEpoch(in.int32(), key.type() != GroupType.CONSUMER ? in.int64() : taggedLong(in));
+            case MEMBER ->
+                key.type() == GroupType.STREAMS ? StreamsCodec.readMember(in) : ProfileCodec.read(in, key.type());
             case TARGET_EPOCH -> new TargetEpoch(in.int32(), taggedLong(in));
-            case TARGET -> new Target(partitions(in, topicId -> {}));
-            case CURRENT -> CurrentCodec.read(in, key.type());
+            case TARGET -> AssignmentCodec.readTarget(in, key.type());
+            case CURRENT -> AssignmentCodec.readCurrent(in, key.type());
             case REGEX ->
                 new Matches(new HashSet<>(in.compactArray(FieldReader::compactString)), in.int64(), in.int64());
             case SHARE_TOPICS -> shareTopics(in);
+            case TOPOLOGY -> new StoredTopology(StreamsCodec.readTopology(in));
         };
     }
 

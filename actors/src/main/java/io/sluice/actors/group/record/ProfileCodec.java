@@ -88,6 +88,7 @@ final class ProfileCodec {
                     -1,
                     assignor == null ? null : assignor.compactString(),
                     null,
+                    null,
                     null);
         }
         String regex = Objects.requireNonNullElse(in.compactNullableString(), "");
@@ -104,7 +105,8 @@ final class ProfileCodec {
                 timeoutMs,
                 assignor,
                 classic(tags.get(CLASSIC_TAG)),
-                tags.containsKey(OWN_TAG) ? names(tags.get(OWN_TAG)) : null);
+                tags.containsKey(OWN_TAG) ? names(tags.get(OWN_TAG)) : null,
+                null);
     }
 
     private static ClassicProfile classic(FieldReader in) {

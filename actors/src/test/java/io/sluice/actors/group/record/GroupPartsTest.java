@@ -61,7 +61,11 @@ class GroupPartsTest {
     private static final PartitionSet FIRST = PartitionSet.of(Map.of(TOPIC, List.of(0, 1)));
     private static final PartitionSet SECOND = PartitionSet.of(Map.of(TOPIC, List.of(2)));
 
-    private static void assertSame(GroupPart part, ApiMessage key, ApiMessage value) {
+    static void assertSame(GroupPart part, ApiMessage key, ApiMessage value) {
+        assertSame(part, part, key, value);
+    }
+
+    static void assertSame(GroupPart written, GroupPart part, ApiMessage key, ApiMessage value) {
         byte[] keyBytes = MessageUtil.toCoordinatorTypePrefixedBytes(key);
         byte[] valueBytes = MessageUtil.toVersionPrefixedBytes((short) 0, value);
         PartSaved read = (PartSaved) GroupRecords.read(ByteBuffer.wrap(keyBytes), ByteBuffer.wrap(valueBytes));
@@ -70,7 +74,7 @@ class GroupPartsTest {
         assertThat(key.getClass().getSimpleName())
                 .startsWithIgnoringCase(read.key().type().label());
         assertThat(GroupRecords.key(read)).isEqualTo(keyBytes);
-        assertThat(GroupRecords.value(read)).isEqualTo(valueBytes);
+        assertThat(GroupRecords.value(new PartSaved(read.key(), written))).isEqualTo(valueBytes);
         assertThatThrownBy(() -> GroupRecords.read(
                         ByteBuffer.wrap(keyBytes), ByteBuffer.wrap(valueBytes, 0, valueBytes.length / 2)))
                 .isInstanceOf(MalformedRecordException.class);
@@ -114,6 +118,7 @@ class GroupPartsTest {
                         5,
                         "range",
                         new ClassicProfile(6, List.of(new Protocol("p", Bytes.of(new byte[] {1})))),
+                        null,
                         null),
                 new ConsumerGroupMemberMetadataKey().setGroupId("g").setMemberId("m"),
                 new ConsumerGroupMemberMetadataValue()
@@ -129,7 +134,7 @@ class GroupPartsTest {
                                 .setSessionTimeoutMs(6)
                                 .setSupportedProtocols(List.of(protocol))));
         assertSame(
-                new Profile(null, null, "c", "h", Set.of("t"), "", -1, null, null, null),
+                new Profile(null, null, "c", "h", Set.of("t"), "", -1, null, null, null, null),
                 new ShareGroupMemberMetadataKey().setGroupId("g").setMemberId("m"),
                 new ShareGroupMemberMetadataValue()
                         .setRackId(null)

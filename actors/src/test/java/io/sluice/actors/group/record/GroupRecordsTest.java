@@ -220,7 +220,7 @@ class GroupRecordsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {4, 9, 17, 99})
+    @ValueSource(ints = {4, 9, 18, 99})
     void keysOfOtherProtocolsAreLeftAlone(int type) {
         // Given
         ByteBuffer key = ByteBuffer.allocate(10).putShort(0, (short) type);

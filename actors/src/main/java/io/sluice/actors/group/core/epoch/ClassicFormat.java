@@ -38,6 +38,7 @@ final class ClassicFormat {
                 join.rebalanceTimeoutMs(),
                 null,
                 new ClassicProfile(join.sessionTimeoutMs(), List.copyOf(distinct.values())),
+                null,
                 null);
     }
 

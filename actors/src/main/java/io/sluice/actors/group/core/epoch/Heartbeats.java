@@ -171,7 +171,8 @@ final class Heartbeats {
                 request.rebalanceTimeoutMs() == -1 ? before.rebalanceTimeoutMs() : request.rebalanceTimeoutMs(),
                 either(request.assignor(), before.assignor()),
                 null,
-                before.permitted());
+                before.permitted(),
+                null);
     }
 
     private static <T> T either(T sent, T before) {

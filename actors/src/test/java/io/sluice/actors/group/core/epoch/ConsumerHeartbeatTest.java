@@ -206,8 +206,8 @@ class ConsumerHeartbeatTest {
 
     @Test
     void limitsRefuseNewcomersAndNameTheirSetting() {
-        TestCoordinator small =
-                new TestCoordinator(new EpochSettings(1, 1, List.of("range"), MigrationPolicy.DISABLED, 1, 1_000));
+        TestCoordinator small = new TestCoordinator(
+                new EpochSettings(1, 1, List.of("range"), MigrationPolicy.DISABLED, 1, 1_000, 1, 1));
         small.send(join("a").regex("x"));
 
         assertThat(small.send(join("b")).message()).contains("group.consumer.max.size");

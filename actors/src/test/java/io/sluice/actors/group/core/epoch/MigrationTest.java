@@ -44,7 +44,7 @@ class MigrationTest {
 
     private static TestCoordinator coordinator(MigrationPolicy policy) {
         TestCoordinator created =
-                new TestCoordinator(new EpochSettings(10, 10, List.of("uniform"), policy, 1, 1 << 20));
+                new TestCoordinator(new EpochSettings(10, 10, List.of("uniform"), policy, 1, 1 << 20, 1, 1));
         created.resize("t", 2);
         return created;
     }
