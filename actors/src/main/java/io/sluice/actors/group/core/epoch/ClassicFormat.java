@@ -11,6 +11,7 @@ import io.sluice.actors.group.GroupRequest.Protocol;
 import io.sluice.actors.group.PartitionSet;
 import io.sluice.actors.group.record.GroupPart.ClassicProfile;
 import io.sluice.actors.group.record.GroupPart.Profile;
+import io.sluice.actors.group.streams.Tasks;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,8 +55,12 @@ final class ClassicFormat {
         return partitions.build();
     }
 
-    /** In the version of the member's own subscription. */
+    /** In the version of the member's own subscription. A member of a streams group has the inputs of its active tasks. */
     static Bytes assignment(EpochGroup group, EpochMember member) {
+        if (group.streams != null) {
+            Tasks tasks = Tasks.of(member.current.assigned(), group.streams.names());
+            return ConsumerProtocol.assignment(group.streams.plan().inputPartitions(tasks.active()));
+        }
         Map<String, List<Integer>> byName = new TreeMap<>();
         member.current.assigned().byTopic().forEach((topicId, partitions) -> {
             Topic topic = group.topics.get(topicId);

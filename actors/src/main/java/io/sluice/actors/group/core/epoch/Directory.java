@@ -6,7 +6,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The consumer and share groups of a shard, by id. */
+/** The consumer, share and streams groups of a shard, by id. */
 final class Directory {
     final ClassicSide classic;
     private final EpochContext context;

@@ -9,6 +9,8 @@ import io.sluice.actors.group.GroupEnvironment;
 import io.sluice.actors.group.GroupMetrics;
 import io.sluice.actors.group.GroupSettings;
 import io.sluice.actors.group.record.GroupEvent;
+import io.sluice.actors.group.streams.Topology;
+import io.sluice.actors.group.streams.TopologyPlan;
 import io.sluice.log.ErrorCode;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -16,7 +18,7 @@ import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 
 /**
- * What the consumer and share groups of one shard have in common.
+ * What the consumer, share and streams groups of one shard have in common.
  *
  * @param resume runs an action on the shard's thread, later; any thread may call it
  */
@@ -34,6 +36,10 @@ public record EpochContext(
 
     ClusterView cluster() {
         return environment.cluster().get();
+    }
+
+    TopologyPlan plan(Topology topology) {
+        return TopologyPlan.of(topology, cluster(), settings().maxTasks());
     }
 
     void requireMemory() {

@@ -16,10 +16,12 @@ import io.sluice.actors.group.record.GroupPart.GroupEpoch;
 import io.sluice.actors.group.record.GroupPart.Matches;
 import io.sluice.actors.group.record.GroupPart.Profile;
 import io.sluice.actors.group.record.GroupPart.ShareTopics;
+import io.sluice.actors.group.record.GroupPart.StoredTopology;
 import io.sluice.actors.group.record.GroupPart.Target;
 import io.sluice.actors.group.record.GroupPart.TargetEpoch;
 import io.sluice.actors.group.record.PartKey;
 import io.sluice.actors.group.record.PartKey.Kind;
+import io.sluice.actors.group.streams.Topology;
 import io.sluice.log.ErrorCode;
 import java.util.Collection;
 import java.util.HashMap;
@@ -30,7 +32,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 
-/** The state of a consumer or share group. Each method that changes a stored part also emits its record and updates the indexes and metrics. */
+/** The state of a consumer, share or streams group. Each method that changes a stored part also emits its record and updates the indexes and metrics. */
 public final class EpochGroup {
     final String id;
     final GroupType type;
@@ -39,6 +41,9 @@ public final class EpochGroup {
     final BackgroundJob assigning;
     final BackgroundJob matching;
     final BackgroundJob sharing;
+
+    /** Null unless this is a streams group. */
+    final StreamsState streams;
 
     /** The subscribed topics that can be assigned, as of the group epoch. The map is replaced, never changed. */
     Map<UUID, Topic> topics = Map.of();
@@ -77,6 +82,7 @@ public final class EpochGroup {
         this.assigning = new BackgroundJob(context.deadlines());
         this.matching = new BackgroundJob(context.deadlines());
         this.sharing = new BackgroundJob(context.deadlines());
+        this.streams = type == GroupType.STREAMS ? new StreamsState(this, context) : null;
         charge(Sizes.GROUP_BYTES + Sizes.of(id));
     }
 
@@ -99,6 +105,9 @@ public final class EpochGroup {
 
     /** Includes the matches of regular expressions. Null while one of them is unresolved. */
     public Set<String> subscribedTopics() {
+        if (streams != null) {
+            return isEmpty() ? Set.of() : streams.plan().inputs();
+        }
         return subscriptions.regexes().stream().anyMatch(subscriptions::isUnresolved) ? null : subscriptions.topics();
     }
 
@@ -107,6 +116,8 @@ public final class EpochGroup {
             return GroupState.EMPTY;
         } else if (type == GroupType.SHARE) {
             return GroupState.STABLE;
+        } else if (streams != null && !streams.isReady()) {
+            return GroupState.NOT_READY;
         } else if (epoch() > targetEpoch()) {
             return GroupState.ASSIGNING;
         }
@@ -162,11 +173,15 @@ public final class EpochGroup {
     boolean subscribes(EpochMember member, UUID topicId) {
         Topic topic = topics.get(topicId);
         return topic != null
-                && (member.profile.topics().contains(topic.name())
+                && (streams != null
+                        || member.profile.topics().contains(topic.name())
                         || subscriptions.found(member.profile).contains(topic.name()));
     }
 
     String assignor() {
+        if (streams != null) {
+            return "sticky";
+        }
         return type == GroupType.SHARE
                 ? Assignor.SIMPLE
                 : subscriptions.assignor(context.settings().assignors());
@@ -213,6 +228,11 @@ public final class EpochGroup {
         target = next;
         settled = 0;
         save(Kind.TARGET_EPOCH, null, next);
+    }
+
+    void setTopology(Topology next) {
+        streams.setTopology(next);
+        save(Kind.TOPOLOGY, null, new StoredTopology(next));
     }
 
     void setShareTopics(ShareTopics next) {
@@ -273,7 +293,7 @@ public final class EpochGroup {
         if (!next.equals(member.target)) {
             charge(Sizes.of(next) - Sizes.of(member.target));
             member.target = next;
-            save(Kind.TARGET, member.id, new Target(next));
+            save(Kind.TARGET, member.id, streams == null ? new Target(next) : new Target(next).named(streams.names()));
         }
     }
 
@@ -282,7 +302,7 @@ public final class EpochGroup {
         charge(Sizes.of(next) - Sizes.of(member.current));
         member.current = next;
         countCurrent(member, 1);
-        save(Kind.CURRENT, member.id, next);
+        save(Kind.CURRENT, member.id, streams == null ? next : next.named(streams.names()));
     }
 
     /** Removes all records of the group, and disposes of it. */
@@ -292,6 +312,8 @@ public final class EpochGroup {
         List.copyOf(subscriptions.matches.keySet()).forEach(regex -> setMatches(regex, null));
         if (type == GroupType.SHARE) {
             save(Kind.SHARE_TOPICS, null, null);
+        } else if (streams != null) {
+            save(Kind.TOPOLOGY, null, null);
         }
         save(Kind.GROUP, null, null);
         dispose();
@@ -303,6 +325,9 @@ public final class EpochGroup {
         assigning.cancel();
         matching.cancel();
         sharing.cancel();
+        if (streams != null) {
+            streams.endDelay();
+        }
         charge(-bytes);
         context.metrics().moved(counted, null);
     }
@@ -319,14 +344,17 @@ public final class EpochGroup {
     }
 
     private void countCurrent(EpochMember member, int by) {
-        if (type == GroupType.CONSUMER) {
+        if (type != GroupType.SHARE) {
             owners.count(member.current.assigned(), by);
             owners.count(member.current.revoking(), by);
+        }
+        if (streams != null) {
+            streams.countTasks(member, by);
         }
         settled += member.hasReached(targetEpoch()) ? by : 0;
     }
 
-    private void charge(long more) {
+    void charge(long more) {
         bytes += more;
         context.metrics().memoryBytes().add(more);
     }
@@ -336,6 +364,10 @@ public final class EpochGroup {
             context.outbox().emit(new PartSaved(new PartKey(type, kind, id, name), value));
             context.outbox().keepTogether(context.settings().maxUnitBytes());
         }
+        countState();
+    }
+
+    void countState() {
         if (state() != counted) {
             context.metrics().moved(counted, state());
             counted = state();

@@ -8,10 +8,12 @@ import io.sluice.actors.group.GroupRequest.DeleteOffsets;
 import io.sluice.actors.group.GroupRequest.DeleteShareOffsets;
 import io.sluice.actors.group.GroupRequest.Describe;
 import io.sluice.actors.group.GroupRequest.DescribeEpochGroup;
+import io.sluice.actors.group.GroupRequest.DescribeStreamsGroup;
 import io.sluice.actors.group.GroupRequest.EpochHeartbeat;
 import io.sluice.actors.group.GroupRequest.Heartbeat;
 import io.sluice.actors.group.GroupRequest.Join;
 import io.sluice.actors.group.GroupRequest.Leave;
+import io.sluice.actors.group.GroupRequest.StreamsHeartbeat;
 import io.sluice.actors.group.GroupRequest.Sync;
 import io.sluice.actors.group.GroupResponse;
 import io.sluice.actors.group.GroupType;
@@ -22,7 +24,7 @@ import io.sluice.log.ErrorCode;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** The consumer and share groups of one shard: passes each request to the class that handles it. This class is not thread-safe. */
+/** The consumer, share and streams groups of one shard: passes each request to the class that handles it. This class is not thread-safe. */
 public final class EpochGroups {
     /** A check visits every subscription, so topics that are created in quick succession share one. */
     private static final int TOPIC_CHECK_PAUSE_MS = 250;
@@ -37,6 +39,7 @@ public final class EpochGroups {
     private final Downgrade downgrade;
     private final Members members;
     private final Heartbeats heartbeats;
+    private final StreamsHeartbeats streamsHeartbeats;
     private final ClassicMembers classicMembers;
     private final BackgroundJob topicCheck;
 
@@ -50,6 +53,7 @@ public final class EpochGroups {
         downgrade = new Downgrade(context, directory);
         members = new Members(context, targets, regexes, shares, downgrade);
         heartbeats = new Heartbeats(context, directory, members, new Upgrade(context, directory, members, targets));
+        streamsHeartbeats = new StreamsHeartbeats(context, directory, members, targets);
         classicMembers = new ClassicMembers(context, members, downgrade);
         topicCheck = new BackgroundJob(context.deadlines());
     }
@@ -59,6 +63,11 @@ public final class EpochGroups {
         try {
             if (request instanceof EpochHeartbeat heartbeat) {
                 context.outbox().answer(reply, heartbeats.handle(heartbeat, nowMs));
+            } else if (request instanceof StreamsHeartbeat heartbeat) {
+                context.outbox().answer(reply, streamsHeartbeats.handle(heartbeat, nowMs));
+            } else if (request instanceof DescribeStreamsGroup) {
+                EpochGroup group = directory.require(request.groupId(), GroupType.STREAMS);
+                context.outbox().answer(reply, EpochDescriptions.describeStreams(group));
             } else if (request instanceof DescribeEpochGroup describe) {
                 context.outbox()
                         .answer(
@@ -80,23 +89,23 @@ public final class EpochGroups {
 
     private boolean handleClassic(
             EpochGroup group, GroupRequest<?> request, Consumer<GroupResponse> reply, long nowMs) {
-        boolean consumer = group.type == GroupType.CONSUMER;
+        boolean share = group.type == GroupType.SHARE;
         if (request instanceof Heartbeat heartbeat) {
             context.outbox().answer(reply, classicMembers.heartbeat(group, heartbeat, nowMs));
-        } else if (request instanceof Join && consumer && group.isEmpty()) {
+        } else if (request instanceof Join && !share && group.isEmpty()) {
             downgrade.ofEmpty(group, nowMs);
             return false;
         } else if (request instanceof Join join) {
             context.outbox().answer(reply, classicMembers.join(group, join, nowMs));
         } else if (request instanceof Sync sync) {
             context.outbox().answer(reply, classicMembers.sync(group, sync, nowMs));
-        } else if (request instanceof Leave leave && consumer) {
+        } else if (request instanceof Leave leave && group.type == GroupType.CONSUMER) {
             context.outbox().answer(reply, classicMembers.leave(group, leave, nowMs));
         } else if (request instanceof Describe) {
             context.outbox().answer(reply, EpochDescriptions.inClassicTerms(group));
-        } else if (request instanceof DeleteGroup delete && !consumer) {
+        } else if (request instanceof DeleteGroup delete && share) {
             administration.deleteGroup(delete, reply, nowMs);
-        } else if (request instanceof DeleteOffsets && !consumer) {
+        } else if (request instanceof DeleteOffsets && share) {
             throw Refusal.wrongType(group.id, GroupType.CONSUMER);
         } else {
             return false;
@@ -104,7 +113,7 @@ public final class EpochGroups {
         return true;
     }
 
-    /** Removes the records of an empty consumer group. */
+    /** Removes the records of an empty consumer or streams group. */
     public void delete(EpochGroup group) {
         directory.delete(group);
     }
@@ -136,7 +145,7 @@ public final class EpochGroups {
 
     /** Builds the groups from the replayed records, and continues what the last coordinator left unfinished. */
     public void begin(long nowMs) {
-        loaded.build(directory, members, nowMs);
+        loaded.build(directory, members, targets, nowMs);
         topicsChanged(nowMs);
     }
 

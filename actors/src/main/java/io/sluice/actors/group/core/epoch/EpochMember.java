@@ -9,7 +9,7 @@ import io.sluice.actors.group.record.GroupPart.Matches;
 import io.sluice.actors.group.record.GroupPart.Profile;
 import io.sluice.actors.group.record.GroupPart.Progress;
 
-/** A member of a consumer or share group. Only {@link EpochGroup} changes the fields that are stored. */
+/** A member of a consumer, share or streams group. Only {@link EpochGroup} changes the fields that are stored. */
 final class EpochMember {
     /** Changes when a static member returns. */
     String id;
@@ -40,6 +40,11 @@ final class EpochMember {
 
     int epoch() {
         return current.epoch();
+    }
+
+    /** Only a member of a streams group has one. */
+    String processId() {
+        return profile.streams().processId();
     }
 
     boolean isClassic() {

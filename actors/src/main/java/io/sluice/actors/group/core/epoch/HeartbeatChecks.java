@@ -84,13 +84,13 @@ final class HeartbeatChecks {
         }
     }
 
-    private static void checkLength(String text, String field) {
+    static void checkLength(String text, String field) {
         if (text.length() > TEXT_LENGTH_MAX) {
             throw new Refusal(ErrorCode.INVALID_REQUEST, field + " is longer than " + TEXT_LENGTH_MAX + " characters.");
         }
     }
 
-    private static void require(boolean condition, String message) {
+    static void require(boolean condition, String message) {
         if (!condition) {
             throw new Refusal(ErrorCode.INVALID_REQUEST, message);
         }

@@ -46,7 +46,7 @@ final class Heartbeats {
             throw Refusal.unknownMember(request.groupId(), request.memberId());
         }
         EpochMember member = group.require(request.memberId(), request.instanceId());
-        checkEpoch(member, request);
+        checkEpoch(group, member, request.memberEpoch(), request.owned());
         Profile profile = member.profile;
         if (changesProfile(request)) {
             profile = merge(profile, request);
@@ -109,36 +109,42 @@ final class Heartbeats {
         boolean send =
                 isFull(request) || request.memberEpoch() != before.epoch() || !assigned.equals(before.assigned());
         return new Assigned(
-                ErrorCode.NONE, null, member.id, member.epoch(), intervalMs(group, member), send ? assigned : null);
+                ErrorCode.NONE,
+                null,
+                member.id,
+                member.epoch(),
+                intervalMs(group, member, waits(group, member)),
+                send ? assigned : null);
     }
 
     /** The previous epoch is accepted if only the response with the current one was lost. */
-    private static void checkEpoch(EpochMember member, EpochHeartbeat request) {
+    static void checkEpoch(EpochGroup group, EpochMember member, int epoch, PartitionSet owned) {
         Current current = member.current;
         if (member.isClassic()) {
-            throw Refusal.unknownMember(request.groupId(), member.id);
+            throw Refusal.unknownMember(group.id, member.id);
         }
-        boolean accepted = request.memberEpoch() == current.epoch()
-                || (request.memberEpoch() == current.previousEpoch()
-                        && (request.type() == GroupType.SHARE
-                                || (request.owned() != null
-                                        && request.owned()
-                                                .minus(current.owned())
-                                                .isEmpty())));
-        if (!accepted || (current.progress() == Progress.UNKNOWN && !PartitionSet.EMPTY.equals(request.owned()))) {
+        boolean accepted = epoch == current.epoch()
+                || (epoch == current.previousEpoch()
+                        && (group.type == GroupType.SHARE
+                                || (owned != null
+                                        && owned.minus(current.owned()).isEmpty())));
+        if (!accepted || (current.progress() == Progress.UNKNOWN && !PartitionSet.EMPTY.equals(owned))) {
             throw new Refusal(
                     ErrorCode.FENCED_MEMBER_EPOCH,
-                    "The member has epoch " + request.memberEpoch() + ", and the coordinator knows epoch "
-                            + current.epoch() + ". The member must give up its partitions and rejoin.");
+                    "The member has epoch " + epoch + ", and the coordinator knows epoch " + current.epoch()
+                            + ". The member must give up its partitions and rejoin.");
         }
     }
 
-    private static int intervalMs(EpochGroup group, EpochMember member) {
-        boolean waits = member.current.progress() != Progress.STABLE
+    private static boolean waits(EpochGroup group, EpochMember member) {
+        return member.current.progress() != Progress.STABLE
                 || member.subscribedAtEpoch > group.targetEpoch()
                 || group.subscriptions.isUnresolved(member.profile.regex())
                 || group.sharing.isRunning()
                 || !group.shareTopics().initializing().isEmpty();
+    }
+
+    static int intervalMs(EpochGroup group, EpochMember member, boolean waits) {
         int hurried = group.hurry(member, waits);
         int configuredMs = group.timing().heartbeatIntervalMs();
         return waits ? Math.min(configuredMs, Math.max(HURRIED_INTERVAL_MS, hurried / HURRIED_PER_MS)) : configuredMs;
@@ -175,7 +181,7 @@ final class Heartbeats {
                 null);
     }
 
-    private static <T> T either(T sent, T before) {
+    static <T> T either(T sent, T before) {
         return sent == null ? before : sent;
     }
 }

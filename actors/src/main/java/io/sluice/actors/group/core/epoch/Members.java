@@ -48,7 +48,8 @@ final class Members {
 
     /** Refuses a profile that is larger than the member's current one if memory is short. */
     void requireRoom(EpochMember member, Profile next) {
-        if (Sizes.of(next.topics()) > Sizes.of(member.profile.topics())) {
+        if (Sizes.of(next.topics()) > Sizes.of(member.profile.topics())
+                || Sizes.of(next.streams()) > Sizes.of(member.profile.streams())) {
             context.requireMemory();
         }
     }

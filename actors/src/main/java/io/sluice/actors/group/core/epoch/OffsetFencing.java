@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.group.core.epoch;
 
+import io.sluice.actors.group.ClusterView.Topic;
 import io.sluice.actors.group.GroupRequest.Commit;
 import io.sluice.actors.group.GroupRequest.FetchOffsets;
 import io.sluice.actors.group.GroupRequest.NewOffset;
@@ -10,9 +11,10 @@ import io.sluice.actors.group.GroupType;
 import io.sluice.log.ErrorCode;
 import java.util.Collection;
 import java.util.List;
+import java.util.UUID;
 
 /**
- * Decides who may commit and fetch the offsets of a consumer group. A request often crosses the heartbeat that raises its member's epoch, so an older epoch is
+ * Decides who may commit and fetch the offsets of a consumer or streams group. A request often crosses the heartbeat that raises its member's epoch, so an older epoch is
  * accepted for partitions that the member has owned since then (KIP-1251).
  */
 public final class OffsetFencing {
@@ -21,7 +23,7 @@ public final class OffsetFencing {
     public static ErrorCode check(EpochGroup group, Commit commit) {
         EpochMember member = group.member(commit.memberId());
         // Only the versions that can report a missing group also know member epochs.
-        if (group.type == GroupType.CONSUMER
+        if (group.type != GroupType.SHARE
                 && member != null
                 && !member.isClassic()
                 && !commit.missingGroupIsNotFound()) {
@@ -57,7 +59,7 @@ public final class OffsetFencing {
             int epoch,
             Collection<PartitionKey> partitions,
             boolean withoutMember) {
-        if (group.type != GroupType.CONSUMER) {
+        if (group.type == GroupType.SHARE) {
             return ErrorCode.GROUP_ID_NOT_FOUND;
         } else if (withoutMember) {
             return ErrorCode.NONE;
@@ -75,10 +77,15 @@ public final class OffsetFencing {
 
     private static boolean ownsSince(
             EpochGroup group, EpochMember member, int epoch, Collection<PartitionKey> partitions) {
-        return partitions.stream().allMatch(key -> group.cluster()
-                .topic(key.topic())
-                .filter(topic -> member.current.since(topic.id(), key.partition(), Integer.MAX_VALUE) <= epoch)
-                .isPresent());
+        return partitions.stream().allMatch(key -> assignedAs(group, key.topic()).stream()
+                .anyMatch(id -> member.current.since(id, key.partition(), Integer.MAX_VALUE) <= epoch));
+    }
+
+    /** In a streams group, a partition belongs to the active task that reads it. */
+    private static List<UUID> assignedAs(EpochGroup group, String topic) {
+        return group.streams == null
+                ? group.cluster().topic(topic).map(Topic::id).stream().toList()
+                : group.streams.plan().readersOf(topic);
     }
 
     private static List<PartitionKey> keys(List<NewOffset> offsets) {

@@ -17,6 +17,10 @@ final class PartitionOwners {
         return counts.getOrDefault(topicId, Map.of()).containsKey(partition);
     }
 
+    boolean isEmpty() {
+        return counts.isEmpty();
+    }
+
     void count(PartitionSet partitions, int by) {
         partitions.byTopic().forEach((topicId, numbers) -> {
             Map<Integer, Integer> ofTopic = counts.computeIfAbsent(topicId, id -> new HashMap<>());

@@ -5,9 +5,11 @@ import io.sluice.actors.group.GroupType;
 import io.sluice.actors.group.PartitionSet;
 import io.sluice.actors.group.record.GroupPart.Current;
 import io.sluice.actors.group.record.GroupPart.Progress;
+import io.sluice.actors.group.streams.TaskTopics;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.BiPredicate;
 
 /**
  * Moves one member towards its target. In a consumer group, a partition is given only when nobody owns it, and it is owned until its member confirms the
@@ -94,7 +96,19 @@ final class Reconciler {
     }
 
     private static PartitionSet ownedByOthers(EpochGroup group, EpochMember member, PartitionSet wanted) {
-        return wanted.minus(member.current.owned()).filter(group.owners::isOwned);
+        PartitionSet own = member.current.owned();
+        return wanted.minus(own)
+                .filter(group.streams == null ? group.owners::isOwned : heldByOthers(group, member.processId(), own));
+    }
+
+    /** A task is active only once. The threads of a process share their state folder, so only one of them can hold a task, in whatever role. */
+    private static BiPredicate<UUID, Integer> heldByOthers(EpochGroup group, String processId, PartitionSet own) {
+        return (role, partition) -> {
+            UUID otherRole = TaskTopics.otherRole(role);
+            return (TaskTopics.isActive(role) && group.owners.isOwned(role, partition))
+                    || group.streams.isHeldBy(processId, role, partition)
+                    || (group.streams.isHeldBy(processId, otherRole, partition) && !own.contains(otherRole, partition));
+        };
     }
 
     private static boolean mayRead(PartitionSet owned, PartitionSet partitions) {

@@ -6,12 +6,26 @@ import io.sluice.actors.group.PartitionSet;
 import io.sluice.actors.group.record.GroupPart.Current;
 import io.sluice.actors.group.record.GroupPart.Profile;
 import io.sluice.actors.group.record.GroupPart.ShareTopics;
+import io.sluice.actors.group.streams.Endpoints;
+import io.sluice.actors.group.streams.StreamsProfile;
+import io.sluice.actors.group.streams.Topology;
+import io.sluice.actors.group.streams.Topology.CopartitionGroup;
+import io.sluice.actors.group.streams.Topology.InternalTopic;
+import io.sluice.actors.group.streams.Topology.Subtopology;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /** Estimates the heap that the parts of a group use. A record is smaller than the estimate for its part. */
 final class Sizes {
     static final int GROUP_BYTES = 1_500;
+
+    /** A task in the indexes of owners. It counts as soon as it is planned. */
+    static final int TASK_BYTES = 120;
+
+    private static final int SUBTOPOLOGY_BYTES = 800;
+    private static final int PLANNED_TOPIC_BYTES = 300;
     private static final int MEMBER_BYTES = 600;
     private static final int NAME_BYTES = 80;
     private static final int TOPIC_BYTES = 150;
@@ -40,7 +54,8 @@ final class Sizes {
                 + of(profile.rackId())
                 + of(profile.clientId())
                 + of(profile.regex())
-                + of(profile.topics());
+                + of(profile.topics())
+                + of(profile.streams());
         if (profile.permitted() != null) {
             bytes += of(profile.permitted());
         }
@@ -50,6 +65,54 @@ final class Sizes {
             }
         }
         return bytes;
+    }
+
+    static long of(StreamsProfile profile) {
+        if (profile == null) {
+            return 0;
+        }
+        return of(profile.processId())
+                + of(profile.tags())
+                + (profile.endpoint() == null ? 0 : of(profile.endpoint().host()));
+    }
+
+    /** Includes its plan. */
+    static long of(Topology topology) {
+        long bytes = 0;
+        for (Subtopology each : topology.subtopologies()) {
+            bytes += SUBTOPOLOGY_BYTES
+                    + of(each.id())
+                    + of(each.sources())
+                    + (long) PLANNED_TOPIC_BYTES * each.sources().size()
+                    + of(each.repartitionSinks());
+            bytes += each.repartitionSources().stream().mapToLong(Sizes::of).sum();
+            bytes += each.changelogs().stream().mapToLong(Sizes::of).sum();
+            for (CopartitionGroup group : each.copartitionGroups()) {
+                bytes += TOPIC_BYTES
+                        + (long) PARTITION_BYTES
+                                * (group.sources().size()
+                                        + group.repartitionSources().size());
+            }
+        }
+        return bytes;
+    }
+
+    static long of(InternalTopic topic) {
+        return PLANNED_TOPIC_BYTES + of(topic.name()) + of(topic.configs());
+    }
+
+    static long of(Endpoints endpoints) {
+        if (endpoints == null) {
+            return 0;
+        }
+        return endpoints.partitions().stream()
+                .flatMap(each -> Stream.concat(each.active().values().stream(), each.standby().values().stream()))
+                .mapToLong(partitions -> TOPIC_BYTES + (long) PARTITION_BYTES * partitions.size())
+                .sum();
+    }
+
+    static long of(Map<String, String> texts) {
+        return of(texts.keySet()) + of(texts.values());
     }
 
     static long of(Collection<String> names) {

@@ -11,6 +11,7 @@ import io.sluice.actors.group.assignor.Subscriber;
 import io.sluice.actors.group.record.GroupPart.GroupEpoch;
 import io.sluice.actors.group.record.GroupPart.Profile;
 import io.sluice.actors.group.record.GroupPart.TargetEpoch;
+import io.sluice.actors.group.streams.TaskAssignor;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -41,6 +42,9 @@ final class Targets {
     /** The pause after a computation grows with its work: half a second for 10,000 members with a partition each. */
     private static final int WORK_PER_PAUSE_MS = 60;
 
+    /** Heartbeats are refused while a group waits for metadata, so the wait must be only a part of the session timeout. */
+    private static final int METADATA_WAITS_PER_SESSION = 4;
+
     private static final long HASH_MULTIPLIER = 0x9e3779b97f4a7c15L;
     private static final Logger log = LoggerFactory.getLogger(Targets.class);
 
@@ -67,13 +71,37 @@ final class Targets {
     void checkTopics(EpochGroup group, long nowMs) {
         if (lookUpTopics(group) == group.topicsHash()) {
             compute(group, nowMs);
-        } else {
+        } else if (group.streams == null || !group.streams.awaitsMetadata) {
             raiseEpoch(group, nowMs);
+        }
+    }
+
+    /** Lets the members that start together share the first target of an empty streams group. */
+    void delayFirst(EpochGroup group, long nowMs) {
+        if (group.targetEpoch() == 0) {
+            group.setTargetEpoch(new TargetEpoch(FIRST_EPOCH - 1, nowMs));
+        }
+        int delayMs = group.streams.settings().initialDelayMs();
+        if (delayMs > 0) {
+            group.streams.delay(nowMs + delayMs, thenMs -> checkTopics(group, thenMs));
+        }
+    }
+
+    /** A streams group that was just loaded keeps its tasks for a while if their topics seem to be gone: this node's metadata may lag. */
+    void awaitMetadata(EpochGroup group, long nowMs) {
+        if (lookUpTopics(group) != group.topicsHash() && !group.streams.coversTargets()) {
+            group.streams.awaitsMetadata = true;
+            group.streams.delay(
+                    nowMs + group.timing().sessionTimeoutMs() / METADATA_WAITS_PER_SESSION,
+                    thenMs -> checkTopics(group, thenMs));
         }
     }
 
     /** Updates the topics of the group, and returns their hash. */
     long lookUpTopics(EpochGroup group) {
+        if (group.streams != null) {
+            return group.streams.replan();
+        }
         ClusterView cluster = context.cluster();
         Map<UUID, Topic> topics = new HashMap<>();
         long hash = 0;
@@ -109,7 +137,7 @@ final class Targets {
 
     private void compute(EpochGroup group, long nowMs) {
         int epoch = group.epoch();
-        if (epoch <= group.targetEpoch()) {
+        if (epoch <= group.targetEpoch() || (group.streams != null && group.streams.isDelayed())) {
             return;
         }
         long work = group.size()
@@ -135,8 +163,15 @@ final class Targets {
     }
 
     private static Supplier<List<PartitionSet>> task(EpochGroup group) {
-        Assignor assignor = Assignor.named(group.assignor());
         Collection<Topic> topics = group.topics.values();
+        if (group.streams != null) {
+            int standbys = group.streams.standbys;
+            List<TaskAssignor.Member> members = group.members().stream()
+                    .map(member -> new TaskAssignor.Member(member.id, member.processId(), member.target))
+                    .toList();
+            return () -> TaskAssignor.assign(topics, standbys, members);
+        }
+        Assignor assignor = Assignor.named(group.assignor());
         List<Input> inputs = group.members().stream()
                 .map(member ->
                         new Input(member.id, member.profile, group.subscriptions.found(member.profile), member.target))
@@ -182,6 +217,9 @@ final class Targets {
             }
         }
         group.setTargetEpoch(new TargetEpoch(epoch, nowMs));
+        if (group.streams != null) {
+            group.streams.setEndpoints(members, targets);
+        }
         context.metrics().rebalances().increment();
         log.info(
                 "Group has a new target assignment group={} epoch={} members={} assignor={}",

@@ -58,6 +58,7 @@ final class TestCoordinator implements ClusterView, ShareStates {
 
     CompletableFuture<ErrorCode> stateResult = CompletableFuture.completedFuture(ErrorCode.NONE);
     Timing timing = Timing.DEFAULTS;
+    StreamsSettings streams = new StreamsSettings(0, 0);
     GroupShard shard;
     long nowMs = 1_000_000;
 
@@ -94,6 +95,11 @@ final class TestCoordinator implements ClusterView, ShareStates {
             topics.put(name, new Topic(id(name), name, partitions));
         }
         shard.topicsChanged(nowMs);
+    }
+
+    void configure(StreamsSettings next) {
+        offset++;
+        streams = next;
     }
 
     Assigned send(Beat beat) {
@@ -215,6 +221,11 @@ final class TestCoordinator implements ClusterView, ShareStates {
     @Override
     public Timing timing(GroupType type, String groupId) {
         return timing;
+    }
+
+    @Override
+    public StreamsSettings streams(String groupId) {
+        return streams;
     }
 
     @Override
