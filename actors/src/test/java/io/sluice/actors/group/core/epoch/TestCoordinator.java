@@ -15,12 +15,15 @@ import io.sluice.actors.group.GroupRequest;
 import io.sluice.actors.group.GroupRequest.Commit;
 import io.sluice.actors.group.GroupRequest.Describe;
 import io.sluice.actors.group.GroupRequest.DescribeEpochGroup;
+import io.sluice.actors.group.GroupRequest.DescribeStreamsGroup;
 import io.sluice.actors.group.GroupRequest.FetchOffsets;
 import io.sluice.actors.group.GroupRequest.NewOffset;
 import io.sluice.actors.group.GroupRequest.PartitionKey;
 import io.sluice.actors.group.GroupResponse;
 import io.sluice.actors.group.GroupResponse.Assigned;
 import io.sluice.actors.group.GroupResponse.EpochGroupDescribed;
+import io.sluice.actors.group.GroupResponse.StreamsGroupDescribed;
+import io.sluice.actors.group.GroupResponse.TasksAssigned;
 import io.sluice.actors.group.GroupSettings;
 import io.sluice.actors.group.GroupState;
 import io.sluice.actors.group.GroupType;
@@ -106,6 +109,10 @@ final class TestCoordinator implements ClusterView, ShareStates {
         return ask(beat.build());
     }
 
+    TasksAssigned send(StreamsBeat beat) {
+        return ask(beat.build());
+    }
+
     <R extends GroupResponse> R ask(GroupRequest<R> request) {
         List<R> answers = submit(request);
         assertThat(answers).hasSize(1);
@@ -122,6 +129,10 @@ final class TestCoordinator implements ClusterView, ShareStates {
 
     EpochGroupDescribed describe() {
         return ask(new DescribeEpochGroup(GROUP, type()));
+    }
+
+    StreamsGroupDescribed describeStreams() {
+        return ask(new DescribeStreamsGroup(GROUP));
     }
 
     GroupType type() {
@@ -176,6 +187,12 @@ final class TestCoordinator implements ClusterView, ShareStates {
                 log.remove(i);
             }
         }
+    }
+
+    /** Fails over to a node that has not yet heard of a topic. */
+    void failOverWithout(String topic) {
+        topics.remove(topic);
+        failOver();
     }
 
     void failOver() {
