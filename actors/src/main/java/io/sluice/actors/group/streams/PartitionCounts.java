@@ -3,15 +3,15 @@ package io.sluice.actors.group.streams;
 
 import io.sluice.actors.group.streams.Topology.InternalTopic;
 import io.sluice.actors.group.streams.Topology.Subtopology;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.Set;
 import java.util.function.ToIntFunction;
 
@@ -25,18 +25,26 @@ final class PartitionCounts {
     private final Map<String, Integer> inputs = new HashMap<>();
     private final Map<String, Integer> changelogs = new HashMap<>();
 
-    PartitionCounts(Topology topology, ToIntFunction<String> partitionsOfSource) {
+    /** The function gives 0 for a missing topic. A missing source counts as one partition, the least that it can get. */
+    PartitionCounts(Topology topology, ToIntFunction<String> existing) {
         subtopologies = topology.subtopologies();
         for (Subtopology subtopology : subtopologies) {
-            subtopology.sources().forEach(source -> fixed.putIfAbsent(source, partitionsOfSource.applyAsInt(source)));
+            subtopology
+                    .sources()
+                    .forEach(source -> fixed.putIfAbsent(source, Math.max(1, existing.applyAsInt(source))));
             for (InternalTopic topic : subtopology.repartitionSources()) {
                 if (topic.partitions() > 0) {
                     fixed.put(topic.name(), topic.partitions());
                 }
             }
         }
-        inputs.putAll(fixed);
-        passDownstream();
+        // A classic client sizes topics in hash order, and overlooks inputs that it has not sized yet.
+        // An application can only migrate if every count that may result from this is accepted.
+        Map<String, Integer> least = passDownstream(Comparator.naturalOrder());
+        passDownstream(Comparator.reverseOrder()).forEach((topic, most) -> {
+            int found = existing.applyAsInt(topic);
+            inputs.put(topic, found >= least.get(topic) && found <= most ? found : most);
+        });
         copartitioned().forEach(this::align);
         for (Subtopology subtopology : subtopologies) {
             int tasks = tasks(subtopology);
@@ -68,30 +76,34 @@ final class PartitionCounts {
         return Optional.empty();
     }
 
-    /** The largest count goes first, so the first one to reach a topic is final, even in a cycle. */
-    private void passDownstream() {
+    /** Each subtopology gives its sinks the first count that reaches it in this order, or that of a larger fixed input. Cycles need no second visit. */
+    private Map<String, Integer> passDownstream(Comparator<Integer> order) {
+        Map<String, Integer> counts = new HashMap<>(fixed);
         Map<String, List<Subtopology>> readers = new HashMap<>();
         for (Subtopology subtopology : subtopologies) {
             for (String input : subtopology.inputs()) {
                 readers.computeIfAbsent(input, name -> new ArrayList<>()).add(subtopology);
-                inputs.putIfAbsent(input, 0);
+                counts.putIfAbsent(input, 0);
             }
         }
-        Deque<String> pending = new ArrayDeque<>();
-        fixed.keySet().stream().sorted(Comparator.comparing(fixed::get)).forEach(pending::push);
+        Comparator<String> byCount = Comparator.comparing(counts::get, order);
+        Queue<String> pending = new PriorityQueue<>(byCount.thenComparing(Comparator.naturalOrder()));
+        pending.addAll(fixed.keySet());
         Set<String> reached = new HashSet<>();
         while (!pending.isEmpty()) {
-            String topic = pending.pop();
+            String topic = pending.remove();
             for (Subtopology reader : readers.get(topic)) {
                 if (reached.add(reader.id())) {
+                    int count = Math.max(counts.get(topic), largest(reader.inputs(), fixed));
                     for (String sink : reader.repartitionSinks()) {
-                        if (inputs.replace(sink, 0, inputs.get(topic))) {
-                            pending.push(sink);
+                        if (counts.replace(sink, 0, count)) {
+                            pending.add(sink);
                         }
                     }
                 }
             }
         }
+        return counts;
     }
 
     /** As in the classic protocol, topics further downstream keep their counts. A topic without a count stays so, for the check to find. */

@@ -60,7 +60,10 @@ public final class TopologyCheck {
     }
 
     private static Optional<String> inSubtopology(Subtopology subtopology) {
-        if (subtopology.inputs().isEmpty()) {
+        // The records and responses of every member repeat the id.
+        if (subtopology.id().length() > NAME_LENGTH_MAX) {
+            return Optional.of("needs an id of at most " + NAME_LENGTH_MAX + " characters.");
+        } else if (subtopology.inputs().isEmpty()) {
             return Optional.of("needs a source topic or a repartition source topic.");
         }
         for (InternalTopic changelog : subtopology.changelogs()) {
@@ -89,7 +92,7 @@ public final class TopologyCheck {
     }
 
     private static Optional<String> inRepartitionTopics(Topology topology) {
-        PartitionCounts counts = new PartitionCounts(topology, source -> 1);
+        PartitionCounts counts = new PartitionCounts(topology, name -> 0);
         Map<String, Integer> stated = new HashMap<>();
         for (Subtopology subtopology : topology.subtopologies()) {
             for (InternalTopic topic : subtopology.repartitionSources()) {

@@ -46,10 +46,8 @@ public final class TopologyPlan {
                             input, name -> new ArrayList<>(1))
                     .add(id));
         }
-        // A missing source will have at least one partition, which is enough to see that a topology is too large.
         PartitionCounts counts = new PartitionCounts(
-                stored,
-                source -> existing.containsKey(source) ? existing.get(source).partitions() : 1);
+                stored, name -> existing.containsKey(name) ? existing.get(name).partitions() : 0);
         Topology sized = sized(stored, counts);
         SortedMap<String, InternalTopic> internal = new TreeMap<>();
         sized.subtopologies()
@@ -67,8 +65,8 @@ public final class TopologyPlan {
                         .filter(topic -> !existing.containsKey(topic.name()))
                         .toList();
         status = problem.or(() -> missing(internal.keySet().stream())
-                        .map(names ->
-                                new Status(Code.MISSING_INTERNAL_TOPICS, "Internal topics are missing: " + names)))
+                        .map(names -> new Status(
+                                Code.MISSING_INTERNAL_TOPICS, "Internal topics are missing: " + names + ".")))
                 .orElse(null);
         topology = isReady() ? sized : stored;
         hash = hashOfTopics();
