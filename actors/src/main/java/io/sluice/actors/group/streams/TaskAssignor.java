@@ -6,12 +6,14 @@ import io.sluice.actors.group.PartitionSet;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
@@ -34,10 +36,12 @@ public final class TaskAssignor {
 
         final int partition;
 
-        /** Those that had it in either role. The previous owner comes first. */
+        /** Those that had it in either role. The owner comes last, so that a standby stays in place when the active task moves. */
         final List<StreamThread> previous = new ArrayList<>(2);
 
-        final List<Instance> holders = new ArrayList<>(2);
+        /** The new owner comes first. */
+        final List<StreamThread> holders = new ArrayList<>(2);
+
         StreamThread previousOwner;
 
         Task(UUID activeId, UUID standbyId, int partition) {
@@ -45,11 +49,27 @@ public final class TaskAssignor {
             this.standbyId = standbyId;
             this.partition = partition;
         }
+
+        boolean isIn(Instance instance) {
+            for (StreamThread holder : holders) {
+                if (holder.instance == instance) {
+                    return true;
+                }
+            }
+            return false;
+        }
+
+        void addToTargets() {
+            for (int i = 0; i < holders.size(); i++) {
+                holders.get(i).target.add(i == 0 ? activeId : standbyId, partition);
+            }
+        }
     }
 
     /** A member with its new tasks. */
     private static final class StreamThread {
         final Instance instance;
+        final PartitionSet.Builder target = new PartitionSet.Builder();
         final List<Task> active = new ArrayList<>();
 
         /** The latest comes first, so that balancing moves new standbys before those that have state. */
@@ -62,13 +82,6 @@ public final class TaskAssignor {
 
         StreamThread(Instance instance) {
             this.instance = instance;
-        }
-
-        PartitionSet target() {
-            PartitionSet.Builder target = new PartitionSet.Builder();
-            active.forEach(task -> target.add(task.activeId, task.partition));
-            standby.forEach(task -> target.add(task.standbyId, task.partition));
-            return target.build();
         }
     }
 
@@ -130,8 +143,9 @@ public final class TaskAssignor {
         TaskAssignor assignor = new TaskAssignor(taskTopics, standbys, members);
         assignor.assignActive();
         assignor.assignStandbys();
+        assignor.tasks.forEach(Task::addToTargets);
         return members.stream()
-                .map(member -> assignor.threads.get(member.id()).target())
+                .map(member -> assignor.threads.get(member.id()).target.build())
                 .toList();
     }
 
@@ -164,9 +178,9 @@ public final class TaskAssignor {
                 Task task = known.get(partition);
                 if (TaskTopics.isActive(id)) {
                     task.previousOwner = thread;
-                    task.previous.add(0, thread);
-                } else {
                     task.previous.add(thread);
+                } else {
+                    task.previous.add(0, thread);
                 }
             }
         });
@@ -191,7 +205,7 @@ public final class TaskAssignor {
                     remainder--;
                 }
                 thread.active.add(task);
-                task.holders.add(thread.instance);
+                task.holders.add(thread);
                 changeLoad(thread, 1);
             }
         }
@@ -211,10 +225,18 @@ public final class TaskAssignor {
     private void assignStandbys() {
         for (Task task : tasks) {
             for (StreamThread thread : task.previous) {
-                if (needsStandby(task) && !task.holders.contains(thread.instance)) {
+                if (needsStandby(task) && !task.isIn(thread.instance)) {
                     addStandby(task, thread);
                 }
             }
+        }
+        // A fixed shuffle makes balancing hand a new member the standbys of many owners, and not all those of one.
+        Random random = new Random(0);
+        for (StreamThread thread : threads.values()) {
+            List<Task> kept = new ArrayList<>(thread.standby);
+            Collections.shuffle(kept, random);
+            thread.standby.clear();
+            thread.standby.addAll(kept);
         }
         // Going by owner spreads its standbys over the others. If it fails, they can take over within their quotas.
         for (StreamThread owner : threads.values()) {
@@ -253,14 +275,14 @@ public final class TaskAssignor {
         while (donor.untried > 0) {
             donor.untried--;
             Task task = donor.standby.removeFirst();
-            task.holders.remove(donor.instance);
+            task.holders.remove(donor);
             StreamThread receiver = lightestWithout(task);
             if (donor.load > receiver.load + 1) {
                 changeLoad(donor, -1);
                 addStandby(task, receiver);
                 return true;
             }
-            task.holders.add(donor.instance);
+            task.holders.add(donor);
             donor.standby.addLast(task);
         }
         return false;
@@ -271,15 +293,12 @@ public final class TaskAssignor {
     }
 
     private StreamThread lightestWithout(Task task) {
-        return instances
-                .lightest(instance -> !task.holders.contains(instance))
-                .threads
-                .lightest();
+        return instances.lightest(instance -> !task.isIn(instance)).threads.lightest();
     }
 
     private void addStandby(Task task, StreamThread thread) {
         thread.standby.addFirst(task);
-        task.holders.add(thread.instance);
+        task.holders.add(thread);
         changeLoad(thread, 1);
     }
 
