@@ -126,14 +126,20 @@ final class Heartbeats {
         boolean accepted = epoch == current.epoch()
                 || (epoch == current.previousEpoch()
                         && (group.type == GroupType.SHARE
-                                || (owned != null
-                                        && owned.minus(current.owned()).isEmpty())));
+                                || (owned != null && isWithin(group, owned, current.owned()))));
         if (!accepted || (current.progress() == Progress.UNKNOWN && !PartitionSet.EMPTY.equals(owned))) {
             throw new Refusal(
                     ErrorCode.FENCED_MEMBER_EPOCH,
                     "The member has epoch " + epoch + ", and the coordinator knows epoch " + current.epoch()
                             + ". The member must give up its partitions and rejoin.");
         }
+    }
+
+    /** The lost response may have promoted a standby. */
+    private static boolean isWithin(EpochGroup group, PartitionSet reported, PartitionSet owned) {
+        return reported.minus(owned)
+                .minus(RoleChanges.standbysOf(group, owned, reported))
+                .isEmpty();
     }
 
     private static boolean waits(EpochGroup group, EpochMember member) {

@@ -50,7 +50,11 @@ public final class OffsetFencing {
                 && (fetch.memberId() == null || fetch.memberId().isEmpty())) {
             return ErrorCode.NONE;
         }
-        return check(group, group.member(fetch.memberId()), fetch.memberEpoch(), fetch.partitions(), false);
+        EpochMember member = group.member(fetch.memberId());
+        if (group.streams != null && member != null && member.epoch() == fetch.memberEpoch()) {
+            return ErrorCode.NONE;
+        }
+        return check(group, member, fetch.memberEpoch(), fetch.partitions(), false);
     }
 
     private static ErrorCode check(
@@ -65,14 +69,19 @@ public final class OffsetFencing {
             return ErrorCode.NONE;
         } else if (member == null) {
             return ErrorCode.UNKNOWN_MEMBER_ID;
-        } else if (epoch == member.epoch()
-                || (epoch < member.epoch()
+        } else if (isCurrent(group, member, epoch)
+                || (epoch <= member.epoch()
                         && !member.isClassic()
                         && partitions != null
                         && ownsSince(group, member, epoch, partitions))) {
             return ErrorCode.NONE;
         }
         return member.isClassic() ? ErrorCode.ILLEGAL_GENERATION : ErrorCode.STALE_MEMBER_EPOCH;
+    }
+
+    /** A stream thread that rejoins before the next target gets its old epoch again, without its old tasks. That target may give them to others. */
+    private static boolean isCurrent(EpochGroup group, EpochMember member, int epoch) {
+        return epoch == member.epoch() && (group.streams == null || epoch == group.targetEpoch());
     }
 
     private static boolean ownsSince(

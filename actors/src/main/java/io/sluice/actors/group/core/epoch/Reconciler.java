@@ -34,7 +34,7 @@ final class Reconciler {
         Current now = member.current;
         int epoch = now.epoch();
         if (now.progress() == Progress.UNREVOKED) {
-            if (mayRead(owned, now.revoking())) {
+            if (mayRead(RoleChanges.withPromotions(group, owned, now.assigned()), now.revoking())) {
                 return now;
             }
             epoch = Math.min(epoch + 1, group.targetEpoch());
@@ -49,18 +49,20 @@ final class Reconciler {
                     PartitionSet.EMPTY,
                     Map.of());
         }
-        PartitionSet revoke = now.assigned().minus(wanted);
-        if (mayRead(owned, revoke)) {
+        PartitionSet toPromote = RoleChanges.standbysOf(group, wanted, now.assigned());
+        PartitionSet revoke = now.assigned().minus(wanted).minus(toPromote);
+        PartitionSet kept = now.assigned().minus(revoke).plus(RoleChanges.standbysOf(group, revoke, wanted));
+        if (mayRead(RoleChanges.withPromotions(group, owned, kept), revoke)) {
             return new Current(
                     epoch,
                     previous(now, epoch, knownEpoch),
                     Progress.UNREVOKED,
-                    now.assigned().minus(revoke),
+                    kept,
                     revoke,
-                    since(now.assigned(), now, epoch));
+                    since(kept.plus(revoke), now, epoch));
         }
         PartitionSet awaited = ownedByOthers(group, member, wanted);
-        PartitionSet assigned = wanted.minus(awaited);
+        PartitionSet assigned = wanted.minus(awaited).plus(RoleChanges.standbysOf(group, awaited, toPromote));
         epoch = group.targetEpoch();
         return new Current(
                 epoch,

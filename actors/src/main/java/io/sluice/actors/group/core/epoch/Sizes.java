@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.group.core.epoch;
 
+import io.sluice.actors.group.ClusterView.Topic;
 import io.sluice.actors.group.GroupRequest.Protocol;
 import io.sluice.actors.group.PartitionSet;
 import io.sluice.actors.group.record.GroupPart.Current;
@@ -12,6 +13,7 @@ import io.sluice.actors.group.streams.Topology;
 import io.sluice.actors.group.streams.Topology.CopartitionGroup;
 import io.sluice.actors.group.streams.Topology.InternalTopic;
 import io.sluice.actors.group.streams.Topology.Subtopology;
+import io.sluice.actors.group.streams.TopologyPlan;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Map;
@@ -20,10 +22,7 @@ import java.util.stream.Stream;
 /** Estimates the heap that the parts of a group use. A record is smaller than the estimate for its part. */
 final class Sizes {
     static final int GROUP_BYTES = 1_500;
-
-    /** A task in the indexes of owners. It counts as soon as it is planned. */
-    static final int TASK_BYTES = 120;
-
+    private static final int TASK_BYTES = 120;
     private static final int SUBTOPOLOGY_BYTES = 800;
     private static final int PLANNED_TOPIC_BYTES = 300;
     private static final int MEMBER_BYTES = 600;
@@ -76,7 +75,7 @@ final class Sizes {
                 + (profile.endpoint() == null ? 0 : of(profile.endpoint().host()));
     }
 
-    /** Includes its plan. */
+    /** Includes its plan, except the tasks. */
     static long of(Topology topology) {
         long bytes = 0;
         for (Subtopology each : topology.subtopologies()) {
@@ -95,6 +94,16 @@ final class Sizes {
             }
         }
         return bytes;
+    }
+
+    /** Its tasks in the indexes of owners. They count as soon as they are planned. */
+    static long of(TopologyPlan plan) {
+        return plan == null
+                ? 0
+                : TASK_BYTES
+                        * plan.taskTopics().values().stream()
+                                .mapToLong(Topic::partitions)
+                                .sum();
     }
 
     static long of(InternalTopic topic) {

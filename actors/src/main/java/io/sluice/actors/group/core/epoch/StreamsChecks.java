@@ -14,6 +14,7 @@ import io.sluice.actors.group.streams.TopologyCheck;
 import io.sluice.actors.group.streams.TopologyPlan;
 import io.sluice.log.ErrorCode;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Checks a heartbeat of a streams group before it changes anything. These errors stop the application, so each message says what is wrong. */
@@ -36,6 +37,16 @@ final class StreamsChecks {
                 && Sizes.of(request.tags()) > context.settings().maxUnitBytes()) {
             throw context.overLimit(ErrorCode.INVALID_REQUEST, "ClientTags exceeds sluice.group.unit.max.bytes.");
         }
+        if (request.memberEpoch() > EpochHeartbeat.JOIN
+                && request.owned() != null
+                && Math.max(
+                                count(request.owned().active()),
+                                count(request.owned().standby()))
+                        > context.settings().maxTasks()) {
+            throw context.overLimit(
+                    ErrorCode.INVALID_REQUEST,
+                    "The member reports more tasks than sluice.group.streams.tasks.max allows.");
+        }
         if (request.memberEpoch() == EpochHeartbeat.JOIN) {
             require(request.rebalanceTimeoutMs() != -1, "RebalanceTimeoutMs must be provided in first request.");
             require(
@@ -57,7 +68,7 @@ final class StreamsChecks {
                     plan.status().orElseThrow().detail());
         }
         context.requireMemory();
-        long more = Sizes.of(topology) - (group == null ? 0 : Sizes.of(group.streams.topology()));
+        long more = Sizes.of(topology) + Sizes.of(plan) - (group == null ? 0 : Sizes.of(group.streams.topology()));
         if (context.metrics().memoryBytes().sum() + more
                 > context.groupSettings().maxMemoryBytes()) {
             throw context.overLimit(
@@ -91,6 +102,13 @@ final class StreamsChecks {
         require(
                 partitions.stream().allMatch(partition -> partition >= 0),
                 "A task of subtopology " + subtopology + " has a negative partition.");
+    }
+
+    /** An empty list costs as much work as a task. */
+    private static long count(Map<String, List<Integer>> tasks) {
+        return tasks.values().stream()
+                .mapToLong(partitions -> Math.max(1, partitions.size()))
+                .sum();
     }
 
     private static void checkTopology(Topology topology, EpochContext context) {

@@ -41,7 +41,6 @@ final class StreamsState {
     private long planOffset;
     private StreamsSettings settings;
     private long settingsOffset;
-    private long tasks;
     private Endpoints endpoints;
     private Deadlines.Timer delay;
 
@@ -203,11 +202,9 @@ final class StreamsState {
     }
 
     private void setPlan(TopologyPlan next) {
+        group.charge(Sizes.of(next) - Sizes.of(plan));
         plan = next;
         group.topics = next == null ? Map.of() : next.taskTopics();
-        long before = tasks;
-        tasks = group.topics.values().stream().mapToLong(Topic::partitions).sum();
-        group.charge(Sizes.TASK_BYTES * (tasks - before));
         group.countState();
     }
 }

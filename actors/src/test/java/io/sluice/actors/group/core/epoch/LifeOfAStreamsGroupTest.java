@@ -235,4 +235,24 @@ class LifeOfAStreamsGroupTest {
         assertThat(coordinator.send(beat("a", 2)).error()).isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
         assertThat(coordinator.send(join("a")).tasks()).isEqualTo(active(0, 1));
     }
+
+    @Test
+    void memberThatHasRejoinedWithItsOldEpochCannotCommitForItsOldTasks() {
+        resize(1_000);
+        coordinator.configure(new StreamsSettings(1_000, 0));
+        coordinator.send(join("a"));
+        coordinator.send(join("b"));
+        coordinator.pass(1_000);
+        TasksAssigned before = coordinator.send(beat("a", 1));
+        coordinator.send(beat("a", -1));
+        assertThat(coordinator.send(join("a")).memberEpoch()).isEqualTo(before.memberEpoch());
+
+        coordinator.pass(1_000);
+
+        assertThat(coordinator.commit(
+                        "a",
+                        before.memberEpoch(),
+                        before.tasks().active().get("0").get(0)))
+                .isEqualTo(ErrorCode.STALE_MEMBER_EPOCH);
+    }
 }

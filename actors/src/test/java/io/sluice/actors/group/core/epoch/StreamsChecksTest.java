@@ -156,4 +156,21 @@ class StreamsChecksTest {
 
         assertRefused(join("a"), ErrorCode.GROUP_ID_NOT_FOUND, "not a streams group");
     }
+
+    @Test
+    void reportOfMoreTasksThanTheLimitIsRefused() {
+        coordinator.send(join("a"));
+
+        assertRefused(
+                beat("a", 2).owning(active(0, 1, 2, 3, 4)),
+                ErrorCode.INVALID_REQUEST,
+                "sluice.group.streams.tasks.max");
+    }
+
+    @Test
+    void tasksMustFitTheMemoryToo() {
+        coordinator.metrics.memoryBytes().add(GroupSettings.DEFAULTS.maxMemoryBytes() - Sizes.of(topology(0, "t")));
+
+        assertRefused(join("a"), ErrorCode.STREAMS_INVALID_TOPOLOGY, "sluice.group.memory.max.bytes");
+    }
 }

@@ -125,19 +125,6 @@ class StreamsHeartbeatTest {
     }
 
     @Test
-    void standbyBecomesActiveInTheAnswerToItsRevocation() {
-        resize(1);
-        coordinator.configure(new StreamsSettings(0, 1));
-        coordinator.send(join("a"));
-        coordinator.send(join("b"));
-
-        coordinator.send(beat("a", -1));
-
-        assertThat(coordinator.send(beat("b", 3)).tasks()).isEqualTo(Tasks.NONE);
-        assertThat(coordinator.send(beat("b", 3).owning(Tasks.NONE)).tasks()).isEqualTo(active(0));
-    }
-
-    @Test
     void memberThatRejoinsFromTheProcessOfItsStandbyDoesNotKeepTheTask() {
         resize(1);
         coordinator.configure(new StreamsSettings(0, 1));
@@ -235,5 +222,48 @@ class StreamsHeartbeatTest {
                     .isSameAs(answers.get(0).endpoints());
         });
         assertThat(coordinator.metrics.rebalances().sum()).isEqualTo(1);
+    }
+
+    /** Leaves b with epoch 3 and the standby of the only task, whose owner has left. */
+    private void loseOwner() {
+        resize(1);
+        coordinator.configure(new StreamsSettings(0, 1));
+        coordinator.send(join("a"));
+        coordinator.send(join("b"));
+        coordinator.send(beat("a", -1));
+    }
+
+    @Test
+    void standbyIsPromotedInOneAssignmentEvenIfAResponseIsLost() {
+        loseOwner();
+
+        assertThat(coordinator.send(beat("b", 3)).tasks()).isEqualTo(active(0));
+        assertThat(coordinator.send(beat("b", 3).owning(standby(0))).tasks()).isEqualTo(active(0));
+    }
+
+    @Test
+    void memberThatHasMissedItsPromotionMustStillRevokeTheTask() {
+        loseOwner();
+        coordinator.send(beat("b", 3));
+        resize(0);
+
+        TasksAssigned answer = coordinator.send(beat("b", 3).owning(standby(0)));
+
+        assertThat(answer.tasks()).isEqualTo(Tasks.NONE);
+        assertThat(answer.memberEpoch()).isEqualTo(4);
+        assertThat(coordinator.send(beat("b", 4).owning(Tasks.NONE)).memberEpoch())
+                .isGreaterThan(4);
+    }
+
+    @Test
+    void activeTaskIsDemotedInOneAssignment() {
+        coordinator.configure(new StreamsSettings(0, 1));
+        coordinator.send(join("a"));
+        coordinator.send(join("b"));
+
+        TasksAssigned answer = coordinator.send(beat("a", 2));
+
+        assertThat(answer.tasks()).isEqualTo(new Tasks(Map.of("0", List.of(0)), Map.of("0", List.of(1))));
+        assertThat(coordinator.send(beat("b", 3).owning(standby(0))).tasks()).isEqualTo(standby(0));
     }
 }

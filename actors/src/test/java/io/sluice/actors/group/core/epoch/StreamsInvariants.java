@@ -39,7 +39,9 @@ final class StreamsInvariants {
                 boolean sameRole = other != thread && other.held.contains(task);
                 if (sameRole && task.active()) {
                     throw new AssertionError(task + " is active twice: " + thread.id + " and " + other.id);
-                } else if (other.process == thread.process && (sameRole || other.held.contains(task.otherRole()))) {
+                } else if (other.process == thread.process
+                        && other != thread
+                        && (sameRole || other.held.contains(task.otherRole()))) {
                     throw new AssertionError(task + " is twice in one process: " + thread.id + " and " + other.id);
                 }
             }
