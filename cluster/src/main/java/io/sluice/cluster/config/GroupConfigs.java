@@ -5,6 +5,7 @@ import io.sluice.cluster.metadata.MetadataImage;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /** The effective settings of groups: a group's own value within this broker's bounds, and otherwise the broker's value. */
@@ -79,7 +80,10 @@ public final class GroupConfigs {
         for (String kind : List.of("consumer", "share", "streams")) {
             String heartbeat = kind + ".heartbeat.interval.ms";
             String session = kind + ".session.timeout.ms";
-            if ((after.containsKey(heartbeat) || after.containsKey(session))
+            boolean changed = !Objects.equals(before.get(heartbeat), after.get(heartbeat))
+                    || !Objects.equals(before.get(session), after.get(session));
+            if (changed
+                    && (after.containsKey(heartbeat) || after.containsKey(session))
                     && effective.intValue(heartbeat) >= effective.intValue(session)) {
                 return Optional.of(heartbeat + ": must be less than " + session);
             }

@@ -36,7 +36,7 @@ final class GroupMeters {
         count(
                 registry,
                 "sluice.group.rebalance.timeouts",
-                "members of consumer groups removed because they exceeded their rebalance timeout",
+                "members of consumer and streams groups removed because they exceeded their rebalance timeout",
                 metrics.rebalanceTimeouts());
         count(
                 registry,

@@ -12,8 +12,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class GroupConfigsTest {
-    private final BrokerSettings settings = BrokerSettings.parse(
-            Map.of("group.share.delivery.count.limit", "7", "group.share.min.session.timeout.ms", "1"));
+    private final BrokerSettings settings = BrokerSettings.parse(Map.of(
+            "group.share.delivery.count.limit",
+            "7",
+            "group.share.min.session.timeout.ms",
+            "1",
+            "group.streams.min.session.timeout.ms",
+            "1"));
 
     private ConfigChanges.Outcome set(Map<String, String> current, String key, String value) {
         return new ConfigChanges(settings)
@@ -29,11 +34,14 @@ class GroupConfigsTest {
                         "share.record.lock.duration.ms",
                         "1000",
                         "share.partition.max.record.locks",
-                        "9999"));
+                        "9999",
+                        "streams.num.standby.replicas",
+                        "9"));
         assertThat(config.values())
                 .containsEntry("consumer.session.timeout.ms", "50000")
                 .containsEntry("share.record.lock.duration.ms", "15000")
                 .containsEntry("share.partition.max.record.locks", "4000")
+                .containsEntry("streams.num.standby.replicas", "2")
                 .containsEntry("share.delivery.count.limit", "7")
                 .containsEntry("share.auto.offset.reset", "latest");
     }
@@ -45,6 +53,9 @@ class GroupConfigsTest {
         "share.session.timeout.ms, 5000, must be less than",
         "share.retry.backoff.ms, 3600001, must not be larger than share.retry.backoff.max.ms=3600000",
         "share.retry.backoff.max.ms, 604800001, sluice.share.delay.max.ms=604800000",
+        "streams.num.standby.replicas, 3, group.streams.max.standby.replicas=2",
+        "streams.heartbeat.interval.ms, 15001, group.streams.max.heartbeat.interval.ms=15000",
+        "streams.session.timeout.ms, 5000, must be less than",
         "errors.deadletterqueue.topic.name, __x, must not begin"
     })
     void anInvalidValueIsRefused(String key, String value, String message) {
@@ -58,6 +69,21 @@ class GroupConfigsTest {
         assertThat(set(Map.of("share.delivery.count.limit", "20"), "share.auto.offset.reset", "earliest")
                         .configs())
                 .hasSize(2);
+    }
+
+    @Test
+    void streamsSettingsThatAnEarlierVersionDidNotCheckBlockNoOtherChange() {
+        var stored = Map.of("streams.num.standby.replicas", "9", "streams.session.timeout.ms", "5");
+
+        assertThat(set(stored, "share.auto.offset.reset", "earliest").configs()).hasSize(3);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-1", "many"})
+    void anInvalidStreamsDefaultDoesNotStopANode(String value) {
+        var configs = new GroupConfigs(BrokerSettings.parse(Map.of("group.streams.num.standby.replicas", value)));
+
+        assertThat(configs.of(Map.of()).intValue(GroupConfigs.STANDBYS)).isZero();
     }
 
     @Test

@@ -38,7 +38,7 @@ class EffectTest {
 
     /** The code puts these names together from parts. */
     private static final Pattern FROM_PARTS = Pattern.compile(
-            "compression\\..+\\.level|sluice\\.cluster\\.discovery\\..+|group\\.(consumer|share)\\.(min|max)\\..+\\.(ms|limit|locks)"
+            "compression\\..+\\.level|sluice\\.cluster\\.discovery\\..+|group\\.(consumer|share|streams)\\.(min|max)\\..+\\.(ms|limit|locks)"
                     + "|ssl\\.(keystore|truststore)\\.(location|password|type)|sluice\\.connect\\.worker\\.KEY"
                     + "|sluice\\.(connect|sql)\\.(client\\.config|java\\.options)"
                     + "|sluice\\.tier\\.s3\\..+"
