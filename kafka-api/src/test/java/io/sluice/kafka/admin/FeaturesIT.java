@@ -4,6 +4,7 @@ package io.sluice.kafka.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sluice.actors.group.GroupRequest.DescribeStreamsGroup;
 import io.sluice.actors.share.Acknowledgement;
 import io.sluice.actors.share.ShareKey;
 import io.sluice.actors.share.ShareRequest;
@@ -32,6 +33,7 @@ import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.InvalidPartitionsException;
 import org.apache.kafka.common.errors.InvalidUpdateVersionException;
 import org.junit.jupiter.api.Tag;
@@ -168,6 +170,29 @@ class FeaturesIT {
             assertThat(admin.describeFeatures().featureMetadata().get().finalizedFeatures())
                     .containsKey("group.version")
                     .doesNotContainKey("share.version");
+        }
+    }
+
+    @Test
+    void streamsGroupsBecomeAvailableWithTheirLevel() throws Exception {
+        // Given
+        start(new MetadataLevels(1, MetadataLevels.STREAMS_GROUPS - 1)).close();
+
+        try (Cluster cluster = start(MetadataLevels.KNOWN);
+                Admin admin = cluster.admin()) {
+            var groups = cluster.member(1).node().groupAccess();
+            assertThat(groups.ask(new DescribeStreamsGroup("app"), 90_000).get().message())
+                    .contains("need metadata level 13");
+            assertThatThrownBy(() -> raise(admin, "streams.version", 1, false))
+                    .hasMessageContaining("sluice cluster upgrade");
+
+            // When
+            raise(admin, LEVEL, MetadataLevels.STREAMS_GROUPS, false);
+
+            // Then
+            assertThatThrownBy(() ->
+                            admin.describeStreamsGroups(List.of("app")).all().get())
+                    .hasCauseInstanceOf(GroupIdNotFoundException.class);
         }
     }
 

@@ -4,6 +4,8 @@ package io.sluice.deploy.stored;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.sluice.actors.group.streams.Endpoint;
+import io.sluice.actors.group.streams.StreamsProfile;
 import io.sluice.actors.replication.ReplicaSet;
 import io.sluice.actors.share.ShareKey;
 import io.sluice.actors.share.ShareRequest;
@@ -143,6 +145,25 @@ class StoredDataIT {
     }
 
     @Test
+    void theMembersOfAStoredStreamsGroupKeepTheirTasks(@TempDir Path data) throws Exception {
+        StoredVersion.unpack("version-1-level-13", data);
+
+        try (SluiceBroker broker = start(data)) {
+            var group = new SampleStreams(broker);
+
+            group.assertComplete();
+            assertThat(group.offset()).isEqualTo(SampleStreams.OFFSET);
+            for (var member : group.describe().members()) {
+                String id = member.memberId();
+                assertThat(member.profile())
+                        .isEqualTo(new StreamsProfile(
+                                0, "process-" + id, new Endpoint("host-" + id, 7070), Map.of("zone", id)));
+                assertThat(group.heartbeat(member).tasks()).isEqualTo(member.assignment());
+            }
+        }
+    }
+
+    @Test
     void aStoredUserLogsInAndFindsItsAclAndQuota(@TempDir Path data) throws Exception {
         StoredVersion.unpack("version-1-level-5", data);
 
@@ -264,6 +285,7 @@ class StoredDataIT {
         return SluiceBroker.builder()
                 .dataDirectory(data)
                 .config("offsets.retention.minutes", NEVER)
+                .config("group.streams.session.timeout.ms", NEVER)
                 .config("log.cleaner.enable", "false")
                 .start();
     }
