@@ -7,6 +7,7 @@ import io.sluice.actors.group.GroupPlacement;
 import io.sluice.actors.group.GroupRequest;
 import io.sluice.actors.group.GroupResponse;
 import io.sluice.cluster.metadata.MetadataImage;
+import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.relay.CoordinatorLocator;
 import io.sluice.cluster.relay.RelayLink;
 import io.sluice.cluster.relay.RelayedService;
@@ -19,6 +20,9 @@ import java.util.function.Supplier;
 
 /** Sends requests to the coordinators of consumer groups, on this node or another, and serves those of other nodes. */
 public final class GroupRelay implements GroupAccess {
+    /** The offsets or the description of a group with 10,000 partitions take about a megabyte. */
+    private static final int MAX_RESPONSE_CHUNKS = 64;
+
     private final CoordinatorLocator locator;
     private final Supplier<? extends MetadataImage> images;
     private final RequestRelay<GroupRequest<?>, GroupResponse> relay;
@@ -31,7 +35,7 @@ public final class GroupRelay implements GroupAccess {
             RelayLink link) {
         this.images = images;
         this.locator = locator;
-        this.relay = new RequestRelay<>(new Service(coordinators), link);
+        this.relay = new RequestRelay<>(new Service(coordinators, images), link);
     }
 
     @Override
@@ -46,7 +50,8 @@ public final class GroupRelay implements GroupAccess {
         return (CompletableFuture<R>) relay.ask(broker, request, timeoutMs);
     }
 
-    private record Service(GroupCoordinators coordinators) implements RelayedService<GroupRequest<?>, GroupResponse> {
+    private record Service(GroupCoordinators coordinators, Supplier<? extends MetadataImage> images)
+            implements RelayedService<GroupRequest<?>, GroupResponse> {
         @Override
         public void submit(GroupRequest<?> request, Consumer<GroupResponse> reply) {
             coordinators.submit(widened(request), reply);
@@ -61,6 +66,11 @@ public final class GroupRelay implements GroupAccess {
         @SuppressWarnings("unchecked")
         private static GroupRequest<GroupResponse> widened(GroupRequest<?> request) {
             return (GroupRequest<GroupResponse>) request;
+        }
+
+        @Override
+        public int maxResponseChunks() {
+            return MetadataLevels.of(images.get()) >= MetadataLevels.RELAY_CHUNKS ? MAX_RESPONSE_CHUNKS : 1;
         }
 
         @Override

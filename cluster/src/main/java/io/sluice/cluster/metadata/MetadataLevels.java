@@ -19,7 +19,7 @@ package io.sluice.cluster.metadata;
  *   level 10  tiered topics
  *   level 11  the voters are in the metadata, and can change
  *   level 12  grants and their revocations; jobs that wait before their next delivery
- *   level 13  streams groups
+ *   level 13  streams groups; relayed responses in chunks
  * </pre>
  *
  * @param min lowest that it can work at
@@ -76,6 +76,9 @@ public record MetadataLevels(short min, short max) {
 
     /** From this level on clients can use streams groups. An older node would skip their records. */
     public static final short STREAMS_GROUPS = 13;
+
+    /** From this level on a node can relay a large response in chunks. */
+    public static final short RELAY_CHUNKS = 13;
 
     public MetadataLevels {
         if (min < 1 || max < min) {

@@ -18,6 +18,7 @@ import java.util.Set;
  *   G2 Answer     i32 from, i64 id, response
  *   G3 Cancel     i32 from, i64 id
  *   G4 Bundle     list of (string manifest, bytes), each one of the above; from metadata level 3 on
+ *   G5 Chunk      i32 from, i64 id, i32 position, i32 total, bytes; from metadata level 13 on
  * </pre>
  *
  * <p>{@code from} is the sending broker. The node that asks chooses {@code id}, and never uses it twice. The
@@ -28,9 +29,10 @@ public sealed interface Envelope extends RelayInbox.Command, SluiceSerializable 
     String ANSWER = "G2";
     String CANCEL = "G3";
     String BUNDLE = "G4";
+    String CHUNK = "G5";
 
     /** Every manifest that {@link #decode} knows. */
-    Set<String> MANIFESTS = Set.of(QUESTION, ANSWER, CANCEL, BUNDLE);
+    Set<String> MANIFESTS = Set.of(QUESTION, ANSWER, CANCEL, BUNDLE, CHUNK);
 
     /** A message about one request. */
     sealed interface Single extends Envelope {
@@ -53,6 +55,9 @@ public sealed interface Envelope extends RelayInbox.Command, SluiceSerializable 
         }
     }
 
+    /** A part of a response that has {@code total} bytes. */
+    record Chunk(int from, long id, int position, int total, byte[] bytes) implements Envelope {}
+
     record Bundle(List<Single> parts) implements Envelope {
         /** What a part needs in a bundle besides its request or response. */
         static final int PART_OVERHEAD_BYTES = 22;
@@ -61,6 +66,8 @@ public sealed interface Envelope extends RelayInbox.Command, SluiceSerializable 
     static String manifest(Envelope message) {
         if (message instanceof Bundle) {
             return BUNDLE;
+        } else if (message instanceof Chunk) {
+            return CHUNK;
         }
         return message instanceof Question ? QUESTION : message instanceof Answer ? ANSWER : CANCEL;
     }
@@ -70,6 +77,14 @@ public sealed interface Envelope extends RelayInbox.Command, SluiceSerializable 
             return new ByteWriter()
                     .list(bundle.parts(), (out, part) -> out.string(manifest(part))
                             .bytes(encode(part)))
+                    .toBytes();
+        } else if (message instanceof Chunk chunk) {
+            return new ByteWriter()
+                    .i32(chunk.from())
+                    .i64(chunk.id())
+                    .i32(chunk.position())
+                    .i32(chunk.total())
+                    .bytes(chunk.bytes())
                     .toBytes();
         }
         Single single = (Single) message;
@@ -83,6 +98,9 @@ public sealed interface Envelope extends RelayInbox.Command, SluiceSerializable 
     /** @throws IllegalArgumentException if the bytes are no such message */
     static Envelope decode(String manifest, byte[] bytes) {
         try {
+            if (manifest.equals(CHUNK)) {
+                return ByteReader.readAll(bytes, in -> new Chunk(in.i32(), in.i64(), in.i32(), in.i32(), in.bytes()));
+            }
             return manifest.equals(BUNDLE)
                     ? new Bundle(ByteReader.readAll(bytes, in -> in.list(part -> single(part.string(), part.bytes()))))
                     : single(manifest, bytes);

@@ -55,6 +55,8 @@ final class RelayInbox extends AbstractOnMessageBehavior<RelayInbox.Command> {
             served.serve(question);
         } else if (message instanceof Envelope.Answer answer) {
             relay.answered(answer);
+        } else if (message instanceof Envelope.Chunk chunk) {
+            relay.received(chunk);
         } else if (message instanceof Envelope.Cancel cancel) {
             served.cancel(cancel);
         } else if (message instanceof BrokerGone gone) {

@@ -7,6 +7,7 @@ import io.sluice.cluster.membership.Peers;
 import io.sluice.cluster.membership.RelayMeters;
 import io.sluice.cluster.membership.SaidOnce;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -57,6 +58,18 @@ public final class RelayLink {
         sender.accept(broker, envelope);
     }
 
+    void respond(int broker, long id, byte[] response) {
+        int size = limits.messageBytes();
+        if (response.length <= size) {
+            send(broker, new Envelope.Answer(peers.self(), id, response));
+            return;
+        }
+        for (int position = 0; position < response.length; position += size) {
+            byte[] part = Arrays.copyOfRange(response, position, Math.min(response.length, position + size));
+            tell(broker, new Envelope.Chunk(peers.self(), id, position, response.length, part));
+        }
+    }
+
     private void sendBundled(int broker, List<Envelope.Single> envelopes) {
         List<Envelope.Single> parts = new ArrayList<>();
         int bytes = 0;
@@ -79,17 +92,18 @@ public final class RelayLink {
     }
 
     /** Whether a request or response can be sent. One that is too large is counted and logged. */
-    boolean fits(String subject, byte[] bytes) {
-        if (bytes.length <= limits.messageBytes()) {
+    boolean fits(String subject, byte[] bytes, int chunks) {
+        if (bytes.length <= chunks * limits.messageBytes()) {
             return true;
         }
         meters.tooLarge.increment();
         if (largeSaid.first(subject)) {
             LOG.warn(
-                    "{} {}: a message of {} bytes is too large to forward to another node, {}={}",
+                    "{} {}: a message of {} bytes is too large to forward to another node, {}{}={}",
                     name,
                     subject,
                     bytes.length,
+                    chunks == 1 ? "" : chunks + " times ",
                     limits.messageBytesKey(),
                     limits.messageBytes());
         }

@@ -18,6 +18,11 @@ public interface RelayedService<Q, R> {
     /** Nobody waits any more for the request that was submitted with this {@code reply}. */
     default void abandon(Q request, Consumer<R> reply) {}
 
+    /** In how many messages a response may be sent over remoting. */
+    default int maxResponseChunks() {
+        return 1;
+    }
+
     /** The response that has nothing but this error. */
     R failed(Q request, ErrorCode error);
 

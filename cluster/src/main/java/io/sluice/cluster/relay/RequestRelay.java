@@ -5,6 +5,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Props;
 import io.sluice.cluster.relay.RemoteCalls.Result;
 import io.sluice.log.ErrorCode;
+import java.io.ByteArrayOutputStream;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -92,7 +93,7 @@ public final class RequestRelay<Q, R> {
     private void forward(Call call) {
         byte[] bytes = service.encode(call.request);
         Optional<RemoteCalls> remote = linkRelays.to(call.broker);
-        if (!link.fits(service.subject(call.request), bytes)) {
+        if (!link.fits(service.subject(call.request), bytes, 1)) {
             call.fail(ErrorCode.MESSAGE_TOO_LARGE);
         } else if (remote.isPresent()) {
             call.onLink = remote.get().call(call.broker, link.name, bytes);
@@ -124,6 +125,13 @@ public final class RequestRelay<Q, R> {
         Call call = calls.get(answer.id());
         if (call != null && call.broker == answer.from()) {
             call.answered(Result.of(answer.bytes()));
+        }
+    }
+
+    void received(Envelope.Chunk chunk) {
+        Call call = calls.get(chunk.id());
+        if (call != null && call.broker == chunk.from()) {
+            call.add(chunk);
         }
     }
 
@@ -161,6 +169,9 @@ public final class RequestRelay<Q, R> {
         /** Changed only by the inbox. */
         long ticksLeft;
 
+        /** Null until a first chunk arrives. Used only by the inbox. */
+        ByteArrayOutputStream chunks;
+
         /** Until this is set the call does not time out, because its cancellation would overtake it. */
         volatile boolean dispatched;
 
@@ -181,6 +192,19 @@ public final class RequestRelay<Q, R> {
         public void accept(R value) {
             unregister();
             response.complete(value);
+        }
+
+        /** After a lost chunk the call times out, as it does after a lost response. */
+        void add(Envelope.Chunk chunk) {
+            if (chunks == null) {
+                chunks = new ByteArrayOutputStream();
+            }
+            if (chunk.position() == chunks.size()) {
+                chunks.writeBytes(chunk.bytes());
+            }
+            if (chunks.size() == chunk.total()) {
+                answered(Result.of(chunks.toByteArray()));
+            }
         }
 
         void answered(Result result) {

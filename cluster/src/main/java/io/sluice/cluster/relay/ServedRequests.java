@@ -37,7 +37,7 @@ final class ServedRequests<Q, R> {
 
     private void respond(Key key, Q request, R response) {
         if (served.remove(key) != null) {
-            link.send(key.broker(), new Envelope.Answer(link.peers.self(), key.id(), encode(request, response)));
+            link.respond(key.broker(), key.id(), encode(request, response, service.maxResponseChunks()));
         }
     }
 
@@ -45,16 +45,16 @@ final class ServedRequests<Q, R> {
     void serve(int from, byte[] bytes, Consumer<Result> reply) {
         try {
             Q request = service.decode(bytes);
-            service.submit(request, response -> reply.accept(Result.of(encode(request, response))));
+            service.submit(request, response -> reply.accept(Result.of(encode(request, response, 1))));
         } catch (RuntimeException unknown) {
             link.reportUnknown(from, unknown);
             reply.accept(Result.failed(ErrorCode.UNKNOWN_SERVER_ERROR));
         }
     }
 
-    private byte[] encode(Q request, R response) {
+    private byte[] encode(Q request, R response, int chunks) {
         byte[] bytes = service.encodeResponse(request, response);
-        return link.fits(service.subject(request), bytes)
+        return link.fits(service.subject(request), bytes, chunks)
                 ? bytes
                 : service.encodeResponse(request, service.failed(request, ErrorCode.MESSAGE_TOO_LARGE));
     }

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  *   N1         SettledNodes              see there
  *   Q1, A1     RelayMessage              see RelayMessage
  *   F1, F2     SnapshotMessage           see SnapshotMessage
- *   G1 to G4   Envelope                  see Envelope
+ *   G1 to G5   Envelope                  see Envelope
  * </pre>
  *
  * <p>A manifest that is not known here is refused, as Akka expects while nodes of two versions run side by side: Akka drops the message. A line in the

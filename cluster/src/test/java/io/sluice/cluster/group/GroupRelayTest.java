@@ -7,8 +7,10 @@ import io.sluice.actors.group.GroupAccess;
 import io.sluice.actors.group.GroupCoordinators;
 import io.sluice.actors.group.GroupRequest.Commit;
 import io.sluice.actors.group.GroupRequest.DeleteGroup;
+import io.sluice.actors.group.GroupRequest.FetchOffsets;
 import io.sluice.actors.group.GroupRequest.NewOffset;
 import io.sluice.actors.group.GroupResponse.Committed;
+import io.sluice.actors.group.GroupResponse.FetchedOffsets;
 import io.sluice.actors.group.GroupResponse.Outcome;
 import io.sluice.cluster.membership.Leaderships;
 import io.sluice.cluster.membership.Peers;
@@ -18,6 +20,7 @@ import io.sluice.cluster.membership.TestCluster;
 import io.sluice.cluster.metadata.ClusterImage;
 import io.sluice.cluster.metadata.InternalTopic;
 import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
+import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.metadata.MetadataRecord;
 import io.sluice.cluster.relay.CoordinatorLocator;
 import io.sluice.cluster.relay.RelayLimits;
@@ -51,6 +54,7 @@ class GroupRelayTest {
         final RelayMeters meters = new RelayMeters();
         final Peers peers;
         final GroupAccess access;
+        volatile ClusterImage image = IMAGE;
 
         Broker(TestCluster cluster, int id) {
             Leaderships leaderships = new Leaderships();
@@ -60,7 +64,7 @@ class GroupRelayTest {
             leaderships.led(OFFSETS, 0, 1, 1);
             access = new GroupRelay(
                     coordinators,
-                    () -> IMAGE,
+                    () -> image,
                     new CoordinatorLocator(InternalTopic.CONSUMER_OFFSETS, () -> IMAGE, leaderships, null),
                     new RelayLink(
                             cluster.system(id),
@@ -118,6 +122,33 @@ class GroupRelayTest {
         assertThat(get(first).error()).isEqualTo(ErrorCode.GROUP_ID_NOT_FOUND);
         assertThat(get(second).error()).isEqualTo(ErrorCode.GROUP_ID_NOT_FOUND);
         Awaitility.await().until(() -> asking.meters.waiting.get() == 0);
+    }
+
+    @Test
+    void aLargeResponseArrivesInChunksOnceAllNodesKnowThem() throws Exception {
+        // Given
+        for (int partition = 0; partition < 1_000; partition++) {
+            coordinating.coordinators.commit("large", partition, 7L * partition);
+        }
+        for (int partition = 0; partition < 3_000; partition++) {
+            coordinating.coordinators.commit("huge", partition, 0);
+        }
+        assertThat(offsets(asking, "large").error()).isEqualTo(ErrorCode.MESSAGE_TOO_LARGE);
+
+        // When
+        var raised = new MetadataRecord.FeatureLevelSet(MetadataLevels.FEATURE, MetadataLevels.RELAY_CHUNKS);
+        coordinating.image = IMAGE.with(List.of(raised), 2);
+
+        // Then
+        assertThat(offsets(asking, "large").offsets())
+                .hasSize(1_000)
+                .isEqualTo(offsets(coordinating, "large").offsets());
+        assertThat(offsets(asking, "huge").error()).isEqualTo(ErrorCode.MESSAGE_TOO_LARGE);
+        assertThat(coordinating.meters.tooLarge.sum()).isEqualTo(2);
+    }
+
+    private static FetchedOffsets offsets(Broker broker, String group) throws Exception {
+        return get(broker.access.ask(new FetchOffsets(group, null), TIMEOUT_MS));
     }
 
     @Test
