@@ -308,9 +308,12 @@ final class GroupMemberLogic extends TimerGraphStageLogic {
         if (THOUGHT_DEAD.contains(error)) {
             memberId = "";
         } else if (!PASSING.contains(error)) {
+            String advice = error == ErrorCode.INCONSISTENT_GROUP_PROTOCOL
+                    ? "; it is in use by Kafka Streams, a queue or consumers with another assignor, so choose another group"
+                    : "";
             fail(new SubscriptionException(
                     Code.GROUP_REFUSED,
-                    "the coordinator of group '" + group.group() + "' refused this member: " + error));
+                    "the coordinator of group '" + group.group() + "' refused this member: " + error + advice));
             return;
         }
         later(Timer.JOIN, error);

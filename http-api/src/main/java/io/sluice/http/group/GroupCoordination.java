@@ -5,13 +5,16 @@ import io.sluice.actors.group.GroupCoordinators;
 import io.sluice.actors.group.GroupRequest;
 import io.sluice.actors.group.GroupResponse;
 import io.sluice.actors.group.GroupResponse.Listed;
+import io.sluice.actors.group.GroupResponse.StreamsGroupDescribed;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.InternalTopic;
 import io.sluice.http.route.ErrorProblems;
 import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemKind;
 import io.sluice.log.ErrorCode;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
@@ -50,6 +53,11 @@ final class GroupCoordination {
         return send(request, GroupCoordination::checkChange);
     }
 
+    /** An error stays in the response. */
+    CompletionStage<StreamsGroupDescribed> describeStreams(String group) {
+        return node.groupAccess().ask(new GroupRequest.DescribeStreamsGroup(group), TIMEOUT_MS);
+    }
+
     private <R extends GroupResponse> CompletionStage<R> send(
             GroupRequest<R> request, BiConsumer<String, ErrorCode> check) {
         if (node.metadata().topic(GroupCoordinators.TOPIC).isEmpty()) {
@@ -76,14 +84,22 @@ final class GroupCoordination {
         check(group, error);
     }
 
-    private static String sentence(String group, ErrorCode error) {
+    static String sentence(String group, ErrorCode error) {
         return switch (error) {
             case NON_EMPTY_GROUP, UNKNOWN_MEMBER_ID, ILLEGAL_GENERATION, REBALANCE_IN_PROGRESS ->
                 "The group " + Problem.quoted(group) + " has active members: stop them first.";
             case NOT_COORDINATOR, COORDINATOR_NOT_AVAILABLE, COORDINATOR_LOAD_IN_PROGRESS ->
                 "The group " + Problem.quoted(group) + " has no coordinator at the moment: try again.";
+            case MESSAGE_TOO_LARGE ->
+                "The data of the group " + Problem.quoted(group)
+                        + " is too large to send between nodes (sluice.group.relay.message.max.bytes): ask the node of its coordinator, which sluice groups describe names.";
             default -> "The group's coordinator says " + error + ".";
         };
+    }
+
+    /** The settings that are set on the group. */
+    Map<String, String> configs(String group) {
+        return new TreeMap<>(node.metadata().groupConfig(group));
     }
 
     /** The groups of this node. */

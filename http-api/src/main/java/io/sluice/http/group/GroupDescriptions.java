@@ -47,27 +47,34 @@ final class GroupDescriptions {
 
     /** @param wanted the topics whose offsets and assignments are shown, if the caller may describe them */
     CompletionStage<Map<String, Object>> describe(Caller caller, String group, Predicate<String> wanted) {
-        Predicate<String> topics = wanted.and(topic -> caller.may(Operation.DESCRIBE, Resource.topic(topic)));
+        Predicate<String> allowed = topic -> caller.may(Operation.DESCRIBE, Resource.topic(topic));
+        Predicate<String> topics = wanted.and(allowed);
         return groups.ask(new Describe(group)).thenCompose(described -> progress(described, topics)
-                .thenApply(partitions -> description(caller, described, topics, partitions)));
+                .thenApply(partitions -> description(caller, described, topics, partitions))
+                .thenCompose(description -> described.type() == GroupType.STREAMS
+                        ? groups.describeStreams(group)
+                                .thenApply(streams -> new StreamsDetails(streams, allowed, wanted).addTo(description))
+                        : CompletableFuture.completedFuture(description)));
     }
 
     /** Whether a description names any topic. */
     static boolean hasTopics(Map<String, Object> description) {
         return !entries(description, "offsets").isEmpty()
                 || !entries(description, "backlog").isEmpty()
+                || entries(description, "topology").stream().anyMatch(StreamsDetails::hasInputs)
                 || entries(description, "members").stream()
                         .anyMatch(member -> !Map.of().equals(member.get("assigned")));
     }
 
-    /** How many partitions were asked about for a description. */
+    /** How many partitions were asked about for a description. A subtopology counts as one. */
     static int partitions(Map<String, Object> description) {
         return entries(description, "offsets").size()
-                + entries(description, "backlog").size();
+                + entries(description, "backlog").size()
+                + entries(description, "topology").size();
     }
 
     @SuppressWarnings("unchecked")
-    private static List<Map<String, Object>> entries(Map<String, Object> description, String name) {
+    static List<Map<String, Object>> entries(Map<String, Object> description, String name) {
         return (List<Map<String, Object>>) description.getOrDefault(name, List.of());
     }
 
@@ -78,7 +85,7 @@ final class GroupDescriptions {
                         .thenCompose(fetched -> offsets(topics, fetched.offsets()));
     }
 
-    private static Map<String, Object> description(
+    private Map<String, Object> description(
             Caller caller, Described group, Predicate<String> topics, List<Map<String, Object>> partitions) {
         Map<String, Object> description = new LinkedHashMap<>();
         description.put("group", group.groupId());
@@ -106,6 +113,9 @@ final class GroupDescriptions {
                         .mapToDouble(offset -> offset.get("lagSeconds") instanceof Double seconds ? seconds : 0)
                         .max()
                         .orElse(0));
+        if (caller.may(Operation.DESCRIBE_CONFIGS, Resource.group(group.groupId()))) {
+            description.put("configs", groups.configs(group.groupId()));
+        }
         caller.addOperations(Resource.group(group.groupId()), description);
         return description;
     }

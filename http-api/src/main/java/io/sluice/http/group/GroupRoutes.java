@@ -35,6 +35,7 @@ public final class GroupRoutes implements Routes {
     private final GroupDescriptions descriptions;
     private final GroupList list;
     private final OffsetReset resets;
+    private final GroupSettings settings;
 
     public GroupRoutes(
             Node node,
@@ -50,6 +51,7 @@ public final class GroupRoutes implements Routes {
         this.descriptions = new GroupDescriptions(groups, node::backlogs, queues, clock);
         this.list = new GroupList(node, others, groups, descriptions);
         this.resets = new OffsetReset(groups, finder, new PartitionPlaces(ends));
+        this.settings = new GroupSettings(node, node.service(QueueService.class).queues());
     }
 
     @Override
@@ -64,8 +66,16 @@ public final class GroupRoutes implements Routes {
                 Endpoint.of(
                         HttpMethods.GET,
                         ONE,
-                        Right.onGroup(Operation.DESCRIBE).and(Right.inHandler("shows the topics with DESCRIBE")),
+                        Right.onGroup(Operation.DESCRIBE)
+                                .and(Right.inHandler(
+                                        "shows the topics with DESCRIBE; DESCRIBE_CONFIGS for its settings")),
                         this::describe),
+                Endpoint.of(
+                        HttpMethods.PATCH,
+                        ONE,
+                        Right.onGroup(Operation.ALTER_CONFIGS)
+                                .and(Right.inHandler("for dead letters, WRITE on their topic, READ on sources")),
+                        this::configure),
                 Endpoint.of(HttpMethods.DELETE, ONE, Right.onGroup(Operation.DELETE), this::delete),
                 Endpoint.of(
                                 HttpMethods.POST,
@@ -83,6 +93,13 @@ public final class GroupRoutes implements Routes {
         return descriptions
                 .describe(exchange.caller(), exchange.path("group"), topic -> true)
                 .thenApply(Answers::json);
+    }
+
+    private CompletionStage<HttpResponse> configure(Exchange exchange) {
+        String group = exchange.path("group");
+        return bodies.whole(
+                exchange, body -> settings.change(exchange.caller(), group, GroupSettings.changes(exchange, body))
+                        .thenApply(stored -> Answers.nothing(NO_CONTENT)));
     }
 
     private CompletionStage<HttpResponse> delete(Exchange exchange) {

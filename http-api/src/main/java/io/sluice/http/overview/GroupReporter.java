@@ -3,6 +3,7 @@ package io.sluice.http.overview;
 
 import io.sluice.actors.group.GroupRequest;
 import io.sluice.actors.group.GroupRequest.DescribeEpochGroup;
+import io.sluice.actors.group.GroupRequest.DescribeStreamsGroup;
 import io.sluice.actors.group.GroupRequest.FetchOffsets;
 import io.sluice.actors.group.GroupRequest.PartitionKey;
 import io.sluice.actors.group.GroupResponse;
@@ -10,6 +11,7 @@ import io.sluice.actors.group.GroupResponse.Described;
 import io.sluice.actors.group.GroupResponse.Listed;
 import io.sluice.actors.group.GroupResponse.ListedGroup;
 import io.sluice.actors.group.GroupType;
+import io.sluice.actors.group.streams.Topology.Subtopology;
 import io.sluice.actors.share.ShareKey;
 import io.sluice.actors.share.ShareRequest;
 import io.sluice.actors.share.ShareResponse;
@@ -30,9 +32,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /** Sums up the groups that this node coordinates, by topic. One report at a time. */
 final class GroupReporter {
@@ -44,7 +48,7 @@ final class GroupReporter {
     record Found(List<Group> groups, boolean isComplete) {}
 
     /** @param known what can be told without the ends of the logs. Changed in place */
-    private record Draft(Described group, List<Position> positions, Map<String, Reading> known) {
+    private record Draft(Described group, List<Position> positions, Map<String, Reading> known, Set<String> writes) {
         synchronized void add(PartitionKey partition, long offset, Reading reading) {
             known.merge(partition.topic(), reading, Reading::plus);
             if (offset >= 0) {
@@ -93,8 +97,14 @@ final class GroupReporter {
 
     private CompletableFuture<Draft> draft(ListedGroup listed) {
         return ask(new GroupRequest.Describe(listed.groupId())).thenCompose(group -> {
-            Draft draft = new Draft(group, new ArrayList<>(), new TreeMap<>());
-            return (group.type() == GroupType.SHARE ? addQueue(draft) : addOffsets(draft)).thenApply(added -> draft);
+            Draft draft = new Draft(group, new ArrayList<>(), new TreeMap<>(), new TreeSet<>());
+            CompletableFuture<?> filled =
+                    switch (group.type()) {
+                        case CLASSIC, CONSUMER -> addOffsets(draft);
+                        case SHARE -> addQueue(draft);
+                        case STREAMS -> addTopology(draft).thenCompose(added -> addOffsets(draft));
+                    };
+            return filled.thenApply(added -> draft);
         });
     }
 
@@ -104,6 +114,27 @@ final class GroupReporter {
                     long offset = Math.max(0, committed.offset());
                     draft.add(partition, offset, new Reading(0, 1, 0, offset, 0, 0, 0));
                 }));
+    }
+
+    /** A streams group that is not ready has no tasks and maybe no offsets, but people look for it at its topics. */
+    private CompletableFuture<?> addTopology(Draft draft) {
+        Predicate<String> exists = topic -> node.metadata().topic(topic).isPresent();
+        return ask(new DescribeStreamsGroup(draft.group().groupId()))
+                .thenAcceptAsync(
+                        described -> {
+                            if (described.error() == ErrorCode.NONE) {
+                                described.topology().topics().stream()
+                                        .filter(exists)
+                                        .forEach(draft.writes()::add);
+                                for (Subtopology subtopology :
+                                        described.topology().subtopologies()) {
+                                    subtopology.sources().forEach(draft.writes()::remove);
+                                    subtopology.inputs().stream().filter(exists).forEach(topic -> draft.known()
+                                            .put(topic, Reading.NOTHING));
+                                }
+                            }
+                        },
+                        blocking);
     }
 
     /** A share group commits no offsets, so each of its share-partitions is asked. */
@@ -190,6 +221,7 @@ final class GroupReporter {
                 group.type().label(),
                 group.state(),
                 group.members().size(),
-                draft.known());
+                draft.known(),
+                List.copyOf(draft.writes()));
     }
 }

@@ -141,6 +141,10 @@ record GroupRows(Exchange exchange, MetadataImage image, Latest latest, History 
         deadLetterTopic(image, group)
                 .filter(topic -> row.members() != null && mayDescribe(topic))
                 .ifPresent(topic -> entry.put("deadLetterTopic", topic));
+        if (group.type().equals(GroupType.STREAMS.label()) && row.members() != null) {
+            entry.put(
+                    "writes", group.writes().stream().filter(this::mayDescribe).toList());
+        }
         // The history is the sum over all topics.
         boolean whole =
                 row.members() != null && row.topics().size() == group.topics().size();

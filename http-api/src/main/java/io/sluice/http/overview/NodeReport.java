@@ -34,7 +34,9 @@ record NodeReport(int node, Map<UUID, Topic> topics, List<Group> groups, boolean
         }
     }
 
-    record Group(String name, String type, String state, int members, Map<String, Reading> topics) {}
+    /** @param writes the repartition topics and changelogs of a streams group; null from an older node */
+    record Group(
+            String name, String type, String state, int members, Map<String, Reading> topics, List<String> writes) {}
 
     /**
      * Where a group is in a topic.

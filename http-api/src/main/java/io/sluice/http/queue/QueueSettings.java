@@ -10,18 +10,15 @@ import io.sluice.actors.group.GroupResponse;
 import io.sluice.actors.group.GroupResponse.EpochGroupDescribed;
 import io.sluice.actors.group.GroupType;
 import io.sluice.cluster.Node;
-import io.sluice.cluster.metadata.Controller;
 import io.sluice.cluster.security.acl.Operation;
 import io.sluice.cluster.security.acl.Resource;
-import io.sluice.cluster.share.DeadLetterRights;
 import io.sluice.cluster.share.queue.Queues;
+import io.sluice.http.group.GroupSettings;
 import io.sluice.http.route.Answers;
 import io.sluice.http.route.Caller;
 import io.sluice.http.route.ErrorProblems;
 import io.sluice.http.route.Exchange;
-import io.sluice.http.route.JsonBody;
 import io.sluice.log.ErrorCode;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -46,37 +43,15 @@ final class QueueSettings {
     }
 
     CompletionStage<HttpResponse> change(Exchange exchange, ByteString bytes) {
-        Map<String, String> changes = JsonBody.parse(exchange, bytes, "configs").texts("configs");
-        if (changes.isEmpty()) {
-            throw JsonBody.bad("The body must change something: name at least one setting in configs.");
-        }
+        Map<String, String> changes = GroupSettings.changes(exchange, bytes);
         queues.requireAvailable();
         Caller caller = exchange.caller();
         String group = exchange.path("group");
-        return new DeadLetterRights(node, caller.access(), caller.action())
-                .check(group, changes)
-                .thenAccept(rights -> require(rights.error(), rights.message()))
-                .thenComposeAsync(allowed -> store(group, changes), queues.timers())
-                .thenCompose(stored -> {
-                    caller.changed("altered group " + group + ": settings " + changes.keySet());
-                    return caller.may(Operation.DESCRIBE, Resource.group(group))
-                            ? ErrorProblems.afterWrite(describe(caller, group))
-                            : completedFuture(Answers.nothing(NO_CONTENT));
-                });
-    }
-
-    private CompletionStage<Void> store(String group, Map<String, String> changes) {
-        List<Controller.ConfigOp> ops = changes.entrySet().stream()
-                .map(entry -> new Controller.ConfigOp(
-                        entry.getKey(),
-                        entry.getValue() == null ? Controller.Operation.DELETE : Controller.Operation.SET,
-                        entry.getValue()))
-                .toList();
-        return node.controller()
-                .alterConfigs(
-                        List.of(new Controller.ConfigChange(Controller.ResourceType.GROUP, group, false, ops)), false)
-                .thenAccept(results ->
-                        require(results.get(0).error(), results.get(0).message()));
+        return new GroupSettings(node, queues)
+                .change(caller, group, changes)
+                .thenCompose(stored -> caller.may(Operation.DESCRIBE, Resource.group(group))
+                        ? ErrorProblems.afterWrite(describe(caller, group))
+                        : completedFuture(Answers.nothing(NO_CONTENT)));
     }
 
     private CompletionStage<HttpResponse> describe(Caller caller, String group) {
@@ -110,11 +85,5 @@ final class QueueSettings {
             queues.timers().after(Queues.RETRY_MS, () -> pause.complete(null));
             return pause.thenCompose(over -> ask(request, untilMs));
         });
-    }
-
-    private static void require(ErrorCode error, String message) {
-        if (error != ErrorCode.NONE) {
-            throw ErrorProblems.of(error, message).asException();
-        }
     }
 }

@@ -9,6 +9,7 @@ import io.sluice.actors.group.GroupType;
 import io.sluice.actors.group.PartitionSet;
 import io.sluice.actors.group.TopicRights;
 import io.sluice.http.testing.Web;
+import io.sluice.testing.node.StreamsMembers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -62,6 +63,76 @@ class RestGroupsIT {
             String list = NODE.web().get("/v1/groups").body();
             assertThat(list).contains("\"group\":\"modern\",\"type\":\"consumer\"");
         });
+    }
+
+    @Test
+    void aStreamsGroupHasItsSettingsTopologyAndTasks() throws Exception {
+        // Given one task, and a standby that is set before the group exists
+        NODE.create("app", 1);
+        NODE.create("app-changelog", 1);
+        String standbys = "{\"configs\": {\"streams.num.standby.replicas\": %d}}";
+        Web.problem(NODE.web().send("PATCH", "/v1/groups/app", standbys.formatted(99)), 400, "bad-config");
+        assertThat(NODE.web()
+                        .send("PATCH", "/v1/groups/app", standbys.formatted(1))
+                        .statusCode())
+                .isEqualTo(204);
+        var members = new StreamsMembers(NODE.web().node, "app");
+        members.joinUntil("Stable", "a");
+        members.joinUntil("Stable", "a", "b");
+
+        // When
+        JsonNode group = Web.json(NODE.web().get("/v1/groups/app"), 200);
+
+        // Then
+        assertThat(group.toString().replace('"', '\''))
+                .contains(
+                        "'type':'streams'",
+                        "'statuses':[]",
+                        "'configs':{'streams.num.standby.replicas':'1'}",
+                        "'assigned':{'app':[0]},'processId':'process-a','endpoint':'localhost:7070','activeTasks':{'0':[0]},'standbyTasks':{}",
+                        "'assigned':{},'processId':'process-b','endpoint':'localhost:7070','activeTasks':{},'standbyTasks':{'0':[0]}",
+                        "'topology':[{'id':'0','sources':['app'],'repartitionSources':[],'repartitionSinks':[],'changelogs':['app-changelog']}]");
+    }
+
+    @Test
+    void aStreamsGroupThatIsNotReadySaysWhyAndIsFoundByItsTopic() throws Exception {
+        NODE.create("unfit", 2);
+        NODE.create("unfit-changelog", 1);
+
+        new StreamsMembers(NODE.web().node, "unfit").joinUntil("NotReady", "a");
+
+        Awaitility.await().untilAsserted(() -> {
+            JsonNode status = list("?details=true&topic=unfit").at("/groups/0/statuses/0");
+            assertThat(status.path("code").asText()).isEqualTo("INCORRECTLY_PARTITIONED_TOPICS");
+            assertThat(status.path("detail").asText()).contains("unfit-changelog");
+            JsonNode rows = Web.json(NODE.web().get("/v1/overview/groups?topic=unfit"), 200);
+            assertThat(rows.at("/groups/0/writes")).extracting(JsonNode::asText).containsExactly("unfit-changelog");
+        });
+        assertThat(list("?details=true&name=unfit&topic=unfit-changelog").path("groups"))
+                .isEmpty();
+    }
+
+    @Test
+    void aStreamsGroupIsResetAndDeletedOnlyWithoutMembers() throws Exception {
+        // Given
+        NODE.create("stopped", 1);
+        NODE.produce("stopped", "[{}, {}]");
+        var members = new StreamsMembers(NODE.web().node, "stopped");
+        members.joinUntil("NotReady", "a");
+        String path = "/v1/groups/stopped";
+        String reset = "{\"topic\": \"stopped\", \"to\": \"earliest\"}";
+        Web.problem(NODE.web().send("POST", path + "/offsets", reset), 409, "group-in-use");
+        Web.problem(NODE.web().send(NODE.web().request(path).DELETE()), 409, "group-in-use");
+
+        // When
+        members.leave("a");
+
+        // Then
+        Web.json(NODE.web().send("POST", path + "/offsets", reset), 200);
+        assertThat(Web.json(NODE.web().get(path), 200).toString()).contains("\"type\":\"streams\"", "\"lag\":2");
+        assertThat(NODE.web().send(NODE.web().request(path).DELETE()).statusCode())
+                .isEqualTo(204);
+        Web.problem(NODE.web().get(path), 404, "unknown-group");
     }
 
     @ParameterizedTest

@@ -6,8 +6,10 @@ import static io.sluice.http.testing.Web.json;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.actors.partition.FolderRemoval;
 import io.sluice.http.testing.Web;
+import io.sluice.testing.node.StreamsMembers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
@@ -21,13 +23,13 @@ final class RestNode implements BeforeAllCallback, AfterAllCallback {
     @Override
     public void beforeAll(ExtensionContext context) throws Exception {
         data = Files.createTempDirectory("sluice-rest-").resolve("data");
-        web = Web.start(
-                data,
-                Map.of(
-                        "log.dirs", data.toString(),
-                        "sluice.http.request.max.bytes", "2000000",
-                        "sluice.http.read.max.bytes", "20000",
-                        "sluice.http.wait.max.ms", "60000"));
+        Map<String, String> settings = new HashMap<>(StreamsMembers.SETTINGS);
+        settings.putAll(Map.of(
+                "log.dirs", data.toString(),
+                "sluice.http.request.max.bytes", "2000000",
+                "sluice.http.read.max.bytes", "20000",
+                "sluice.http.wait.max.ms", "60000"));
+        web = Web.start(data, settings);
     }
 
     @Override

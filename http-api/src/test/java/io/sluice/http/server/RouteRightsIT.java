@@ -23,6 +23,7 @@ import io.sluice.http.route.Endpoint;
 import io.sluice.http.testing.SecureWeb;
 import io.sluice.log.ErrorCode;
 import io.sluice.log.batch.BatchBuilder;
+import io.sluice.testing.node.StreamsMembers;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
@@ -127,6 +128,8 @@ class RouteRightsIT {
             GET /v1/groups | 200 | DESCRIBE CLUSTER | @
             GET /v1/groups?details=true | 200 | DESCRIBE GROUP, DESCRIBE TOPIC | committed
             GET /v1/groups/@ | 200 | DESCRIBE GROUP
+            GET /v1/groups?details=true&name=@ | 200 | DESCRIBE GROUP, DESCRIBE_CONFIGS GROUP | configs
+            PATCH /v1/groups/@ {'configs': {'streams.num.standby.replicas': 1}} | 204 | ALTER_CONFIGS GROUP
             POST /v1/groups/@/offsets {'topic': '@', 'to': 'latest'} | 200 | READ GROUP, READ TOPIC
             DELETE /v1/groups/@ | 204 | DELETE GROUP
             GET /v1/queues/@ | 200 | DESCRIBE GROUP
@@ -271,6 +274,27 @@ class RouteRightsIT {
         assertThat(node.send(name, "PATCH /v1/topics/" + name + " {'configs': {'retention.ms': -1}}")
                         .statusCode())
                 .isEqualTo(204);
+    }
+
+    @Test
+    void aStreamsGroupNamesOnlyTopicsThatMayBeDescribed() throws Exception {
+        // Given a group whose status is about a changelog that the user may not describe
+        String name = createResources(false);
+        String hidden = name + "-changelog";
+        json(node.send(ROOT, "POST /v1/topics {'name': '" + hidden + "', 'partitions': 3}"), 201);
+        node.allow(name, Operation.DESCRIBE, Resource.group(name));
+        node.allow(name, Operation.DESCRIBE, Resource.topic(name));
+
+        for (String path : List.of("GET /v1/groups/", "GET /v1/overview/groups?name=")) {
+            await().untilAsserted(() -> {
+                new StreamsMembers(node.web.node, name).joinUntil("NotReady", "a");
+
+                assertThat(node.send(ROOT, path + name).body()).contains(hidden);
+                assertThat(node.send(name, path + name).body())
+                        .contains("NotReady")
+                        .doesNotContain(hidden);
+            });
+        }
     }
 
     @Test

@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.http.socket.frame.FrameFormat;
 import io.sluice.http.testing.Web;
+import io.sluice.testing.node.StreamsMembers;
 import java.net.URI;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -29,7 +31,9 @@ class WebSocketNodeIT {
 
     @BeforeAll
     static void start(@TempDir Path data) throws Exception {
-        shared = Web.start(data, Map.of("sluice.websocket.progress.interval.ms", "50"));
+        Map<String, String> settings = new HashMap<>(StreamsMembers.SETTINGS);
+        settings.put("sluice.websocket.progress.interval.ms", "50");
+        shared = Web.start(data, settings);
     }
 
     @AfterAll
@@ -53,6 +57,19 @@ class WebSocketNodeIT {
 
     private static void create(Web web, String topic) throws Exception {
         Web.json(web.send("POST", "/v1/topics", "{\"name\":\"" + topic + "\",\"partitions\":2}"), 201);
+    }
+
+    @Test
+    void theIdOfARunningStreamsGroupIsRefusedWithTheReason() throws Exception {
+        create(shared, "app");
+        new StreamsMembers(shared.node, "app").joinUntil("NotReady", "a");
+
+        try (TestSocket socket = new TestSocket(address(shared), FrameFormat.JSON)) {
+            socket.subscribe("reader", "app", "{\"group\":\"app\"}", 1);
+            assertThat(socket.expectError("GROUP_REFUSED").toString()).contains("in use by Kafka Streams");
+            socket.subscribe("worker", "app", "{\"share\":\"app\"}", 1);
+            assertThat(socket.expectError("GROUP_REFUSED").toString()).contains("app is not a share group");
+        }
     }
 
     @ParameterizedTest

@@ -1,0 +1,56 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.http.group;
+
+import akka.util.ByteString;
+import io.sluice.cluster.Node;
+import io.sluice.cluster.metadata.Controller;
+import io.sluice.cluster.share.DeadLetterRights;
+import io.sluice.cluster.share.queue.Queues;
+import io.sluice.http.route.Caller;
+import io.sluice.http.route.ErrorProblems;
+import io.sluice.http.route.Exchange;
+import io.sluice.http.route.JsonBody;
+import io.sluice.log.ErrorCode;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+
+/** Changes the settings of a group of any type. The group need not exist. */
+public record GroupSettings(Node node, Queues queues) {
+    /** Reads a request's body. A null value resets a setting. */
+    public static Map<String, String> changes(Exchange exchange, ByteString bytes) {
+        Map<String, String> changes = JsonBody.parse(exchange, bytes, "configs").texts("configs");
+        if (changes.isEmpty()) {
+            throw JsonBody.bad("The body must change something: name at least one setting in configs.");
+        }
+        return changes;
+    }
+
+    public CompletionStage<Void> change(Caller caller, String group, Map<String, String> changes) {
+        return new DeadLetterRights(node, caller.access(), caller.action())
+                .check(group, changes)
+                .thenAccept(rights -> require(rights.error(), rights.message()))
+                .thenComposeAsync(allowed -> store(group, changes), queues.timers())
+                .thenRun(() -> caller.changed("altered group " + group + ": settings " + changes.keySet()));
+    }
+
+    private CompletionStage<Void> store(String group, Map<String, String> changes) {
+        List<Controller.ConfigOp> ops = changes.entrySet().stream()
+                .map(entry -> new Controller.ConfigOp(
+                        entry.getKey(),
+                        entry.getValue() == null ? Controller.Operation.DELETE : Controller.Operation.SET,
+                        entry.getValue()))
+                .toList();
+        return node.controller()
+                .alterConfigs(
+                        List.of(new Controller.ConfigChange(Controller.ResourceType.GROUP, group, false, ops)), false)
+                .thenAccept(results ->
+                        require(results.get(0).error(), results.get(0).message()));
+    }
+
+    private static void require(ErrorCode error, String message) {
+        if (error != ErrorCode.NONE) {
+            throw ErrorProblems.of(error, message).asException();
+        }
+    }
+}
