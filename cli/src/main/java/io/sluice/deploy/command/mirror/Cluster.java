@@ -298,6 +298,10 @@ final class Cluster implements AutoCloseable {
         return groups(Cluster::isShareGroup);
     }
 
+    List<String> streamsGroups() {
+        return groups(group -> group.type().equals(Optional.of(GroupType.STREAMS)));
+    }
+
     /** The groups that have members. */
     Set<String> activeGroups() {
         Set<String> active = new HashSet<>();

@@ -100,6 +100,13 @@ final class FinishCommand implements Callable<Integer> {
         notes.addAll(check.notes(survey, true));
         List<String> shareGroups = source.shareGroups();
         notes.add("Share groups are not copied" + (shareGroups.isEmpty() ? "." : ": " + Conditions.some(shareGroups)));
+        List<String> streamsGroups = source.streamsGroups().stream()
+                .filter(survey.groups()::containsKey)
+                .toList();
+        if (!streamsGroups.isEmpty()) {
+            notes.add("Settings such as streams.num.standby.replicas are not copied. Use sluice groups configure for: "
+                    + Conditions.some(streamsGroups));
+        }
         notes.add(OTHER_OFFSETS);
         connectors.delete(here);
         report(moves, notes);

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.system.clients.Command;
+import io.sluice.system.clients.IdleStreamsMember;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -177,6 +178,45 @@ class TwoDataCentresIT {
 
     @Test
     @Order(6)
+    void theOffsetsOfStreamsGroupsAreCopiedAndNeverLowered() throws Exception {
+        // Given an application that runs in the east, and another that has moved and has read further in the west
+        east.create("words", 1, Map.of());
+        write(east, "words", 10, System.currentTimeMillis());
+        west.create("words", 1, Map.of());
+        east.commit("counter", "words", 7);
+        east.commit("moved", "words", 2);
+        west.commit("moved", "words", 9);
+        var moved = new IdleStreamsMember(westNode.bootstrap(), "moved", "words");
+        moved.join();
+        moved.leave();
+        var counter = new IdleStreamsMember(eastNode.bootstrap(), "counter", "words");
+        counter.join();
+
+        // When
+        LoadedCli.run(create("apps", "words").with("--migrate", "sync.group.offsets.interval.seconds=1"));
+
+        // Then, after two rounds of the mirror
+        var words = new TopicPartition("words", 0);
+        await().until(() -> west.offsets("counter").containsKey(words));
+        west.admin().deleteConsumerGroups(List.of("counter")).all().get();
+        await().until(() -> west.offsets("counter").containsKey(words));
+        assertThat(west.offsets("moved").get(words).offset()).isEqualTo(9);
+        counter.join();
+        assertThat(LoadedCli.tryRun(mirror("status", "apps", "--quiet-for", "0"))
+                        .lines())
+                .anyMatch(line -> line.contains("groups with members in the source: counter"));
+        counter.leave();
+        // A worker of the previous version lacks the class.
+        assertThat(westNode.get("/connect/connectors/apps.offsets/tasks").ok().toString())
+                .contains("counter")
+                .doesNotContain("CheckpointAdmin");
+        assertThat(LoadedCli.run(mirror("finish", "apps", "--quiet-for", "0")))
+                .anyMatch(line -> line.endsWith("sluice groups configure for: counter"));
+        assertThat(west.unread("words", "counter")).hasSize(3);
+    }
+
+    @Test
+    @Order(7)
     void forceFollowsAGroupThatWasRewoundInALostCluster() throws Exception {
         assertTheNodeShowsTheAge();
         await().until(() -> west.offsets("billing").containsKey(new TopicPartition("east.orders", 0)));

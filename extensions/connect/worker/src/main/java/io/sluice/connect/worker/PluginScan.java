@@ -3,6 +3,8 @@ package io.sluice.connect.worker;
 
 import io.sluice.connect.worker.converter.NodeRegistry;
 import io.sluice.connect.worker.converter.TypeHeaders;
+import io.sluice.connect.worker.mirror.CheckpointConnector;
+import io.sluice.connect.worker.mirror.CheckpointConnector.CheckpointTask;
 import io.sluice.connect.worker.mirror.MirrorTask;
 import io.sluice.connect.worker.plugin.ClassAliases;
 import io.sluice.connect.worker.plugin.MissingClass;
@@ -24,6 +26,8 @@ import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.connect.connector.Connector;
 import org.apache.kafka.connect.connector.Task;
 import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.mirror.MirrorCheckpointConnector;
+import org.apache.kafka.connect.mirror.MirrorCheckpointTask;
 import org.apache.kafka.connect.mirror.MirrorSourceTask;
 import org.apache.kafka.connect.runtime.isolation.PluginDiscoveryMode;
 import org.apache.kafka.connect.runtime.isolation.PluginScanResult;
@@ -42,6 +46,8 @@ import org.slf4j.LoggerFactory;
  */
 final class PluginScan {
     private static final Logger LOG = LoggerFactory.getLogger(PluginScan.class);
+    private static final Map<Class<?>, Class<? extends Task>> OWN_TASKS =
+            Map.of(MirrorSourceTask.class, MirrorTask.class, MirrorCheckpointTask.class, CheckpointTask.class);
 
     private PluginScan() {}
 
@@ -58,8 +64,13 @@ final class PluginScan {
 
         @Override
         public Task newTask(Class<? extends Task> type) {
-            return taskFactory.apply(
-                    type, () -> super.newTask(type == MirrorSourceTask.class ? MirrorTask.class : type));
+            return taskFactory.apply(type, () -> super.newTask(OWN_TASKS.getOrDefault(type, type)));
+        }
+
+        @Override
+        public Connector newConnector(String name, VersionRange range) {
+            Connector connector = super.newConnector(name, range);
+            return connector.getClass() == MirrorCheckpointConnector.class ? new CheckpointConnector() : connector;
         }
 
         /** Connect's own message lists every connector with its class loader, and names no remedy. */
