@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
+import org.apache.kafka.clients.admin.StreamsGroupDescription;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.GroupType;
@@ -52,6 +53,17 @@ record AnyGroup(Connection connection, Admin admin, String id, boolean share) {
             }
         }
         return List.copyOf(groups.values());
+    }
+
+    /** Empty unless it is a streams group, which {@link #describe} does not find. */
+    Optional<StreamsGroupDescription> describeStreams() throws Exception {
+        try {
+            return Optional.of(connection
+                    .await(admin.describeStreamsGroups(List.of(id)).all())
+                    .get(id));
+        } catch (GroupIdNotFoundException | UnsupportedVersionException otherType) {
+            return Optional.empty();
+        }
     }
 
     Description describe() throws Exception {

@@ -23,6 +23,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.GroupAuthorizationException;
+import org.apache.kafka.common.errors.InconsistentGroupProtocolException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.WakeupException;
 import picocli.CommandLine.Command;
@@ -131,6 +132,11 @@ final class ConsumeCommand implements Callable<Integer> {
             throw CommandFailure.denied("READ", "topic " + topic);
         } catch (GroupAuthorizationException denied) {
             throw CommandFailure.denied("READ", "group " + denied.groupId());
+        } catch (InconsistentGroupProtocolException other) {
+            throw CommandFailure.failed(
+                    "group " + group
+                            + " is in use by Kafka Streams, a queue or consumers with another assignor: choose another --group",
+                    other);
         } finally {
             closed.countDown();
             forget(interrupt);

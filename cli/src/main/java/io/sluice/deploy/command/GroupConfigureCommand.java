@@ -26,7 +26,10 @@ import picocli.CommandLine.Spec;
             "Prepare a queue that starts at the oldest record and keeps dead letters:",
             "  sluice topics create dlq.billing -c errors.deadletterqueue.group.enable=true",
             "  sluice groups configure billing share.auto.offset.reset=earliest \\",
-            "    errors.deadletterqueue.topic.name=dlq.billing"
+            "    errors.deadletterqueue.topic.name=dlq.billing",
+            "",
+            "Give each task of a streams group a standby:",
+            "  sluice groups configure wordcount streams.num.standby.replicas=1"
         })
 final class GroupConfigureCommand implements Callable<Integer> {
     private static final String DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";

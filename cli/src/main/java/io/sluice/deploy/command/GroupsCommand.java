@@ -12,6 +12,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
@@ -56,11 +57,17 @@ final class GroupsCommand {
         }
     }
 
-    @Command(description = "Show the members of a group and the partitions that each of them reads.")
+    @Command(description = "Show the members of a group and the partitions or tasks of each.")
     void describe(@Mixin Connection connection, @Mixin Output output, @Parameters(paramLabel = "GROUP") String group)
             throws Exception {
         try (Admin admin = connection.admin()) {
-            AnyGroup.Description found = describeOne(AnyGroup.find(connection, admin, group));
+            AnyGroup any = AnyGroup.find(connection, admin, group);
+            var streams = any.describeStreams();
+            if (streams.isPresent()) {
+                new StreamsGroupReport(any, streams.get()).print(output);
+                return;
+            }
+            AnyGroup.Description found = describeOne(any);
             List<Map<String, Object>> json = new ArrayList<>();
             Table table = new Table("MEMBER", "INSTANCE", "CLIENT", "HOST", "PARTITIONS");
             for (AnyGroup.Member member : found.members()) {
@@ -116,7 +123,9 @@ final class GroupsCommand {
             for (AnyGroup found : AnyGroup.findAll(connection, admin, wanted)) {
                 String group = found.id();
                 Map<TopicPartition, AnyGroup.Progress> committed = found.progress();
-                if (committed.isEmpty() && wanted != null) {
+                if (committed.isEmpty()
+                        && wanted != null
+                        && found.describeStreams().isEmpty()) {
                     describeOne(found);
                 }
                 PartitionOffsets offsets =
@@ -241,20 +250,23 @@ final class GroupsCommand {
     /** Those of the partitions that have a leader now; the end of the others is not known. */
     private static List<TopicPartition> served(
             Connection connection, Admin admin, Collection<TopicPartition> partitions) throws Exception {
-        var topics = admin.describeTopics(partitions.stream()
-                        .map(TopicPartition::topic)
-                        .distinct()
-                        .toList())
-                .topicNameValues();
+        Set<String> topics = partitions.stream().map(TopicPartition::topic).collect(Collectors.toSet());
+        return TopicsCommand.served(existing(connection, admin, topics)).stream()
+                .filter(partitions::contains)
+                .toList();
+    }
+
+    static List<TopicDescription> existing(Connection connection, Admin admin, Set<String> names) throws Exception {
+        var topics = admin.describeTopics(names).topicNameValues();
         List<TopicDescription> there = new ArrayList<>();
         for (var topic : topics.values()) {
             try {
                 there.add(connection.await(topic));
             } catch (UnknownTopicOrPartitionException deleted) {
-                // its offsets are still there, its end is not
+                // A group can name a topic that does not exist.
             }
         }
-        return TopicsCommand.served(there).stream().filter(partitions::contains).toList();
+        return there;
     }
 
     private static void commit(AnyGroup group, Map<TopicPartition, Long> offsets) throws Exception {
