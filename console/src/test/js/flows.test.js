@@ -11,3 +11,12 @@ test('the map leaves out internal topics', () => {
 
   assert.deepEqual([...flows.boxes.keys()], ['group backup', 'topic orders']);
 });
+
+test('a streams group that is not ready is marked', () => {
+  const groups = [{ group: 'app', type: 'streams', state: 'NotReady', members: 1, topics: [{ topic: 'orders' }] }];
+
+  const flows = Flows.of({ groups, connectors: [], connectorTopics: [], queries: [], sources: [] });
+
+  const { kind, note, level } = flows.boxes.get('group app');
+  assert.deepEqual([kind, note, level], ['streams', 'not ready', 'bad']);
+});

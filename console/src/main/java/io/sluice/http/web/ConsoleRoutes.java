@@ -117,6 +117,7 @@ public final class ConsoleRoutes implements HttpApi, Routes {
             "sql-text.js",
             "sql.css",
             "sql.js",
+            "streams-group.js",
             "subject-forms.js",
             "subject.js",
             "subjects.js",

@@ -11,6 +11,8 @@ import { LATE_SECONDS, pageOf } from './lag.js';
 export const FAN_MAX = 10;
 /** Beyond the first neighbours, the map goes on only while it has fewer boxes. */
 const BOXES_MAX = 24;
+/** @type {Record<string, string>} */
+const GROUP_KINDS = { share: 'queue', streams: 'streams' };
 
 export class Flows {
   /** @type {Map<string, Box>} */
@@ -43,8 +45,15 @@ export class Flows {
   #addGroup(group) {
     const topics = group.topics.map((/** @type {any} */ { topic }) => topic);
     if (group.group.startsWith(QUERY_PREFIX) || topics.every(isInternal)) return;
-    const id = this.#add('group', group.group, { kind: group.type === 'share' ? 'queue' : 'group', href: pageOf(group), note: plural(group.members, 'member'), level: group.lagSeconds > LATE_SECONDS && 'warn' });
+    const isReady = group.state !== 'NotReady';
+    const id = this.#add('group', group.group, {
+      kind: GROUP_KINDS[group.type] ?? 'group',
+      href: pageOf(group),
+      note: isReady ? plural(group.members, 'member') : 'not ready',
+      level: isReady ? group.lagSeconds > LATE_SECONDS && 'warn' : 'bad',
+    });
     this.#read(id, topics, group);
+    for (const topic of group.writes ?? []) this.#write(id, topic);
     this.#write(id, group.deadLetterTopic, true);
   }
 

@@ -20,8 +20,8 @@ function listOf(address, empty, topic) {
   /** @type {{ cell: (group: Row, before: Element) => any, [more: string]: any }[]} */
   const columns = [
     { title: 'Group', by: 'name', kind: 'named', cell: (group, before) => link(before, pageOf(group), group.group) },
-    { title: 'Type', by: 'type', hint: 'classic and consumer are the two protocols of consumer groups; a share group is a work queue', kind: 'wide', cell: (group) => group.type },
-    { title: 'State', by: 'state', kind: 'wide', cell: (group) => group.state },
+    { title: 'Type', by: 'type', hint: 'classic and consumer are the two protocols of consumer groups; a share group is a work queue; a streams group is a Kafka Streams application', kind: 'wide', cell: (group) => group.type },
+    { title: 'State', by: 'state', kind: 'wide', cell: stateOf },
     { title: 'Members', by: 'members', hint: topic && 'Members that read this topic now', kind: 'number', cell: (group) => count(group.members) },
     { title: 'Rate', by: 'rate', hint: 'Records that it commits per second', kind: 'number wide', cell: (group) => rate(group.rate) },
     { title: 'Lag', by: 'lag', hint: 'Records that the group has not consumed yet, including transaction markers. For a queue: the records that no worker holds', kind: 'number', cell: lagText },
@@ -41,6 +41,13 @@ const lagText = ({ type, lag, counted, partitions }) => (lag === null ? count(la
 function age({ lagSeconds }, before) {
   const element = say(before ?? h('span'), seconds(lagSeconds));
   mark(element, 'class', lagSeconds > LATE_SECONDS && 'behind');
+  return element;
+}
+
+/** @param {Row} group @param {Element} before */
+function stateOf({ state }, before) {
+  const element = say(before ?? h('span'), state);
+  mark(element, 'class', state === 'NotReady' && 'behind');
   return element;
 }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** A consumer group, and how far behind it is. */
+/** A consumer group or a streams group, and how far behind it is. */
 import { RECORDS, TIME } from './axis.js';
 import { count, plural, seconds, time } from './format.js';
 import { h, link, mark, say, Table } from './dom.js';
@@ -10,6 +10,7 @@ import { Pager } from './pager.js';
 import { Plot } from './plot.js';
 import { may, notFound } from './rights.js';
 import { samples } from './samples.js';
+import { streamsParts } from './streams-group.js';
 
 const PAGE = 200;
 
@@ -29,12 +30,14 @@ export function group(name) {
     { title: 'Committed at', kind: 'wide', sort: (offset) => offset.committed, cell: (offset) => time(offset.committed) },
   ], { key: (offset) => `${offset.topic} ${offset.partition}`, caption: 'Committed offsets', empty: 'The group has not committed any offsets.' });
   const members = memberTable();
+  const consumers = h('section', null, h('h2', null, 'Members'), members.element);
+  const streams = streamsParts();
   const reset = h('button', { type: 'button', onclick: () => resetOffsets(name, [...new Set(samples.group(name).value.offsets.map((offset) => offset.topic))]) }, 'Reset offsets…');
   const remove = h('button', { type: 'button', class: 'danger', onclick: () => deleteGroup(name) }, 'Delete group…');
   const busy = h('p', { class: 'note' });
-  const inside = h('div', null, h('div', { class: 'plots' }, plots.map((plot) => plot.element)),
+  const inside = h('div', null, streams.statuses, h('div', { class: 'plots' }, plots.map((plot) => plot.element)),
     h('section', null, h('div', { class: 'line' }, h('h2', null, 'Offsets'), h('div', { class: 'tools' }, busy, reset, remove)), offsets.element, pager.element),
-    h('section', null, h('h2', null, 'Members'), members.element));
+    consumers, streams.sections);
   return {
     title: name,
     section: 'groups',
@@ -43,7 +46,7 @@ export function group(name) {
       if (!samples.cluster) return;
       const { value: entry, error } = samples.group(name);
       if (entry?.type === 'share') location.replace(pageOf(entry));
-      const problem = error?.message ?? entry?.problem ?? (entry === null ? notFound('group', name) : null);
+      const problem = error?.message ?? entry?.problem ?? entry?.topologyProblem ?? (entry === null ? notFound('group', name) : null);
       gone.hidden = !problem;
       say(gone, problem ?? '');
       mark(inside, 'hidden', !entry?.offsets);
@@ -54,7 +57,9 @@ export function group(name) {
       const start = Number(pager.cursor ?? 0);
       offsets.update(entry.offsets, [start, start + PAGE]);
       pager.update(start + PAGE < entry.offsets.length ? start + PAGE : undefined);
-      members.update(entry.members);
+      mark(consumers, 'hidden', Boolean(entry.topology));
+      members.update(entry.topology ? [] : entry.members);
+      streams.update(entry);
       const active = entry.members.length > 0;
       reset.disabled = active || !entry.offsets.length;
       remove.disabled = active;

@@ -15,7 +15,9 @@ const LABEL = { width: 112, height: 34 };
 const NARROW = matchMedia('(max-width: 700px)');
 const MARGINS = 42;
 const ZOOM_MIN = 0.75;
-const KINDS = { source: 'source connector', sink: 'sink connector', query: 'SQL query', more: '' };
+const KINDS = {
+  source: 'source connector', sink: 'sink connector', query: 'SQL query', streams: 'streams group', more: '',
+};
 
 export class Drawing {
   #sheet = h('div', { class: 'graph' });
