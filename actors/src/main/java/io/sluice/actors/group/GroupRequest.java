@@ -2,12 +2,12 @@
 package io.sluice.actors.group;
 
 import io.sluice.actors.coordinator.EventFormat;
-import io.sluice.actors.partition.Enrolment;
-import io.sluice.log.ErrorCode;
-import java.util.Collection;
 import io.sluice.actors.group.streams.Endpoint;
 import io.sluice.actors.group.streams.Tasks;
 import io.sluice.actors.group.streams.Topology;
+import io.sluice.actors.partition.Enrolment;
+import io.sluice.log.ErrorCode;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -338,6 +338,7 @@ public sealed interface GroupRequest<R extends GroupResponse> {
             String groupId,
             String memberId,
             int memberEpoch,
+            String instanceId,
             String rackId,
             String clientId,
             String clientHost,

@@ -3,12 +3,12 @@ package io.sluice.actors.group;
 
 import io.sluice.actors.coordinator.Response;
 import io.sluice.actors.group.GroupRequest.PartitionKey;
-import io.sluice.log.ErrorCode;
 import io.sluice.actors.group.streams.Endpoint;
 import io.sluice.actors.group.streams.Status;
 import io.sluice.actors.group.streams.StreamsProfile;
 import io.sluice.actors.group.streams.Tasks;
 import io.sluice.actors.group.streams.Topology;
+import io.sluice.log.ErrorCode;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -309,9 +309,10 @@ public sealed interface GroupResponse extends Response {
         }
     }
 
-    /** A member of a streams group. The rack may be null. */
+    /** A member of a streams group. Instance id and rack may be null. */
     record StreamsMemberDescribed(
             String memberId,
+            String instanceId,
             String rackId,
             int memberEpoch,
             String clientId,

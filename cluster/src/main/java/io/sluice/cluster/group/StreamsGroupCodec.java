@@ -24,7 +24,7 @@ import java.util.TreeMap;
  *  15 DescribeStreamsGroup   string? message, string state, i32 groupEpoch, i32 assignmentEpoch,
  *                            optional bytes topology, list of (string status, string detail), list of member
  *
- *  member   string id, string? rack, i32 epoch, string client, string host, i32 topologyEpoch, string process,
+ *  member   string id, string? instance, string? rack, i32 epoch, string client, string host, i32 topologyEpoch, string process,
  *           optional (string host, i32 port), map tags, tasks assigned, tasks target
  *  tasks    active, standby: list of (string subtopology, list of i32)
  * </pre>
@@ -57,6 +57,7 @@ final class StreamsGroupCodec {
     private static void writeMember(ByteWriter out, StreamsMemberDescribed member) {
         StreamsProfile profile = member.profile();
         out.string(member.memberId())
+                .string(member.instanceId())
                 .string(member.rackId())
                 .i32(member.memberEpoch())
                 .string(member.clientId())
@@ -73,6 +74,7 @@ final class StreamsGroupCodec {
 
     private static StreamsMemberDescribed member(ByteReader in) {
         return new StreamsMemberDescribed(
+                in.string(),
                 in.string(),
                 in.string(),
                 in.i32(),

@@ -185,8 +185,8 @@ class GroupCodecTest {
         var full = new StreamsProfile(1, "p", new Endpoint("h", 80), Map.of("zone", "a"));
         var bare = new StreamsProfile(0, "q", null, Map.of());
         var members = List.of(
-                new StreamsMemberDescribed("m", "r", 2, "c", "/h", full, tasks, Tasks.NONE),
-                new StreamsMemberDescribed("n", null, 3, "c", "/h", bare, Tasks.NONE, tasks));
+                new StreamsMemberDescribed("m", "i", "r", 2, "c", "/h", full, tasks, Tasks.NONE),
+                new StreamsMemberDescribed("n", null, null, 3, "c", "/h", bare, Tasks.NONE, tasks));
         var statuses = List.of(new Status(Status.Code.MISSING_SOURCE_TOPICS, "t"));
         all.put(
                 new DescribeStreamsGroup("g"),

@@ -110,6 +110,7 @@ final class StreamsGroupDescribeHandler
         return new Member()
                 .setMemberId(member.memberId())
                 .setMemberEpoch(member.memberEpoch())
+                .setInstanceId(member.instanceId())
                 .setRackId(member.rackId())
                 .setClientId(member.clientId())
                 .setClientHost(member.clientHost())

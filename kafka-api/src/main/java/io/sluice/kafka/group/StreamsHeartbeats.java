@@ -26,10 +26,7 @@ final class StreamsHeartbeats {
     /** What the request asks for and {@link StreamsHeartbeat} cannot express. The coordinator checks the rest. */
     static Optional<String> problem(StreamsGroupHeartbeatRequestData request) {
         boolean unchanged = request.activeTasks() == null;
-        if (request.instanceId() != null) {
-            return Optional.of(
-                    "Streams groups have no static members. Remove group.instance.id, or use group.protocol=classic.");
-        } else if (unchanged != (request.standbyTasks() == null) || unchanged != (request.warmupTasks() == null)) {
+        if (unchanged != (request.standbyTasks() == null) || unchanged != (request.warmupTasks() == null)) {
             return Optional.of("ActiveTasks, StandbyTasks and WarmupTasks must all be set, or all be null.");
         } else if (!unchanged && !request.warmupTasks().isEmpty()) {
             return Optional.of("WarmupTasks must be empty, because streams groups have no warm-up tasks.");
@@ -53,6 +50,7 @@ final class StreamsHeartbeats {
                 request.groupId(),
                 request.memberId(),
                 request.memberEpoch(),
+                request.instanceId(),
                 request.rackId(),
                 Clients.id(context),
                 Clients.host(context),

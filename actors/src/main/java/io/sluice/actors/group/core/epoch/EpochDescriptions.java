@@ -37,6 +37,7 @@ final class EpochDescriptions {
         List<StreamsMemberDescribed> members = group.members().stream()
                 .map(member -> new StreamsMemberDescribed(
                         member.id,
+                        member.profile.instanceId(),
                         member.profile.rackId(),
                         member.epoch(),
                         member.profile.clientId(),

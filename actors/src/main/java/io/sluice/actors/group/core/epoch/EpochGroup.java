@@ -257,7 +257,7 @@ public final class EpochGroup {
         }
         count(member, 1);
         save(Kind.MEMBER, member.id, member.profile);
-        save(Kind.TARGET, member.id, new Target(member.target));
+        saveTarget(member);
     }
 
     void remove(EpochMember member) {
@@ -276,7 +276,7 @@ public final class EpochGroup {
         remove(member);
         member.id = memberId;
         add(member);
-        setCurrent(member, Reconciler.restart(member.current, EpochHeartbeat.JOIN));
+        setCurrent(member, Reconciler.restart(member.current.assigned(), EpochHeartbeat.JOIN));
     }
 
     void setProfile(EpochMember member, Profile next) {
@@ -284,7 +284,10 @@ public final class EpochGroup {
             subscriptions.count(member.profile, -1);
             subscriptions.count(next, 1);
             charge(Sizes.of(next) - Sizes.of(member.profile));
+            // Tasks are counted by process, which the profile names.
+            countCurrent(member, -1);
             member.profile = next;
+            countCurrent(member, 1);
             save(Kind.MEMBER, member.id, next);
         }
     }
@@ -293,7 +296,7 @@ public final class EpochGroup {
         if (!next.equals(member.target)) {
             charge(Sizes.of(next) - Sizes.of(member.target));
             member.target = next;
-            save(Kind.TARGET, member.id, streams == null ? new Target(next) : new Target(next).named(streams.names()));
+            saveTarget(member);
         }
     }
 
@@ -357,6 +360,11 @@ public final class EpochGroup {
     void charge(long more) {
         bytes += more;
         context.metrics().memoryBytes().add(more);
+    }
+
+    private void saveTarget(EpochMember member) {
+        Target part = new Target(member.target);
+        save(Kind.TARGET, member.id, streams == null ? part : part.named(streams.names()));
     }
 
     private void save(Kind kind, String name, GroupPart value) {

@@ -99,7 +99,7 @@ public final class EpochGroups {
             context.outbox().answer(reply, classicMembers.join(group, join, nowMs));
         } else if (request instanceof Sync sync) {
             context.outbox().answer(reply, classicMembers.sync(group, sync, nowMs));
-        } else if (request instanceof Leave leave && group.type == GroupType.CONSUMER) {
+        } else if (request instanceof Leave leave && !share) {
             context.outbox().answer(reply, classicMembers.leave(group, leave, nowMs));
         } else if (request instanceof Describe) {
             context.outbox().answer(reply, EpochDescriptions.inClassicTerms(group));

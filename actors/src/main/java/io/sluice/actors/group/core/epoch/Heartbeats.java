@@ -9,7 +9,6 @@ import io.sluice.actors.group.record.GroupPart.Current;
 import io.sluice.actors.group.record.GroupPart.Profile;
 import io.sluice.actors.group.record.GroupPart.Progress;
 import io.sluice.log.ErrorCode;
-import java.util.List;
 import java.util.Objects;
 
 /** ConsumerGroupHeartbeat and ShareGroupHeartbeat. A heartbeat that changes nothing only renews the session. */
@@ -61,38 +60,41 @@ final class Heartbeats {
         }
         String memberId = request.memberId().isEmpty() ? context.uniqueIds().get() : request.memberId();
         Profile profile = merge(Profile.NONE, request);
-        EpochMember known = group.member(memberId);
-        EpochMember member = known == null ? group.memberOfInstance(request.instanceId()) : known;
+        EpochMember member = returning(group, memberId, request.instanceId());
         if (member == null) {
             // A group that was created for this request has been checked already.
             if (group.epoch() > 0) {
                 members.requireRoom(group.type, group.size());
             }
             return proceed(group, members.add(group, memberId, profile, nowMs), profile, true, request, nowMs);
-        } else if (!Objects.equals(member.profile.instanceId(), request.instanceId())) {
-            throw new Refusal(ErrorCode.INVALID_REQUEST, "The InstanceId of member " + memberId + " can't be changed.");
-        } else if (known == null && !member.isAway() && !member.isClassic()) {
-            throw new Refusal(
-                    ErrorCode.UNRELEASED_INSTANCE_ID,
-                    "Instance id " + request.instanceId() + " is in use by a member that has not left.");
         }
         members.requireRoom(member, profile);
-        if (known == null) {
+        if (!member.id.equals(memberId)) {
             group.rename(member, memberId);
         }
         member.checkedMatches = null;
         return proceed(group, member, profile, false, request, nowMs);
     }
 
+    /** The member that joins again, perhaps with a new id; null for a new member. */
+    static EpochMember returning(EpochGroup group, String memberId, String instanceId) {
+        EpochMember known = group.member(memberId);
+        EpochMember member = known == null ? group.memberOfInstance(instanceId) : known;
+        if (member == null) {
+            return null;
+        } else if (!Objects.equals(member.profile.instanceId(), instanceId)) {
+            throw new Refusal(ErrorCode.INVALID_REQUEST, "The InstanceId of member " + memberId + " can't be changed.");
+        } else if (known == null && !member.isAway() && !member.isClassic()) {
+            throw new Refusal(
+                    ErrorCode.UNRELEASED_INSTANCE_ID,
+                    "Instance id " + instanceId + " is in use by a member that has not left.");
+        }
+        return member;
+    }
+
     private Assigned leave(EpochGroup group, EpochHeartbeat request, long nowMs) {
         EpochMember member = group.require(request.memberId(), request.instanceId());
-        if (request.memberEpoch() == EpochHeartbeat.LEAVE || member.isClassic()) {
-            members.remove(group, List.of(member), "it left", nowMs);
-        } else if (!member.isAway()) {
-            members.setCurrent(
-                    group, member, Reconciler.restart(member.current, EpochHeartbeat.LEAVE_TEMPORARILY), nowMs);
-            members.renewSession(group, member, nowMs);
-        }
+        members.leave(group, member, request.memberEpoch(), nowMs);
         return new Assigned(ErrorCode.NONE, null, member.id, request.memberEpoch(), 0, null);
     }
 

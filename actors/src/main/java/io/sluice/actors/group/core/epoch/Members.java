@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.group.core.epoch;
 
+import io.sluice.actors.group.GroupRequest.EpochHeartbeat;
 import io.sluice.actors.group.GroupType;
 import io.sluice.actors.group.PartitionSet;
 import io.sluice.actors.group.record.GroupPart.Current;
@@ -108,6 +109,20 @@ final class Members {
                 ? member.profile.classic().sessionTimeoutMs()
                 : group.timing().sessionTimeoutMs();
         context.deadlines().set(member.session, nowMs + timeoutMs);
+    }
+
+    /** The epoch says whether a static member means to return. */
+    void leave(EpochGroup group, EpochMember member, int epoch, long nowMs) {
+        if (epoch == EpochHeartbeat.LEAVE || member.isClassic()) {
+            remove(group, List.of(member), "it left", nowMs);
+        } else if (!member.isAway()) {
+            setCurrent(
+                    group,
+                    member,
+                    Reconciler.restart(member.current.assigned(), EpochHeartbeat.LEAVE_TEMPORARILY),
+                    nowMs);
+            renewSession(group, member, nowMs);
+        }
     }
 
     void remove(EpochGroup group, Collection<EpochMember> members, String reason, long nowMs) {

@@ -78,9 +78,8 @@ final class Reconciler {
     }
 
     /** The state of a static member whose process has stopped reading. Its assigned partitions stay reserved. */
-    static Current restart(Current now, int epoch) {
-        return new Current(
-                epoch, 0, Progress.STABLE, now.assigned(), PartitionSet.EMPTY, since(now.assigned(), Current.NONE, 0));
+    static Current restart(PartitionSet assigned, int epoch) {
+        return new Current(epoch, 0, Progress.STABLE, assigned, PartitionSet.EMPTY, since(assigned, Current.NONE, 0));
     }
 
     /** The partitions keep the epochs that they have in {@code before}; new ones get {@code epoch}. */

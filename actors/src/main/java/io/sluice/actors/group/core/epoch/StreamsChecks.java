@@ -24,8 +24,12 @@ final class StreamsChecks {
     static void checkFields(StreamsHeartbeat request, EpochContext context) {
         checkId(request.memberId(), "MemberId");
         checkId(request.groupId(), "GroupId");
+        checkId(request.instanceId(), "InstanceId");
         checkId(request.rackId(), "RackId");
-        require(request.memberEpoch() >= EpochHeartbeat.LEAVE, "MemberEpoch is invalid.");
+        require(request.memberEpoch() >= EpochHeartbeat.LEAVE_TEMPORARILY, "MemberEpoch is invalid.");
+        require(
+                request.memberEpoch() != EpochHeartbeat.LEAVE_TEMPORARILY || request.instanceId() != null,
+                "InstanceId can't be null.");
         require(request.rebalanceTimeoutMs() >= -1, "RebalanceTimeoutMs is invalid.");
         if (request.processId() != null) {
             checkLength(request.processId(), "ProcessId");

@@ -12,11 +12,13 @@ import io.sluice.actors.group.record.GroupPart.Profile;
 import io.sluice.actors.group.streams.Endpoints;
 import io.sluice.actors.group.streams.Status;
 import io.sluice.actors.group.streams.StreamsProfile;
+import io.sluice.actors.group.streams.TaskTopics;
 import io.sluice.actors.group.streams.Tasks;
 import io.sluice.log.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /** StreamsGroupHeartbeat. Members follow their targets as in {@link Heartbeats}; this class adds the topology, the statuses and the endpoints. */
@@ -36,7 +38,7 @@ final class StreamsHeartbeats {
     TasksAssigned handle(StreamsHeartbeat request, long nowMs) {
         StreamsChecks.checkFields(request, context);
         EpochGroup group = directory.find(request.groupId());
-        if (request.memberEpoch() == EpochHeartbeat.LEAVE) {
+        if (request.memberEpoch() < EpochHeartbeat.JOIN) {
             return leave(directory.require(request.groupId(), GroupType.STREAMS), request, nowMs);
         } else if (group != null && group.type != GroupType.STREAMS) {
             throw Refusal.wrongType(group.id, GroupType.STREAMS);
@@ -50,7 +52,7 @@ final class StreamsHeartbeats {
             // GROUP_ID_NOT_FOUND would be fatal for the client. After this error it joins again.
             throw Refusal.unknownMember(request.groupId(), request.memberId());
         }
-        EpochMember member = group.require(request.memberId(), null);
+        EpochMember member = group.require(request.memberId(), request.instanceId());
         PartitionSet owned = request.owned() == null ? null : request.owned().toPartitions();
         Heartbeats.checkEpoch(group, member, request.memberEpoch(), owned);
         if (owned != null) {
@@ -59,7 +61,11 @@ final class StreamsHeartbeats {
         HeartbeatChecks.require(
                 request.processId() == null || request.processId().equals(member.processId()),
                 "ProcessId can only be changed when (re-)joining.");
-        update(group, member, merge(member.profile, request), nowMs);
+        Profile profile = merge(member.profile, request);
+        if (!profile.equals(member.profile)) {
+            members.requireRoom(member, profile);
+        }
+        update(group, member, profile, nowMs);
         return proceed(group, member, owned, request, nowMs);
     }
 
@@ -80,22 +86,33 @@ final class StreamsHeartbeats {
     }
 
     private TasksAssigned join(EpochGroup group, StreamsHeartbeat request, long nowMs) {
-        EpochMember known = group.member(request.memberId());
-        if (known == null) {
+        EpochMember member = Heartbeats.returning(group, request.memberId(), request.instanceId());
+        Profile profile = merge(Profile.NONE, request);
+        if (member == null) {
             members.requireRoom(group.type, group.size());
+        } else {
+            members.requireRoom(member, profile);
         }
         StreamsChecks.checkSameTopology(request.topology(), group);
-        if (known != null) {
-            Profile profile = merge(Profile.NONE, request);
-            if (profile.streams().processId().equals(known.processId())) {
-                update(group, known, profile, nowMs);
-                return proceed(group, known, PartitionSet.EMPTY, request, nowMs);
-            }
-            // It starts without tasks, because its new process may already hold them in the other role.
-            members.requireRoom(known, profile);
-            group.remove(known);
+        // Static members that keep restarting never leave the group empty, so they would be shut down forever.
+        if (group.streams.shutdownBy != null && group.members().stream().allMatch(EpochMember::isAway)) {
+            group.streams.shutdownBy = null;
         }
-        return add(group, request, nowMs);
+        if (member == null) {
+            return add(group, request, nowMs);
+        } else if (!member.id.equals(request.memberId())) {
+            group.rename(member, request.memberId());
+        }
+        String process = profile.streams().processId();
+        if (!process.equals(member.processId())) {
+            PartitionSet kept = member.current
+                    .assigned()
+                    .filter((role, partition) -> !group.streams.isHeldBy(process, role, partition)
+                            && !group.streams.isHeldBy(process, TaskTopics.otherRole(role), partition));
+            members.setCurrent(group, member, Reconciler.restart(kept, EpochHeartbeat.JOIN), nowMs);
+        }
+        update(group, member, profile, nowMs);
+        return proceed(group, member, PartitionSet.EMPTY, request, nowMs);
     }
 
     private TasksAssigned add(EpochGroup group, StreamsHeartbeat request, long nowMs) {
@@ -104,22 +121,24 @@ final class StreamsHeartbeats {
         return proceed(group, member, PartitionSet.EMPTY, request, nowMs);
     }
 
+    /** A static member that returns from another host, or with another client id, causes no rebalance. */
     private void update(EpochGroup group, EpochMember member, Profile profile, long nowMs) {
-        if (!profile.equals(member.profile)) {
-            members.requireRoom(member, profile);
-            group.setProfile(member, profile);
-            targets.raiseEpoch(group, nowMs);
-        } else if (group.streams.standbys != group.streams.settings().standbys()) {
+        boolean changed = profile.instanceId() == null
+                ? !profile.equals(member.profile)
+                : !profile.streams().equals(member.profile.streams())
+                        || !Objects.equals(profile.rackId(), member.profile.rackId());
+        group.setProfile(member, profile);
+        if (changed || group.streams.standbys != group.streams.settings().standbys()) {
             targets.raiseEpoch(group, nowMs);
         }
     }
 
     private TasksAssigned leave(EpochGroup group, StreamsHeartbeat request, long nowMs) {
-        EpochMember member = group.require(request.memberId(), null);
+        EpochMember member = group.require(request.memberId(), request.instanceId());
         noteShutdown(group, request);
-        members.remove(group, List.of(member), "it left", nowMs);
+        members.leave(group, member, request.memberEpoch(), nowMs);
         return new TasksAssigned(
-                ErrorCode.NONE, null, member.id, EpochHeartbeat.LEAVE, 0, List.of(), null, 0, null, List.of());
+                ErrorCode.NONE, null, member.id, request.memberEpoch(), 0, List.of(), null, 0, null, List.of());
     }
 
     private TasksAssigned proceed(
@@ -179,7 +198,7 @@ final class StreamsHeartbeats {
                 ? before.streams()
                 : new StreamsProfile(request.topology().epoch(), "", null, Map.of());
         return new Profile(
-                null,
+                either(request.instanceId(), before.instanceId()),
                 either(request.rackId(), before.rackId()),
                 request.clientId(),
                 request.clientHost(),

@@ -92,7 +92,7 @@ class ConsumerHeartbeatTest {
         } else if (part instanceof TargetEpoch target) {
             part = new TargetEpoch(1, target.timeMs());
         } else if (part instanceof Current current) {
-            part = Reconciler.restart(current, 1);
+            part = Reconciler.restart(current.assigned(), 1);
         }
         return new PartSaved(saved.key(), part);
     }

@@ -21,6 +21,7 @@ import io.sluice.actors.group.GroupRequest.Protocol;
 import io.sluice.actors.group.GroupResponse.Described;
 import io.sluice.actors.group.GroupResponse.ListedGroup;
 import io.sluice.actors.group.GroupResponse.StreamsGroupDescribed;
+import io.sluice.actors.group.GroupResponse.StreamsMemberDescribed;
 import io.sluice.actors.group.GroupResponse.TasksAssigned;
 import io.sluice.actors.group.GroupSettings;
 import io.sluice.actors.group.GroupState;
@@ -254,5 +255,49 @@ class LifeOfAStreamsGroupTest {
                         before.memberEpoch(),
                         before.tasks().active().get("0").get(0)))
                 .isEqualTo(ErrorCode.STALE_MEMBER_EPOCH);
+    }
+
+    @Test
+    void staticMemberReturnsToItsTasksWithoutARebalance() {
+        coordinator.send(join("a").instance("i"));
+        coordinator.send(beat("a", -2).instance("i"));
+        coordinator.failOver();
+
+        TasksAssigned answer = coordinator.send(join("b").instance("i").process("a"));
+
+        assertThat(answer.memberEpoch()).isEqualTo(2);
+        assertThat(answer.tasks()).isEqualTo(active(0, 1));
+        coordinator.failOver();
+        assertThat(coordinator.describeStreams().members())
+                .extracting(StreamsMemberDescribed::instanceId)
+                .containsExactly("i");
+    }
+
+    @Test
+    void staticMemberTakesItsTasksToANewProcess() {
+        resize(1);
+        coordinator.send(join("a").instance("i"));
+        coordinator.send(join("b"));
+        coordinator.send(beat("a", -2).instance("i"));
+
+        assertThat(coordinator.send(join("z").instance("i")).tasks()).isEqualTo(active(0));
+    }
+
+    @Test
+    void shutdownEndsWhenAllStaticMembersHaveStopped() {
+        coordinator.send(join("a").instance("i"));
+
+        coordinator.send(beat("a", -2).instance("i").shuttingDown());
+
+        assertThat(coordinator.send(join("b").instance("i")).statuses()).isEmpty();
+    }
+
+    @Test
+    void administratorRemovesAStaticMember() {
+        coordinator.send(join("a").instance("i"));
+
+        coordinator.ask(new Leave(GROUP, List.of(new Leaver("", "i", null))));
+
+        assertThat(coordinator.describeStreams().state()).isEqualTo("Empty");
     }
 }

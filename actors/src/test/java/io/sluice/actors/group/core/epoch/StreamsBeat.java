@@ -16,6 +16,7 @@ final class StreamsBeat {
     private final int epoch;
     private Topology topology;
     private Tasks owned;
+    private String instance;
     private String process;
     private Endpoint endpoint;
     private Map<String, String> tags;
@@ -66,6 +67,11 @@ final class StreamsBeat {
         return this;
     }
 
+    StreamsBeat instance(String id) {
+        instance = id;
+        return this;
+    }
+
     StreamsBeat at(String host) {
         endpoint = new Endpoint(host, 80);
         return this;
@@ -91,6 +97,7 @@ final class StreamsBeat {
                 TestCoordinator.GROUP,
                 member,
                 epoch,
+                instance,
                 null,
                 "client",
                 "/host",

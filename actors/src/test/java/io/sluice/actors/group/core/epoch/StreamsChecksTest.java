@@ -53,7 +53,7 @@ class StreamsChecksTest {
                         "MemberId",
                         join(""),
                         "MemberEpoch",
-                        beat("a", -2),
+                        beat("a", -3),
                         "ActiveTasks",
                         join("b").owning(active(0)),
                         "Topology must",
@@ -172,5 +172,14 @@ class StreamsChecksTest {
         coordinator.metrics.memoryBytes().add(GroupSettings.DEFAULTS.maxMemoryBytes() - Sizes.of(topology(0, "t")));
 
         assertRefused(join("a"), ErrorCode.STREAMS_INVALID_TOPOLOGY, "sluice.group.memory.max.bytes");
+    }
+
+    @Test
+    void instanceIdBelongsToOneMember() {
+        coordinator.send(join("a").instance("i"));
+
+        assertRefused(join("b").instance("i"), ErrorCode.UNRELEASED_INSTANCE_ID, "in use");
+        assertRefused(beat("b", 2).instance("i"), ErrorCode.FENCED_INSTANCE_ID, "taken over");
+        assertRefused(beat("a", -2), ErrorCode.INVALID_REQUEST, "InstanceId");
     }
 }
