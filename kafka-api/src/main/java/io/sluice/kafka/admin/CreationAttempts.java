@@ -20,12 +20,12 @@ import java.util.UUID;
  */
 final class CreationAttempts {
     /** Other groups start with a later heartbeat. */
-    static final int RUNNING_MAX = 100;
+    private static final int RUNNING_MAX = 100;
 
     /** Beyond this the oldest failure is forgotten, so its group tries again earlier. */
-    static final int FAILURES_MAX = 1_000;
+    private static final int FAILURES_MAX = 1_000;
 
-    static final int REASON_LENGTH_MAX = 1_000;
+    private static final int REASON_LENGTH_MAX = 1_000;
 
     /** The hash tells when the group asks for other topics, to which the failure does not apply. */
     private record Failure(int topicsHash, String reason, long retryAtMs) {}

@@ -7,6 +7,7 @@ import io.sluice.cluster.Node;
 import io.sluice.cluster.config.GroupConfigs;
 import io.sluice.cluster.controller.PartitionLimits;
 import io.sluice.cluster.metadata.Controller.NewTopic;
+import io.sluice.cluster.security.acl.Access;
 import io.sluice.cluster.security.acl.Operation;
 import io.sluice.cluster.security.acl.Resource;
 import io.sluice.kafka.api.HandlerServices;
@@ -27,23 +28,25 @@ public final class StreamsTopicCreator {
     private final CreationAttempts attempts;
     private final Counter failed;
 
+    /** By user and group. Members ask twice a second, which is too often for the audit log. */
+    private final CreationAttempts denials;
+
     public StreamsTopicCreator(HandlerServices services) {
         this.node = services.node();
         this.configs = new GroupConfigs(node.settings());
-        this.attempts = new CreationAttempts(
-                services.clock(), services.meters().counter("sluice.kafka.streams.create.postponed"));
+        Counter postponed = services.meters().counter("sluice.kafka.streams.create.postponed");
+        this.attempts = new CreationAttempts(services.clock(), postponed);
+        this.denials = new CreationAttempts(services.clock(), postponed);
         this.failed = services.meters().counter("sluice.kafka.streams.create.failed");
     }
 
     /** Starts to create the topics, and does not wait. Returns what is known to prevent it, as a sentence for the member. */
     public Optional<String> create(RequestContext context, String group, List<InternalTopic> missing) {
         List<InternalTopic> topics = firstBatch(missing);
-        // Denials are not remembered, because another member may have the right or the quota.
-        for (InternalTopic topic : topics) {
-            Resource resource = Resource.topic(topic.name());
-            if (!context.access().checkOrCluster("StreamsGroupHeartbeat", Operation.CREATE, resource)) {
-                return Optional.of("Creation is denied: " + context.access().denial(Operation.CREATE, resource));
-            }
+        // A denial does not count as the group's attempt, because another member may have the right or the quota.
+        Optional<String> denial = denial(context.access(), group, topics);
+        if (denial.isPresent()) {
+            return denial;
         }
         var mutations = new TopicMutations(node, context, true, false);
         if (mutations.isOverQuota()) {
@@ -53,10 +56,27 @@ public final class StreamsTopicCreator {
             // An exception must also end the attempt, so the request is sent inside the stage.
             var unused = CompletableFuture.completedFuture(topics)
                     .thenCompose(all -> submit(all, mutations))
-                    .exceptionally(failure -> Optional.of("Creation failed: " + failure))
+                    .exceptionally(failure ->
+                            Optional.of("Creation failed: " + failure.getCause().getMessage()))
                     .thenAccept(reason -> finish(group, topics, reason));
         }
         return attempts.failure(group, topics);
+    }
+
+    private Optional<String> denial(Access access, String group, List<InternalTopic> topics) {
+        String asker = access.session().principal() + " " + group;
+        for (InternalTopic topic : topics) {
+            Resource resource = access.orCluster(Operation.CREATE, Resource.topic(topic.name()));
+            if (!access.allows(Operation.CREATE, resource)) {
+                String reason = "Creation is denied: " + access.denial(Operation.CREATE, resource);
+                if (denials.start(asker, topics)) {
+                    denials.failed(asker, topics, reason, pauseMs(group));
+                    access.check("StreamsGroupHeartbeat", Operation.CREATE, resource);
+                }
+                return Optional.of(reason);
+            }
+        }
+        return Optional.empty();
     }
 
     /** As many topics as one request to the controller may hold. Later heartbeats bring the others. */
@@ -105,7 +125,10 @@ public final class StreamsTopicCreator {
             return;
         }
         failed.increment();
-        long pauseMs = 2L * configs.of(node.metadata(), group).intValue("streams.heartbeat.interval.ms");
-        attempts.failed(group, topics, failure.get(), pauseMs);
+        attempts.failed(group, topics, failure.get(), pauseMs(group));
+    }
+
+    private long pauseMs(String group) {
+        return 2L * configs.of(node.metadata(), group).intValue("streams.heartbeat.interval.ms");
     }
 }

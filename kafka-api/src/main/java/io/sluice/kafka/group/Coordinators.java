@@ -61,15 +61,14 @@ final class Coordinators {
     /** Passes a heartbeat on, unless its version requires the client to choose a member id and it has none. */
     CompletionStage<Assigned> heartbeat(EpochHeartbeat heartbeat, boolean needsMemberId) {
         if (needsMemberId && heartbeat.memberId().isEmpty()) {
-            return invalid(heartbeat, "MemberId can't be empty.");
+            return refuse(heartbeat, ErrorCode.INVALID_REQUEST, "MemberId can't be empty.");
         }
         return ask(heartbeat);
     }
 
-    /** Answers {@code INVALID_REQUEST}, unless the whole protocol is disabled. */
-    <R extends GroupResponse> CompletionStage<R> invalid(GroupRequest<R> request, String problem) {
-        return CompletableFuture.completedFuture(
-                refusal(request).orElse(request.failed(ErrorCode.INVALID_REQUEST, problem)));
+    /** Answers with the error, unless the whole protocol is disabled. */
+    <R extends GroupResponse> CompletionStage<R> refuse(GroupRequest<R> request, ErrorCode error, String problem) {
+        return CompletableFuture.completedFuture(refusal(request).orElse(request.failed(error, problem)));
     }
 
     /** Describes consumer or share groups, and converts each answer together with its group id. */

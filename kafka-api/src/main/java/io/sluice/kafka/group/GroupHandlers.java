@@ -30,7 +30,7 @@ public final class GroupHandlers {
                 new ShareGroupDescribeHandler(services.node(), coordinators),
                 new AlterShareGroupOffsetsHandler(services.node(), coordinators),
                 new DeleteShareGroupOffsetsHandler(services.node(), coordinators),
-                new StreamsGroupHeartbeatHandler(coordinators, new StreamsTopicCreator(services)),
+                new StreamsGroupHeartbeatHandler(services.node(), coordinators, new StreamsTopicCreator(services)),
                 new StreamsGroupDescribeHandler(coordinators),
                 new OffsetDeleteHandler(services.node(), coordinators));
     }

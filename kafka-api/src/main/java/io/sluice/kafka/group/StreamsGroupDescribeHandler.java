@@ -63,6 +63,9 @@ final class StreamsGroupDescribeHandler
     }
 
     private static DescribedGroup group(String id, StreamsGroupDescribed described, boolean withOperations) {
+        if (id.isEmpty() && described.error() != ErrorCode.UNSUPPORTED_VERSION) {
+            return new DescribedGroup().setErrorCode(ErrorCode.INVALID_GROUP_ID.code());
+        }
         DescribedGroup group = new DescribedGroup()
                 .setGroupId(id)
                 .setErrorCode(described.error().code())

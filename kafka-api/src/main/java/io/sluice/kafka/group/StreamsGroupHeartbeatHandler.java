@@ -5,6 +5,7 @@ import io.sluice.actors.group.GroupRequest.StreamsHeartbeat;
 import io.sluice.actors.group.GroupResponse.TasksAssigned;
 import io.sluice.actors.group.streams.Endpoint;
 import io.sluice.actors.group.streams.Status;
+import io.sluice.cluster.Node;
 import io.sluice.kafka.admin.StreamsTopicCreator;
 import io.sluice.kafka.api.ApiHandler;
 import io.sluice.kafka.api.RequestContext;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData.EndpointToPartitions;
@@ -25,10 +27,15 @@ final class StreamsGroupHeartbeatHandler
     /** The coordinator ignores task offsets, so clients should send them rarely. */
     private static final int TASK_OFFSET_INTERVAL_MS = 60_000;
 
+    /** A string on the wire has at most 32,767 bytes, and a character up to three. */
+    private static final int MESSAGE_LENGTH_MAX = 10_000;
+
+    private final Node node;
     private final Coordinators coordinators;
     private final StreamsTopicCreator creator;
 
-    StreamsGroupHeartbeatHandler(Coordinators coordinators, StreamsTopicCreator creator) {
+    StreamsGroupHeartbeatHandler(Node node, Coordinators coordinators, StreamsTopicCreator creator) {
+        this.node = node;
         this.coordinators = coordinators;
         this.creator = creator;
     }
@@ -41,14 +48,27 @@ final class StreamsGroupHeartbeatHandler
     @Override
     public CompletionStage<StreamsGroupHeartbeatResponseData> handle(
             RequestContext context, StreamsGroupHeartbeatRequestData request) {
-        StreamsHeartbeat heartbeat = StreamsHeartbeats.of(context, request);
+        StreamsHeartbeat heartbeat = StreamsRequests.of(context, request);
         // The coordinator's actor completes the stage, and must not do the rest.
-        return StreamsHeartbeats.problem(request)
-                .map(problem -> coordinators.invalid(heartbeat, problem))
+        return StreamsRequests.problem(request)
+                .map(problem -> coordinators.refuse(heartbeat, ErrorCode.INVALID_REQUEST, problem))
+                .or(() -> refuseReservedTopic(heartbeat))
                 .orElseGet(() -> coordinators.ask(heartbeat))
                 .thenApplyAsync(
                         assigned -> response(assigned, createTopics(context, heartbeat.groupId(), assigned)),
                         context.eventLoop());
+    }
+
+    /** The coordinator recognizes the broker's topics only once they exist. */
+    private Optional<CompletionStage<TasksAssigned>> refuseReservedTopic(StreamsHeartbeat heartbeat) {
+        return Stream.ofNullable(heartbeat.topology())
+                .flatMap(topology -> topology.topics().stream())
+                .filter(topic -> node.internalTopics().named(topic).isPresent())
+                .findFirst()
+                .map(topic -> coordinators.refuse(
+                        heartbeat,
+                        ErrorCode.STREAMS_INVALID_TOPOLOGY,
+                        "The topic " + topic + " belongs to the broker, so a topology can't use it."));
     }
 
     private Optional<String> createTopics(RequestContext context, String group, TasksAssigned assigned) {
@@ -60,7 +80,7 @@ final class StreamsGroupHeartbeatHandler
     private static StreamsGroupHeartbeatResponseData response(TasksAssigned assigned, Optional<String> whyNotCreated) {
         var response = new StreamsGroupHeartbeatResponseData()
                 .setErrorCode(assigned.error().code())
-                .setErrorMessage(assigned.message());
+                .setErrorMessage(shortened(assigned.message()));
         if (assigned.error() != ErrorCode.NONE) {
             return response;
         }
@@ -90,6 +110,12 @@ final class StreamsGroupHeartbeatHandler
         return new StreamsGroupHeartbeatResponseData.Status()
                 .setStatusCode(status.code().id())
                 .setStatusDetail(explained ? status.detail() + " " + whyNotCreated.get() : status.detail());
+    }
+
+    private static String shortened(String message) {
+        return message == null || message.length() <= MESSAGE_LENGTH_MAX
+                ? message
+                : message.substring(0, MESSAGE_LENGTH_MAX) + "...";
     }
 
     private static List<TaskIds> tasks(Map<String, List<Integer>> tasks) {

@@ -26,7 +26,7 @@ final class OffloadPolicy {
         return switch (ApiMessageType.fromApiKey(api.apiKey())) {
             // These have no arrays, and use the state of the login.
             case API_VERSIONS, SASL_HANDSHAKE, SASL_AUTHENTICATE -> false;
-            // Running clients send these all the time, and their work grows only with the request.
+            // Running clients send these all the time, and their work grows only with the request or its group.
             case HEARTBEAT, CONSUMER_GROUP_HEARTBEAT, SHARE_GROUP_HEARTBEAT, STREAMS_GROUP_HEARTBEAT -> isLarge(body);
             case INIT_PRODUCER_ID, ADD_PARTITIONS_TO_TXN, ADD_OFFSETS_TO_TXN, END_TXN -> isLarge(body);
             case OFFSET_COMMIT, TXN_OFFSET_COMMIT, FIND_COORDINATOR, LIST_OFFSETS -> isLarge(body);

@@ -20,8 +20,8 @@ import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData.TaskIds;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData.TopicInfo;
 
 /** Converts a StreamsGroupHeartbeat request for the coordinator. Task offsets are left out, because the assignor does not use them. */
-final class StreamsHeartbeats {
-    private StreamsHeartbeats() {}
+final class StreamsRequests {
+    private StreamsRequests() {}
 
     /** What the request asks for and {@link StreamsHeartbeat} cannot express. The coordinator checks the rest. */
     static Optional<String> problem(StreamsGroupHeartbeatRequestData request) {
@@ -31,7 +31,7 @@ final class StreamsHeartbeats {
         } else if (!unchanged && !request.warmupTasks().isEmpty()) {
             return Optional.of("WarmupTasks must be empty, because streams groups have no warm-up tasks.");
         } else if (request.topology() != null
-                && request.topology().subtopologies().stream().anyMatch(StreamsHeartbeats::hasPattern)) {
+                && request.topology().subtopologies().stream().anyMatch(StreamsRequests::hasPattern)) {
             return Optional.of(
                     "Streams groups can't select source topics by a pattern. Name the topics, or use group.protocol=classic.");
         }
@@ -70,7 +70,7 @@ final class StreamsHeartbeats {
         return new Topology(
                 topology.epoch(),
                 topology.subtopologies().stream()
-                        .map(StreamsHeartbeats::subtopology)
+                        .map(StreamsRequests::subtopology)
                         .toList());
     }
 
