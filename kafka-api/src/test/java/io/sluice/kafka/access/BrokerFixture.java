@@ -4,6 +4,7 @@ package io.sluice.kafka.access;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.kafka.testing.RawClient;
+import io.sluice.kafka.testing.StreamsJoins;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -58,7 +59,8 @@ final class BrokerFixture implements AutoCloseable {
         settings.put("transaction.state.log.num.partitions", "1");
         settings.put("share.coordinator.state.topic.num.partitions", "1");
         settings.put("group.initial.rebalance.delay.ms", "0");
-        for (String type : List.of("consumer", "share")) {
+        settings.put("group.streams.initial.rebalance.delay.ms", "0");
+        for (String type : List.of("consumer", "share", "streams")) {
             settings.put("group." + type + ".session.timeout.ms", DAY_MS);
             settings.put("group." + type + ".max.session.timeout.ms", DAY_MS);
         }
@@ -80,6 +82,7 @@ final class BrokerFixture implements AutoCloseable {
             succeed(GroupCases.commit(both).setGroupId(owner + "-group"), 9);
             beginTransaction(owner + "-txn", both);
             join(owner + "-consumers", owner + "-shares");
+            succeed(StreamsJoins.join(owner + "-streams", StreamsJoins.stateless(Scene.TOPIC)), 0);
             succeed(ShareCases.alterOffsets(both).setGroupId(owner + "-queue"), 0);
         }
     }

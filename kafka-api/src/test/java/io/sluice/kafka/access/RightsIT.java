@@ -108,7 +108,7 @@ class RightsIT {
                             : answer(row, Kind.EXACT).errors());
             assertThat(answer.errors()).isEqualTo(errors);
             switch (row.use().rule()) {
-                case CONSUMER_GROUP_HEARTBEAT, SHARE_GROUP_HEARTBEAT ->
+                case CONSUMER_GROUP_HEARTBEAT, SHARE_GROUP_HEARTBEAT, STREAMS_GROUP_HEARTBEAT ->
                     assertThat(answer).isEqualTo(answer(row, Kind.HIDDEN));
                 // These do not promise the order of the request.
                 case DESCRIBE_TOPIC_PARTITIONS, SHARE_FETCH ->
@@ -126,6 +126,7 @@ class RightsIT {
         "DESCRIBE_GROUPS, 256, 3400",
         "CONSUMER_GROUP_DESCRIBE, 256, 3400",
         "SHARE_GROUP_DESCRIBE, 256, 3400",
+        "STREAMS_GROUP_DESCRIBE, 256, 3400",
         "DESCRIBE_CLUSTER, 0, 8096"
     })
     void responsesReportTheOperationsOfTheClient(ApiRule rule, int exact, int root) {

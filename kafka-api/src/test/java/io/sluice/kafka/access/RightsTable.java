@@ -19,7 +19,12 @@ import java.util.stream.Stream;
  */
 record RightsTable(Map<Row, Answer> answers, List<Answer> before, List<Answer> after) {
     static final List<Case> CASES = Stream.of(
-                    TopicCases.all(), GroupCases.all(), ShareCases.all(), TransactionCases.all(), ClusterCases.all())
+                    TopicCases.all(),
+                    GroupCases.all(),
+                    ShareCases.all(),
+                    StreamsCases.all(),
+                    TransactionCases.all(),
+                    ClusterCases.all())
             .flatMap(List::stream)
             .toList();
     static final List<Row> ROWS = CASES.stream()

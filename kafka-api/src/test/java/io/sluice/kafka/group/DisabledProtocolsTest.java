@@ -21,6 +21,8 @@ import org.apache.kafka.common.message.ShareAcknowledgeRequestData;
 import org.apache.kafka.common.message.ShareFetchRequestData;
 import org.apache.kafka.common.message.ShareGroupDescribeRequestData;
 import org.apache.kafka.common.message.ShareGroupHeartbeatRequestData;
+import org.apache.kafka.common.message.StreamsGroupDescribeRequestData;
+import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -55,6 +57,25 @@ class DisabledProtocolsTest {
                         .setGroups(List.of(new DescribeShareGroupOffsetsRequestGroup().setGroupId("g"))),
                 new AlterShareGroupOffsetsRequestData().setGroupId("g"),
                 new DeleteShareGroupOffsetsRequestData().setGroupId("g"));
+    }
+
+    static Stream<ApiMessage> streamsRequests() {
+        return Stream.of(
+                new StreamsGroupHeartbeatRequestData().setGroupId("g").setMemberId("m"),
+                new StreamsGroupHeartbeatRequestData().setGroupId("g").setActiveTasks(List.of()),
+                new StreamsGroupDescribeRequestData().setGroupIds(GROUPS));
+    }
+
+    @ParameterizedTest
+    @MethodSource("streamsRequests")
+    void theStreamsProtocolIsOffUnlessItIsListed(ApiMessage request) throws IOException {
+        assertThat(answer(Map.of(PROTOCOLS, "classic,consumer"), request)).contains("errorCode=35", PROTOCOLS);
+    }
+
+    @ParameterizedTest
+    @MethodSource("streamsRequests")
+    void theStreamsProtocolIsOffUntilTheClusterIsUpgraded(ApiMessage request) throws IOException {
+        assertThat(answer(Map.of(), request)).contains("errorCode=35", "metadata level 13");
     }
 
     @ParameterizedTest

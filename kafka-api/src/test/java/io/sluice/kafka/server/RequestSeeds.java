@@ -3,6 +3,7 @@ package io.sluice.kafka.server;
 
 import io.sluice.kafka.testing.Batches;
 import io.sluice.kafka.testing.RawClient;
+import io.sluice.kafka.testing.StreamsJoins;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +30,8 @@ import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ShareAcknowledgeRequestData;
 import org.apache.kafka.common.message.ShareFetchRequestData;
+import org.apache.kafka.common.message.StreamsGroupDescribeRequestData;
+import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
 import org.apache.kafka.common.message.WriteTxnMarkersRequestData;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -56,6 +59,7 @@ final class RequestSeeds {
         seeds.metadata();
         seeds.groups();
         seeds.shares();
+        seeds.streams();
         seeds.transactions();
         seeds.transactionTools();
         for (short key : apiKeys) {
@@ -107,6 +111,25 @@ final class RequestSeeds {
                 .setShareSessionEpoch(-1);
         acknowledge.topics().add(acknowledged);
         add(acknowledge, 1, 2);
+    }
+
+    private void streams() {
+        var writer = StreamsJoins.stateful(topic, StreamsJoins.topic("app-log"))
+                .setRepartitionSinkTopics(List.of("app-words"))
+                .setCopartitionGroups(List.of(
+                        new StreamsGroupHeartbeatRequestData.CopartitionGroup().setSourceTopics(List.of((short) 0))));
+        var reader = StreamsJoins.stateless()
+                .setSubtopologyId("1")
+                .setRepartitionSourceTopics(List.of(StreamsJoins.topic("app-words")));
+        var heartbeat =
+                StreamsJoins.join("app", writer, reader).setMemberId("m").setProcessId("p");
+        add(heartbeat, 0, 0);
+        var tasks = new StreamsGroupHeartbeatRequestData.TaskIds()
+                .setSubtopologyId("0")
+                .setPartitions(List.of(0));
+        add(heartbeat.setTopology(null).setMemberEpoch(2).setActiveTasks(List.of(tasks)), 0, 0);
+        add(heartbeat.setMemberEpoch(-1), 0, 0);
+        add(new StreamsGroupDescribeRequestData().setGroupIds(List.of("app")), 0, 0);
     }
 
     private void records() {
