@@ -26,6 +26,9 @@ final class SimulatedThread {
     final String id;
     final int process;
 
+    /** Null unless it is a static member, which later clients can be. */
+    final String instance;
+
     /** The tasks that it was given, until it sends a report without them. This is all that a coordinator can know. */
     final Set<Task> held = new HashSet<>();
 
@@ -47,8 +50,9 @@ final class SimulatedThread {
     private long sentMs;
     private long upToDateMs;
 
-    SimulatedThread(String id, int process) {
+    SimulatedThread(String id, int process, String instance) {
         this.id = id;
+        this.instance = instance;
         this.process = process;
     }
 
@@ -65,7 +69,7 @@ final class SimulatedThread {
                     TestCoordinator.GROUP,
                     id,
                     0,
-                    null,
+                    instance,
                     null,
                     "client",
                     "host",
@@ -88,7 +92,9 @@ final class SimulatedThread {
     }
 
     void receive(TasksAssigned answer, Tasks tasks) {
-        if (answer.error() == ErrorCode.COORDINATOR_LOAD_IN_PROGRESS) {
+        // A failover can lose the leave of a static member. Its successor is restarted until that session expires.
+        if (answer.error() == ErrorCode.COORDINATOR_LOAD_IN_PROGRESS
+                || answer.error() == ErrorCode.UNRELEASED_INSTANCE_ID) {
             disconnect();
             return;
         } else if (answer.error() != ErrorCode.NONE) {
@@ -102,6 +108,7 @@ final class SimulatedThread {
         }
         if (tasks != null) {
             assigned = decode(tasks);
+            assertThat(assigned).as("tasks in both roles").noneMatch(task -> assigned.contains(task.otherRole()));
             held.addAll(assigned);
             startApplying();
         }
@@ -136,10 +143,10 @@ final class SimulatedThread {
     }
 
     /** If the thread lives on, it joins again with the same id. */
-    StreamsHeartbeat leave() {
+    StreamsHeartbeat leave(boolean forGood) {
         Tasks owned = running.equals(reported) ? null : encode(running);
         rejoin();
-        return heartbeat(-1, owned);
+        return heartbeat(forGood || instance == null ? -1 : -2, owned);
     }
 
     private void rejoin() {
@@ -162,7 +169,7 @@ final class SimulatedThread {
                 TestCoordinator.GROUP,
                 id,
                 memberEpoch,
-                null,
+                instance,
                 null,
                 "client",
                 "host",

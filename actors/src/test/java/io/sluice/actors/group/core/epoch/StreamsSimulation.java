@@ -109,18 +109,19 @@ final class StreamsSimulation {
     }
 
     private void disturb(SimulatedThread thread) {
-        switch (random.nextInt(20)) {
+        switch (random.nextInt(23)) {
             case 0, 1, 2, 3 -> startThreads(1);
             case 4, 5 -> {
-                leave(thread);
+                leave(thread, random.nextBoolean());
                 threads.remove(thread);
             }
-            case 6 -> leave(thread);
+            case 6 -> exceedPollInterval(thread);
             case 7 -> threads.removeIf(crashed -> crashed.process == thread.process);
             case 8, 9, 10 -> topology.changeTopic();
             case 11, 12, 13 -> changeSettings();
             case 14 -> redeploy();
             case 15, 16 -> checkReplay();
+            case 17, 18, 19 -> restart(thread);
             default -> failOver();
         }
         if (threads.isEmpty()) {
@@ -240,7 +241,7 @@ final class StreamsSimulation {
 
     /** Only an empty group accepts another topology, so crashed threads leave too. */
     private void redeploy() {
-        started.forEach(this::leave);
+        started.forEach(thread -> leave(thread, true));
         threads.clear();
         commitAll();
         topology.renameSubtopology();
@@ -248,14 +249,30 @@ final class StreamsSimulation {
 
     private void startThreads(int count) {
         for (int i = 0; i < count && threads.size() < THREADS_MAX; i++) {
-            SimulatedThread thread = new SimulatedThread("m" + started.size(), random.nextInt(PROCESSES));
-            started.add(thread);
-            threads.add(thread);
+            start(random.nextInt(PROCESSES), random.nextBoolean() ? "i" + started.size() : null);
         }
     }
 
-    private void leave(SimulatedThread thread) {
-        handle(thread.leave(), ignored -> {});
+    private void start(int process, String instance) {
+        SimulatedThread thread = new SimulatedThread("m" + started.size(), process, instance);
+        started.add(thread);
+        threads.add(thread);
+    }
+
+    private void restart(SimulatedThread thread) {
+        leave(thread, false);
+        threads.remove(thread);
+        start(random.nextBoolean() ? thread.process : random.nextInt(PROCESSES), thread.instance);
+    }
+
+    /** A static member that returns may commit its reserved tasks with any older epoch, as in a consumer group. */
+    private void exceedPollInterval(SimulatedThread thread) {
+        leave(thread, false);
+        invariants.former.removeIf(old -> old.thread() == thread && thread.instance != null);
+    }
+
+    private void leave(SimulatedThread thread, boolean forGood) {
+        handle(thread.leave(forGood), ignored -> {});
     }
 
     private void changeSettings() {
