@@ -4,7 +4,9 @@ package io.sluice.system.readme;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.system.broker.JvmOptions;
+import io.sluice.system.clients.Command;
 import io.sluice.testing.Checkout;
+import io.sluice.testing.QuickJvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,6 +46,7 @@ class GuidesIT {
         user.follow(new Step("./sluice start", true, "Sluice ... ready"));
 
         follow(steps("consumer-groups.md"));
+        followTheGuideToKafkaStreams();
         follow(steps("rest.md"));
         user.type("./sluice topics delete orders").awaitEnd(); // the next guide creates it again
         follow(steps("clients.md"));
@@ -94,6 +97,26 @@ class GuidesIT {
         user.follow(new Step("./sluice consume orders --client-config client.properties", false, "hello\n".repeat(5)));
     }
 
+    private void followTheGuideToKafkaStreams() throws Exception {
+        // Maven has the jars of Kafka's distribution, but not its scripts.
+        Path home = folder.resolve("kafka");
+        Path tool = Files.createDirectories(home.resolve("bin")).resolve("kafka-streams-groups.sh");
+        Command java = Command.java("kafka-tools-4.3.1", "org.apache.kafka.tools.streams.StreamsGroupCommand");
+        Files.writeString(tool, "#!/bin/sh\nexec '" + String.join("' '", java.words()) + "' \"$@\"\n");
+        assertThat(tool.toFile().setExecutable(true)).isTrue();
+        Files.createSymbolicLink(home.resolve("libs"), INSTALLED.resolve("kafka-streams-4.3.1"));
+        user.export("KAFKA_HOME", home.toString());
+        String[] parts = Files.readString(Checkout.file("docs/guides/kafka-streams.md"))
+                .replace("java -cp", "java " + QuickJvm.OPTIONS + " -cp")
+                .split("with Ctrl-C", -1);
+        assertThat(parts).hasSize(2);
+
+        follow(Step.of(parts[0]));
+        user.stop("WordCount.java");
+        user.stop("consume word-counts");
+        follow(Step.of(parts[1]));
+    }
+
     private static List<Step> steps(String guide) throws IOException {
         List<Step> steps = Step.of(Files.readString(Checkout.file("docs/guides/" + guide)));
         assertThat(steps).as(guide).isNotEmpty();
@@ -104,7 +127,7 @@ class GuidesIT {
         for (Step step : steps) {
             // Debian's Python is the one that has the clients.
             String commands = step.commands().replaceAll("(?m)^python3 ", "/usr/bin/python3 ");
-            if (step.output().isEmpty()) {
+            if (step.output().isEmpty() && !step.keepsRunning()) {
                 user.type(commands).awaitEnd();
             } else {
                 user.follow(new Step(commands, step.keepsRunning(), step.output()));
