@@ -15,22 +15,22 @@ import org.apache.kafka.streams.kstream.KGroupedStream;
 import org.apache.kafka.streams.kstream.KTable;
 import org.apache.kafka.streams.kstream.TimeWindows;
 
-/** Counts words with Kafka Streams, in total and per minute. The argument is a file of settings. */
+/** Counts words with Kafka Streams, in total and per minute. Arguments: a file of settings, and an optional prefix of all topics. */
 public class WordCount {
     public static void main(String[] args) throws IOException {
         var settings = new Properties();
         try (Reader file = Files.newBufferedReader(Path.of(args[0]))) {
             settings.load(file);
         }
-        var streams = new KafkaStreams(topology(), settings);
+        var streams = new KafkaStreams(topology(args.length > 1 ? args[1] : ""), settings);
         Runtime.getRuntime().addShutdownHook(new Thread(streams::close));
         streams.start();
     }
 
-    private static Topology topology() {
+    private static Topology topology(String prefix) {
         var builder = new StreamsBuilder();
-        KTable<String, String> dictionary = builder.table("dictionary");
-        KGroupedStream<String, String> words = builder.<String, String>stream("lines")
+        KTable<String, String> dictionary = builder.table(prefix + "dictionary");
+        KGroupedStream<String, String> words = builder.<String, String>stream(prefix + "lines")
                 .flatMapValues(line -> List.of(line.toLowerCase(Locale.ROOT).split("\\P{L}+")))
                 .filterNot((key, word) -> word.isEmpty())
                 .groupBy((key, word) -> word, Grouped.as("words"));
@@ -38,13 +38,13 @@ public class WordCount {
         words.count()
                 .leftJoin(dictionary, (count, kind) -> kind == null ? count.toString() : count + " (" + kind + ")")
                 .toStream()
-                .to("word-counts");
+                .to(prefix + "word-counts");
 
         words.windowedBy(TimeWindows.ofSizeAndGrace(Duration.ofMinutes(1), Duration.ofHours(1)))
                 .count()
                 .toStream((word, count) -> word.key() + "@" + word.window().startTime())
                 .mapValues(count -> count.toString())
-                .to("word-counts-per-minute");
+                .to(prefix + "word-counts-per-minute");
 
         return builder.build();
     }

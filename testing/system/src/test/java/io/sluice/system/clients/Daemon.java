@@ -70,6 +70,12 @@ public final class Daemon implements AutoCloseable {
                 .strip();
     }
 
+    /** Closes the program's input and waits for the exit. */
+    public void endInput() throws IOException {
+        process.getOutputStream().close();
+        await("the exit of " + name).until(() -> !isAlive());
+    }
+
     /** Sends SIGKILL and waits for the exit. */
     public void kill() {
         process.destroyForcibly().onExit().join();

@@ -44,6 +44,11 @@ class EcosystemIT {
     static void start() {
         cluster = CLUSTERS.start(3, builder -> builder.set("default.replication.factor", 3)
                 .set("min.insync.replicas", 2)
+                .set("group.streams.min.heartbeat.interval.ms", 500)
+                .set("group.streams.heartbeat.interval.ms", 500)
+                .set("group.streams.min.session.timeout.ms", 6000)
+                .set("group.streams.session.timeout.ms", 6000)
+                .set("group.streams.initial.rebalance.delay.ms", 0)
                 .set("offsets.topic.num.partitions", 3)
                 .set("transaction.state.log.num.partitions", 3));
         reference = new Reference(cluster.bootstrap());
@@ -60,9 +65,12 @@ class EcosystemIT {
     }
 
     @Test
-    void streamsCountsEachWordOnceWhileBrokersAndTheApplicationAreKilled() throws Exception {
-        try (var wordCount = new WordCountPipeline(cluster.bootstrap(), reference, folder)) {
-            new KillScenario(cluster, reference, wordCount).run();
+    void streamsCountsEachWordOnceInBothProtocolsWhileBrokersAndTheApplicationAreKilled() throws Exception {
+        try (var classic = new WordCountPipeline("classic", cluster.bootstrap(), reference, folder);
+                var streams = new WordCountPipeline("streams", cluster.bootstrap(), reference, folder)) {
+            new KillScenario(cluster, reference, classic, streams)
+                    .alsoKilling(() -> reference.coordinatorOfStreamsGroup(streams.applicationId()))
+                    .run();
         }
     }
 

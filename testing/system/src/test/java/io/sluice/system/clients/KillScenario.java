@@ -8,9 +8,13 @@ import static org.awaitility.Awaitility.await;
 
 import io.sluice.system.cluster.TestCluster;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -19,7 +23,7 @@ import java.util.stream.Collectors;
 import org.awaitility.core.ConditionFactory;
 
 /**
- * Feeds a pipeline while its transaction coordinator and the pipeline itself are killed in turn, and then checks its output.
+ * Feeds pipelines while they and the first one's transaction coordinator are killed in turn, and then checks their output.
  * {@code -Dsluice.program.kills} sets how often each of the two is killed.
  */
 final class KillScenario {
@@ -30,82 +34,110 @@ final class KillScenario {
 
     private final TestCluster cluster;
     private final Reference reference;
-    private final Pipeline pipeline;
-    private final String topic;
+    private final List<Pipeline> pipelines;
+    private final List<Callable<Integer>> coordinators = new ArrayList<>();
 
-    KillScenario(TestCluster cluster, Reference reference, Pipeline pipeline) {
+    KillScenario(TestCluster cluster, Reference reference, Pipeline... pipelines) {
         this.cluster = cluster;
         this.reference = reference;
-        this.pipeline = pipeline;
-        this.topic = pipeline.outputTopic();
+        this.pipelines = List.of(pipelines);
+        coordinators.add(() -> transactionCoordinator(pipelines[0]));
+    }
+
+    /** Adds another coordinator. If one node has both roles, one kill serves both. */
+    KillScenario alsoKilling(Callable<Integer> node) {
+        coordinators.add(0, () -> awaiting(pipelines.get(0), "the coordinator").until(node, id -> id >= 0));
+        return this;
     }
 
     void run() throws Exception {
         ScheduledExecutorService feeder = Executors.newSingleThreadScheduledExecutor();
         try {
-            Future<?> feeding = feeder.scheduleWithFixedDelay(pipeline::feed, 0, FEED_EVERY_MS, TimeUnit.MILLISECONDS);
+            Future<?> feeding = feeder.scheduleWithFixedDelay(
+                    () -> pipelines.forEach(Pipeline::feed), 0, FEED_EVERY_MS, TimeUnit.MILLISECONDS);
             killInTurn();
             assertThat(feeding).as("the input").isNotDone();
         } finally {
             feeder.shutdown();
         }
         await("the end of the input").until(feeder::isTerminated);
-        awaiting("the complete output").untilAsserted(() -> {
-            assertThat(reference.openTransactions(topic)).isEmpty();
-            pipeline.assertOutputMatchesInput();
-        });
+        for (Pipeline pipeline : pipelines) {
+            awaiting(pipeline, "the complete output").untilAsserted(() -> {
+                assertThat(reference.openTransactions(pipeline.outputTopic())).isEmpty();
+                pipeline.assertOutputMatchesInput();
+            });
+        }
     }
 
     private void killInTurn() throws Exception {
-        awaitProgress();
+        pipelines.forEach(this::awaitProgress);
         for (int kill = 0; kill < KILLS; kill++) {
-            killCoordinator();
-            killPipeline();
+            killCoordinators();
+            kill(pipelines);
         }
         // A kill can miss the transaction that it aims at, and a run in which nothing was aborted proves little.
-        for (int extra = 0; !hasAbortedRecords(); extra++) {
-            assertThat(extra).as("extra kills that left no aborted record").isLessThan(MOST_EXTRA_KILLS);
-            killPipeline();
+        for (Pipeline pipeline : pipelines) {
+            for (int extra = 0; !hasAbortedRecords(pipeline); extra++) {
+                assertThat(extra).as("extra kills that left no aborted record").isLessThan(MOST_EXTRA_KILLS);
+                kill(List.of(pipeline));
+            }
         }
     }
 
-    private void killCoordinator() {
-        cluster.makeWhole();
-        cluster.awaitTrusted();
-        long producerId = awaitOpenTransaction();
-        int coordinator = awaiting("the coordinator")
-                .until(() -> reference.coordinatorOf(producerId), Optional::isPresent)
-                .orElseThrow();
-        cluster.node(coordinator).kill();
-        awaitProgress();
+    private void killCoordinators() throws Exception {
+        List<Callable<Integer>> left = new ArrayList<>(coordinators);
+        while (!left.isEmpty()) {
+            cluster.makeWhole();
+            cluster.awaitTrusted();
+            Map<Callable<Integer>, Integer> nodes = new HashMap<>();
+            for (Callable<Integer> coordinator : left) {
+                nodes.put(coordinator, coordinator.call());
+            }
+            int victim = nodes.get(left.get(0));
+            cluster.node(victim).kill();
+            left.removeIf(coordinator -> nodes.get(coordinator) == victim);
+            pipelines.forEach(this::awaitProgress);
+        }
         cluster.makeWhole();
     }
 
-    private void killPipeline() throws Exception {
-        awaitOpenTransaction();
-        pipeline.kill();
-        awaitProgress();
+    private int transactionCoordinator(Pipeline pipeline) {
+        long producerId = awaitOpenTransaction(pipeline);
+        return awaiting(pipeline, "the coordinator")
+                .until(() -> reference.coordinatorOf(producerId), Optional::isPresent)
+                .orElseThrow();
+    }
+
+    private void kill(List<Pipeline> victims) throws Exception {
+        for (Pipeline pipeline : victims) {
+            awaitOpenTransaction(pipeline);
+            pipeline.kill();
+        }
+        victims.forEach(this::awaitProgress);
     }
 
     /** Returns the id of the transaction's producer. */
-    private long awaitOpenTransaction() {
-        return awaiting("an open transaction")
+    private long awaitOpenTransaction(Pipeline pipeline) {
+        String topic = pipeline.outputTopic();
+        return awaiting(pipeline, "an open transaction")
                 .until(() -> reference.openTransactions(topic), open -> !open.isEmpty())
                 .get(0);
     }
 
     /** Waits until a record that is not written yet has been committed. */
-    private void awaitProgress() {
-        long end = awaiting("the first output")
+    private void awaitProgress(Pipeline pipeline) {
+        String topic = pipeline.outputTopic();
+        long end = awaiting(pipeline, "the first output")
                 .until(() -> reference.sumOfEndOffsets(topic, READ_UNCOMMITTED), sum -> sum > 0);
         Set<ReadRecord> written = Set.copyOf(reference.records(topic, READ_UNCOMMITTED));
         // Asking for offsets is much cheaper than reading, but an abort moves them too.
-        awaiting("a new marker").until(() -> reference.sumOfEndOffsets(topic, READ_COMMITTED) > end);
-        awaiting("a new commit").until(() -> !written.containsAll(reference.records(topic, READ_COMMITTED)));
+        awaiting(pipeline, "a new marker").until(() -> reference.sumOfEndOffsets(topic, READ_COMMITTED) > end);
+        awaiting(pipeline, "a new commit").until(() -> !written.containsAll(reference.records(topic, READ_COMMITTED)));
     }
 
     /** Whether a committed record follows one that only read_uncommitted shows. */
-    private boolean hasAbortedRecords() {
+    private boolean hasAbortedRecords(Pipeline pipeline) {
+        String topic = pipeline.outputTopic();
         Set<ReadRecord> committed = Set.copyOf(reference.records(topic, READ_COMMITTED));
         Map<Integer, Long> last =
                 committed.stream().collect(Collectors.toMap(ReadRecord::partition, ReadRecord::offset, Math::max));
@@ -114,8 +146,8 @@ final class KillScenario {
                         !committed.contains(record) && record.offset() < last.getOrDefault(record.partition(), 0L));
     }
 
-    private ConditionFactory awaiting(String what) {
-        return await(what + " in " + topic)
+    private ConditionFactory awaiting(Pipeline pipeline, String what) {
+        return await(what + " in " + pipeline.outputTopic())
                 .atMost(PATIENCE)
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(400))

@@ -191,6 +191,13 @@ final class Reference implements AutoCloseable {
         }
     }
 
+    int coordinatorOfStreamsGroup(String group) {
+        return ask(admin.describeStreamsGroups(List.of(group)).all())
+                .get(group)
+                .coordinator()
+                .id();
+    }
+
     /** The node that leads partition 0. */
     int leaderOf(String topic) {
         return ask(admin.describeTopics(List.of(topic)).allTopicNames())

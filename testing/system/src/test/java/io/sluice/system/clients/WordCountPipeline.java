@@ -34,38 +34,52 @@ final class WordCountPipeline implements Pipeline, AutoCloseable {
             Map.of("gate", "noun", "water", "noun", "opens", "verb", "flows", "verb");
 
     private final Random random = new Random(1);
+    private final String prefix;
+    private final String applicationId;
     private final Reference reference;
     private final KafkaProducer<String, String> producer;
     private final Daemon application;
     private int linesSent;
 
-    WordCountPipeline(String bootstrap, Reference reference, Path folder) throws Exception {
+    WordCountPipeline(String protocol, String bootstrap, Reference reference, Path folder) throws Exception {
+        this.prefix = protocol + ".";
+        this.applicationId = "word-count-" + protocol;
         this.reference = reference;
-        List.of(LINES, DICTIONARY, TOTALS, PER_MINUTE).forEach(topic -> reference.createTopic(topic, PARTITIONS));
+        List.of(LINES, DICTIONARY, TOTALS, PER_MINUTE)
+                .forEach(topic -> reference.createTopic(prefix + topic, PARTITIONS));
         producer = reference.producer(Map.of());
         for (var entry : KINDS.entrySet()) {
-            producer.send(new ProducerRecord<>(DICTIONARY, entry.getKey(), entry.getValue()))
+            producer.send(new ProducerRecord<>(prefix + DICTIONARY, entry.getKey(), entry.getValue()))
                     .get();
         }
         Map<String, String> changes = new HashMap<>();
         changes.put("bootstrap.servers", bootstrap);
+        changes.put("application.id", applicationId);
+        changes.put("group.protocol", protocol);
         changes.put("state.dir", folder.resolve("state").toString());
         // Without a cache, every step of every count is written.
         changes.put("statestore.cache.max.bytes", "0");
-        // A static member does not wait for the session of its predecessor.
-        changes.put("group.instance.id", "word-count");
+        if (protocol.equals("classic")) {
+            // A static member does not wait for the session of its predecessor.
+            changes.put("group.instance.id", "word-count");
+        }
         // Transactions are long enough for a kill to hit them, and survive a busy machine.
         changes.put("commit.interval.ms", "500");
         changes.put("transaction.timeout.ms", "120000");
         String settings = Examples.settings("streams/word-count.properties", folder, changes);
         // RocksDB unpacks its library into the temporary folder, and a killed process leaves it there.
         application = new Daemon(
-                "word-count", Command.java("kafka-streams-4.3.1", "-Djava.io.tmpdir=" + folder, "WordCount", settings));
+                applicationId,
+                Command.java("kafka-streams-4.3.1", "-Djava.io.tmpdir=" + folder, "WordCount", settings, prefix));
+    }
+
+    String applicationId() {
+        return applicationId;
     }
 
     @Override
     public String outputTopic() {
-        return PER_MINUTE;
+        return prefix + PER_MINUTE;
     }
 
     @Override
@@ -74,7 +88,7 @@ final class WordCountPipeline implements Pipeline, AutoCloseable {
                 .mapToObj(WORDS::get)
                 .collect(Collectors.joining(" "));
         long time = InstantSource.system().millis() - random.nextInt(EVENT_TIME_SPREAD_MS);
-        var unused = producer.send(new ProducerRecord<>(LINES, linesSent++ % PARTITIONS, time, null, line));
+        var unused = producer.send(new ProducerRecord<>(prefix + LINES, linesSent++ % PARTITIONS, time, null, line));
     }
 
     @Override
@@ -92,7 +106,7 @@ final class WordCountPipeline implements Pipeline, AutoCloseable {
     public void assertOutputMatchesInput() {
         Map<String, Integer> totals = new TreeMap<>();
         Map<String, List<String>> steps = new TreeMap<>();
-        for (ReadRecord line : reference.readAll(LINES, PARTITIONS, linesSent)) {
+        for (ReadRecord line : reference.readAll(prefix + LINES, PARTITIONS, linesSent)) {
             Instant minute = Instant.ofEpochMilli(line.timestampMs()).truncatedTo(ChronoUnit.MINUTES);
             for (String word : line.value().split(" ", -1)) {
                 totals.merge(word, 1, Integer::sum);
@@ -100,10 +114,10 @@ final class WordCountPipeline implements Pipeline, AutoCloseable {
                 counts.add(Integer.toString(counts.size() + 1));
             }
         }
-        assertThat(valuesByKey(PER_MINUTE))
+        assertThat(valuesByKey(prefix + PER_MINUTE))
                 .as("each window counts 1, 2, 3, ...")
                 .containsExactlyInAnyOrderEntriesOf(steps);
-        Map<String, List<String>> joined = valuesByKey(TOTALS);
+        Map<String, List<String>> joined = valuesByKey(prefix + TOTALS);
         assertThat(joined).containsOnlyKeys(totals.keySet());
         totals.forEach((word, count) -> assertThat(joined.get(word))
                 .as(word)
