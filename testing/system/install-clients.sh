@@ -44,6 +44,7 @@ done
 for project in kafka-tools kafka-streams kafka-connect; do
   jars "$project-4.3.1" "$project" -Dkafka.version=4.3.1
 done
+jars kafka-streams-4.4.0 kafka-streams -Dkafka.version=4.4.0
 jars connect-plugins/debezium-3.7.1 debezium -Ddebezium.version=3.7.1.Final
 compile kafka-streams-4.3.1 "$here/../../examples/streams/WordCount.java"
 node_modules() { # NAME
