@@ -12,8 +12,8 @@ test('the map leaves out internal topics', () => {
   assert.deepEqual([...flows.boxes.keys()], ['group backup', 'topic orders']);
 });
 
-test('a streams group that is not ready is marked', () => {
-  const groups = [{ group: 'app', type: 'streams', state: 'NotReady', members: 1, topics: [{ topic: 'orders' }] }];
+test('a streams group that is not ready is marked, even if none of its topics exists', () => {
+  const groups = [{ group: 'app', type: 'streams', state: 'NotReady', members: 1, topics: [] }];
 
   const flows = Flows.of({ groups, connectors: [], connectorTopics: [], queries: [], sources: [] });
 

@@ -33,7 +33,7 @@ async function pages(page, screen) {
   });
   await check(`the map shows what a group reads and writes, ${screen}`, async () => {
     await go(page, '#/map');
-    await page.locator('.box', { hasText: 'streams group' }).waitFor();
+    await page.locator('.box', { hasText: /streams group.*early.*not ready/ }).waitFor();
     for (const hasText of ['From sentences to wordcount', 'From wordcount to wordcount-counts-changelog']) {
       await page.locator('.label', { hasText }).waitFor({ state: 'attached' });
     }

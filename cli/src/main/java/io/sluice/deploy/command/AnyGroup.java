@@ -15,6 +15,7 @@ import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
 /** A group of any type. The admin client has one set of calls for share groups and another for all others. */
@@ -63,6 +64,9 @@ record AnyGroup(Connection connection, Admin admin, String id, boolean share) {
                     .get(id));
         } catch (GroupIdNotFoundException | UnsupportedVersionException otherType) {
             return Optional.empty();
+        } catch (TopicAuthorizationException hidden) {
+            throw CommandFailure.failed(
+                    "describing the streams group " + id + " needs DESCRIBE on all topics of its topology", hidden);
         }
     }
 

@@ -85,7 +85,9 @@ final class StreamsGroupReport {
         List<String> standby = names(member.assignment().standbyTasks());
         Set<TopicPartition> partitions = inputs(member.assignment().activeTasks());
         Long lag = lag(partitions);
-        table.row(member.processId(), member.clientId(), member.clientHost(), lag, cell(active), cell(standby));
+        String client = member.clientId()
+                + member.instanceId().map(id -> " (instance " + id + ")").orElse("");
+        table.row(member.processId(), client, member.clientHost(), lag, cell(active), cell(standby));
         Map<String, Object> json = ordered("member", member.memberId());
         json.put("instance", member.instanceId().orElse(null));
         json.put("client", member.clientId());

@@ -44,8 +44,8 @@ export class Flows {
   /** @param {any} group */
   #addGroup(group) {
     const topics = group.topics.map((/** @type {any} */ { topic }) => topic);
-    if (group.group.startsWith(QUERY_PREFIX) || topics.every(isInternal)) return;
     const isReady = group.state !== 'NotReady';
+    if (group.group.startsWith(QUERY_PREFIX) || (isReady && topics.every(isInternal))) return;
     const id = this.#add('group', group.group, {
       kind: GROUP_KINDS[group.type] ?? 'group',
       href: pageOf(group),

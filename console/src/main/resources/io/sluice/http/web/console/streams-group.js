@@ -5,7 +5,7 @@ import { h, mark, renew, Table } from './dom.js';
 /** Partition numbers by subtopology. @typedef {Record<string, number[]>} Tasks */
 /**
  * @typedef {{ id: string, clientId: string, host: string, processId: string, endpoint: string | null,
- *   activeTasks: Tasks, standbyTasks: Tasks }} Member
+ *   instanceId: string | null, activeTasks: Tasks, standbyTasks: Tasks }} Member
  * @typedef {{ id: string, sources: string[], repartitionSources: string[], repartitionSinks: string[],
  *   changelogs: string[] }} Subtopology
  * @typedef {{ code: string, detail: string }} Status
@@ -51,7 +51,7 @@ function statusLine({ code, detail }) {
 function memberTable() {
   /** @type {{ cell: (member: Member) => string, sort?: (member: Member) => string, [more: string]: any }[]} */
   const columns = [
-    { title: 'Client', kind: 'named', sort: (member) => member.clientId, cell: (member) => member.clientId },
+    { title: 'Client', kind: 'named', sort: (member) => member.clientId, cell: clientName },
     { title: 'Process', hint: 'The instance of the application', kind: 'named', cell: (member) => member.processId },
     { title: 'Host', kind: 'wide', cell: (member) => member.host.replace(/^\//, '') },
     { title: 'Endpoint', hint: 'Where it answers queries', kind: 'wide', cell: (member) => member.endpoint ?? '–' },
@@ -77,6 +77,9 @@ function topologyTable() {
     column('Changelogs', ({ changelogs }) => changelogs),
   ], { key: ({ id }) => id, caption: 'Topology', stacked: true });
 }
+
+/** @param {Member} member */
+const clientName = ({ clientId, instanceId }) => (instanceId ? `${clientId} (instance ${instanceId})` : clientId);
 
 /** Kafka Streams names its tasks like this in logs and folders. @param {Tasks} tasks */
 function taskNames(tasks) {
