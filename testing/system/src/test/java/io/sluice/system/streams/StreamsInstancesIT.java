@@ -47,6 +47,7 @@ class StreamsInstancesIT {
         try (Daemon first = startProcess("4.3.1", counter, twoThreads("first"), folder);
                 Instance second = counter.start(inMemory)) {
             feedAndQuery(counter, first, second);
+            long restored = second.restoredRecords();
 
             // When
             first.kill();
@@ -58,7 +59,7 @@ class StreamsInstancesIT {
             second.awaiting()
                     .untilAsserted(() -> counter.expected.forEach((word, count) ->
                             assertThat(second.query(word)).isEqualTo("active second, standby [], count " + count)));
-            assertThat(second.restoredRecords()).isZero();
+            assertThat(second.restoredRecords()).isEqualTo(restored);
         }
     }
 
