@@ -5,26 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.kafka.access.RightsTable.Row;
-import io.sluice.testing.ReservedPorts;
-import java.io.IOException;
-import java.nio.file.Files;
+import io.sluice.kafka.testing.ApacheKafka;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Sends the requests of {@link RightsIT} to Apache Kafka with its StandardAuthorizer, and compares the answers. Run {@code bench/setup.sh} first,
- * or name a directory with Kafka's jars in {@code -Dsluice.kafka.libs}.
- */
+/** Sends the requests of {@link RightsIT} to {@link ApacheKafka} with its StandardAuthorizer, and compares the answers. */
 @Tag("slow")
 class KafkaRightsIT {
-    private static final Path LIBS = Path.of(System.getProperty("sluice.kafka.libs", "../bench/target/kafka"));
-
     @Test
     void sluiceAllowsAndRefusesWhatKafkaDoes(@TempDir Path folder) throws Exception {
         RightsTable kafka = ofKafka(folder.resolve("kafka"));
@@ -70,37 +62,13 @@ class KafkaRightsIT {
     }
 
     private static RightsTable ofKafka(Path folder) throws Exception {
-        assertThat(LIBS).as("Kafka's jars; run bench/setup.sh").isDirectory();
-        int port = ReservedPorts.next();
-        int controllerPort = ReservedPorts.next();
-        ProcessHandle kafka = start(folder, port, controllerPort);
-        try {
-            await().ignoreExceptions()
-                    .untilAsserted(() -> Account.ROOT.connect(port).close());
-            return RightsTable.of(port);
-        } finally {
-            kafka.destroyForcibly();
-            kafka.onExit().get(90, TimeUnit.SECONDS);
-        }
-    }
-
-    private static ProcessHandle start(Path folder, int port, int controllerPort) throws IOException {
         Map<String, String> settings = BrokerFixture.settings(RightsTable.ACCOUNTS);
-        settings.put("listeners", "PLAINTEXT://127.0.0.1:" + port + ",CONTROLLER://127.0.0.1:" + controllerPort);
-        settings.put("advertised.listeners", settings.get("listeners"));
-        settings.put("controller.quorum.voters", "1@127.0.0.1:" + controllerPort);
         // Kafka's broker does not log in at its controller.
         settings.put("super.users", "User:root;User:ANONYMOUS");
-        var script = new ProcessBuilder("../bench/kafka-peer/start.sh", Integer.toString(port), folder.toString());
-        settings.forEach((key, value) -> script.command().add(key + "=" + value));
-        script.environment().put("LIBS", LIBS.toString());
-        script.environment().put("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1");
-        try (var output = script.start().inputReader()) {
-            String pid = output.readLine();
-            assertThat(pid)
-                    .as("Kafka's process: %s", Files.readString(folder.resolve("log/format.log")))
-                    .isNotNull();
-            return ProcessHandle.of(Long.parseLong(pid)).orElseThrow();
+        try (var kafka = ApacheKafka.start(folder, settings)) {
+            await().ignoreExceptions()
+                    .untilAsserted(() -> Account.ROOT.connect(kafka.port()).close());
+            return RightsTable.of(kafka.port());
         }
     }
 }
